@@ -204,6 +204,7 @@ pub fn ticket_code(text: &str) {
 
 /// A valid ticket code, as a fuzzing seed.
 pub fn sample_ticket_code() -> Option<String> {
-    let claim = CodeClaims { key: TICKET_KEY, ticket: TicketId(7), showtime: ShowtimeId(8), generation: 1 };
+    let claim =
+        CodeClaims { key: TICKET_KEY, subject: code::Subject::Ticket(TicketId(7), ShowtimeId(8)), generation: 1 };
     code::encode(&Tokens::new(b"a secret that nobody guesses"), OrganizationId(1), &claim)
 }

@@ -211,7 +211,7 @@ pub mod selling {
     pub mod tickets {
         pub mod code {
             pub use crate::selling::tickets::code::{
-                BASE45_ALPHABET, CodeClaims, PREFIX, base45, encode, from_base45, parse, public_keys,
+                BASE45_ALPHABET, CodeClaims, PREFIX, Subject, base45, encode, from_base45, parse, public_keys,
             };
         }
     }

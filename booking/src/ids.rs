@@ -172,6 +172,9 @@ ids! {
     /// An event in the change feed.
     ChangeEventId = "chg";
     WebhookId = "whk";
+    /// Showtimes that are sold together.
+    PackageId = "pkg";
+    SeasonTicketId = "stk";
 }
 
 impl OrderId {

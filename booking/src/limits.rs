@@ -159,6 +159,19 @@ pub const REASON_CHARS_MAX: usize = 500;
 pub const PROVIDER_TEXT_CHARS_MAX: usize = 2_000;
 /// Holds that can be combined into one order.
 pub const HOLDS_PER_ORDER_MAX: usize = 20;
+/// The same, with each date of a package counted.
+pub const PARTS_PER_SALE_MAX: usize = 240;
+pub const PACKAGES_MAX: usize = 2_000;
+pub const PACKAGE_SHOWTIMES_MAX: usize = 60;
+pub const PACKAGE_PRICES_MAX: usize = 200;
+/// For staff. Buyers are bound by the showtimes' limits for one order.
+pub const SEASON_TICKETS_PER_HOLD_MAX: u32 = 100;
+/// How often the card of a season ticket can be replaced.
+pub const CARDS_PER_SEASON_TICKET_MAX: u16 = 100;
+/// How long a showtime without an end stays on a card as the next evening.
+pub const EVENING_MS: u64 = 6 * 3_600_000;
+/// Wallet passes that one `Tick` moves on to their next evening.
+pub const CARDS_PER_TICK_MAX: usize = 100;
 pub const BLOCKS_PER_SHOWTIME_MAX: usize = 10_000;
 
 /// Users in the whole cluster.

@@ -144,3 +144,5 @@ pub const ERASED_COPIES: u32 = 11;
 pub const AUDITED_EXPORTS: u32 = 11;
 /// Somebody who asks for their tickets by e-mail is also sent their credit.
 pub const CREDIT_LOOKUPS: u32 = 11;
+/// Packages and season tickets, and undoing the transfer of a ticket.
+pub const PACKAGES: u32 = 11;

@@ -253,6 +253,34 @@ def google_passes_follow(sale: Sale) -> None:
     until("the refunded pass to end", lambda: stored[second]["state"] == "INACTIVE")
 
 
+def a_card_shows_the_next_evening(wallet: str) -> None:
+    package = demo.staff("GET", "/api/v1/packages")["items"][0]
+    hold = demo.staff("POST", f"/api/v1/packages/{package['id']}/holds", {"best_available": {"quantity": 1}})
+    order = demo.staff("POST", "/api/v1/orders", {"holds": [hold["id"]], "buyer": {"name": "Ada"}, "payment": {"method": "box_office", "kind": "cash"}})
+    own = demo.staff("GET", f"/api/v1/season-tickets?order={order['id']}")["items"][0]
+    path, (first, second, *_) = f"/api/v1/season-tickets/{own['id']}", own["evenings"]
+    link = demo.staff("POST", f"{path}/passes", {"wallet": wallet})["url"]
+    phone, name = (Phone("subscriber", link), "") if wallet == "apple" else (None, saved_by(link))
+
+    def seen() -> tuple[str, str] | None:
+        if phone:
+            return None if phone.has.get("voided") else (phone.has["barcodes"][0]["message"], shown(phone.has)["event"])
+        saved = google.stored[name]
+        return (saved["barcode"]["value"], google.stored[saved["classId"]]["eventName"]["defaultValue"]["value"]) if saved["state"] == "ACTIVE" else None
+
+    expect((own["card"]["code"], first["title"]), seen(), "the card")
+    for what, change, wanted in [
+        ("an evening that is passed on", (f"/api/v1/tickets/{first['ticket']}/transfer", {"name": "Zoe", "email": "zoe@example.org"}), (own["card"]["code"], second["title"])),
+        ("a new card", (f"{path}/card",), None),
+    ]:
+        demo.staff("POST", *change)
+        if phone:
+            phone.follows(what)
+        until(f"the card after {what}", lambda wanted=wanted: seen() == wanted)
+    if phone:
+        call("DELETE", phone.registration, headers=phone.headers)
+
+
 with tempfile.TemporaryDirectory(prefix="usher-wallets-") as folder, Demo(os.path.join(folder, "demo"), nodes=3) as demo:
     tls = certificate(folder)
     apns, google = PushService(tls, ROOT), Google()
@@ -261,9 +289,10 @@ with tempfile.TemporaryDirectory(prefix="usher-wallets-") as folder, Demo(os.pat
     children = []
     try:
         children.extend(restarted(node, settings) for node in demo.told["nodes"])
-        for set_up, follow in [(apple_is_set_up, apple_passes_follow), (google_is_set_up, google_passes_follow)]:
+        for wallet, set_up, follow in [("apple", apple_is_set_up, apple_passes_follow), ("google", google_is_set_up, google_passes_follow)]:
             sold = Sale()
             set_up(sold)
+            a_card_shows_the_next_evening(wallet)
             follow(sold)
         print("passes for Apple Wallet and Google Wallet were valid, and followed their tickets")
     finally:

@@ -5,13 +5,12 @@ use std::sync::Arc;
 use booking::State;
 use booking::command::ReportTemplate;
 use booking::finance::books::invoices::Invoice;
-use booking::ids::TicketId;
 use booking::messages::contacts::Channel;
 use booking::messages::{Message, MessageKind};
-use booking::selling::orders::Order;
+use booking::selling::orders::{Order, Ticket};
 use documents::qr::QrMatrix;
 use documents::showtime_view::order_showtimes;
-use documents::ticket::PrintedTicket;
+use documents::ticket::{Printable, PrintedTicket};
 use translations::fill;
 
 use crate::branding::Branding;
@@ -116,21 +115,17 @@ struct PendingTickets {
     order: Arc<Order>,
     /// The number of the organization's signing key.
     key: u16,
-    pages: Vec<(TicketId, PrintedTicket)>,
+    pages: Vec<(Printable, PrintedTicket)>,
 }
 
 impl PendingTickets {
-    fn collect(composer: &Composer, state: &State, order: &Arc<Order>, ids: &[TicketId]) -> Option<Self> {
+    fn collect(composer: &Composer, state: &State, order: &Arc<Order>, ids: &[Printable]) -> Option<Self> {
         let (views, base) = (order_showtimes(state, order)?, composer.base_url());
-        let page = |id: &TicketId| {
-            let ticket = order.ticket(*id)?;
-            let url = if ticket.holder.is_some() {
-                format!("{base}/t/{id}#{}", composer.signer.ticket_token(*id, ticket.generation))
-            } else {
-                format!("{base}/o/{}", order.id)
-            };
-            Some((*id, PrintedTicket::build(state, order, views.get(usize::from(ticket.part))?, ticket, &url)?))
+        let url = |ticket: Option<&Ticket>| match ticket.filter(|ticket| ticket.holder.is_some()) {
+            Some(held) => format!("{base}/t/{}#{}", held.id, composer.signer.ticket_token(held.id, held.generation)),
+            None => format!("{base}/o/{}", order.id),
         };
+        let page = |id: &Printable| Some((*id, id.page(state, order, &views, url)?));
         let pages = ids.iter().map(page).collect::<Option<Vec<_>>>()?;
         Some(Self { order: Arc::clone(order), key: state.organization(order.organization)?.ticket_key, pages })
     }
@@ -139,11 +134,11 @@ impl PendingTickets {
     fn render(self, composer: &Composer, email: &mut Email) -> Option<()> {
         let Self { order, key, pages } = self;
         let name = match pages.as_slice() {
-            [(only, _)] => format!("ticket-{}.pdf", order.ticket_number(*only)),
+            [(Printable::Ticket(only), _)] => format!("ticket-{}.pdf", order.ticket_number(*only)),
             _ => format!("tickets-{}.pdf", order.booking_reference()),
         };
-        let with_code = |(id, page): (TicketId, PrintedTicket)| {
-            Some((page, QrMatrix::encode(&composer.signer.ticket_code(key, &order, order.ticket(id)?)?)?))
+        let with_code = |(id, page): (Printable, PrintedTicket)| {
+            Some((page, QrMatrix::encode(&composer.signer.ticket_code(key, &order, id)?)?))
         };
         let pages = pages.into_iter().map(with_code).collect::<Option<Vec<_>>>()?;
         let codes = email.code_ids().into_iter().zip(&pages).map(|(id, (_, code))| Some((id, code.png()?)));

@@ -31,8 +31,9 @@ use std::sync::Arc;
 
 use booking::ids::{CustomerId, EntryId, HoldId, LinkId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
-use booking::selling::orders::{Order, Ticket};
+use booking::selling::orders::Order;
 use documents::fonts::Fonts;
+use documents::ticket::Printable;
 
 pub use bank_transfer::BankTransfer;
 pub use content::examples::newest_sold_order;
@@ -50,8 +51,8 @@ pub trait LinkSigner: Send + Sync {
     fn order_token(&self, hold: HoldId) -> String;
     /// The token that opens a transferred ticket, until it is transferred again.
     fn ticket_token(&self, ticket: TicketId, generation: u16) -> String;
-    /// The content of a ticket's QR code, signed with the organization's key number `key`.
-    fn ticket_code(&self, key: u16, order: &Order, ticket: &Ticket) -> Option<String>;
+    /// The content of a ticket's or a card's QR code, signed with the organization's key number `key`.
+    fn ticket_code(&self, key: u16, order: &Order, printable: Printable) -> Option<String>;
     /// The token that sets a password, accepts an invitation or confirms an address.
     fn account_token(&self, link: LinkId) -> String;
     /// The token that opens a waitlist entry, and proves that its bearer received the e-mail.

@@ -62,8 +62,17 @@ pub struct Receipt {
 
 impl Receipt {
     pub fn for_places(view: &ShowtimeView, places: &PricedPlaces) -> Self {
-        let mut receipt = Self::empty(places.currency);
-        receipt.add(view, places);
+        Self::for_all(places.currency, [(view, places)])
+    }
+
+    pub fn for_all<'a>(
+        currency: Currency,
+        all: impl IntoIterator<Item = (&'a ShowtimeView, &'a PricedPlaces)>,
+    ) -> Self {
+        let mut receipt = Self::empty(currency);
+        for (view, places) in all {
+            receipt.add(view, places);
+        }
         receipt
     }
 

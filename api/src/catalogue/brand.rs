@@ -20,6 +20,7 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::LargeWriteRequest;
 use crate::http::{conditional, patch};
+use crate::selling::packages::view::is_offered;
 use crate::selling::wallets::{self, PlatformJson};
 
 /// The size limit of an update: enough for four texts of 20,000 characters in any script, and for the translations.
@@ -147,6 +148,9 @@ pub(crate) struct BrandJson {
     /// Whether the gift voucher shop is open. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     sells_gifts: Option<bool>,
+    /// Whether a package is on sale or soon will be. Read only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sells_packages: Option<bool>,
     /// The wallets that the organization's tickets can be added to. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     wallets: Option<Vec<PlatformJson>>,
@@ -210,6 +214,8 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
     let sells_gifts = state.gift_shop(id).is_some_and(|shop| shop.is_offered).then_some(true);
     let variant = images::etag_variant(organization.brand.images(), state);
     let variant = sells_gifts.map(|_| format!("{}g", variant.as_deref().unwrap_or_default())).or(variant);
+    let sells_packages = state.packages_of(id).any(|one| is_offered(state, one, app.now_ms())).then_some(true);
+    let variant = sells_packages.map(|_| format!("{}p", variant.as_deref().unwrap_or_default())).or(variant);
     let wallets = Some(wallets::offered_platforms(app, state, id)).filter(|offered| !offered.is_empty());
     let variant = wallets
         .iter()
@@ -217,8 +223,8 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
         .fold(variant, |so_far, wallet| Some(format!("{}w{}", so_far.unwrap_or_default(), *wallet as u8)));
     let [logo, poster, icon] =
         [logo, poster, &**icon].map(|image| image.as_ref().map(|picture| EventImageBody::with_details(picture, state)));
-    let json =
-        BrandJson { id, body: BrandBody { logo, poster, icon, ..BrandBody::new(organization) }, sells_gifts, wallets };
+    let body = BrandBody { logo, poster, icon, ..BrandBody::new(organization) };
+    let json = BrandJson { id, body, sells_gifts, sells_packages, wallets };
     Some(ApiResponse::ok(&json).map(|response| match variant {
         Some(variant) => response.variant(organization.version, &variant),
         None => response.version(organization.version),

@@ -10,7 +10,7 @@ use serde_json::json;
 use super::output::{Output, with};
 use super::{Source, Written, file_name};
 use crate::catalogue::{blocks, events, images, plans, showtimes, venues};
-use crate::selling::{promo_codes, queues, waitlist};
+use crate::selling::{packages, promo_codes, queues, waitlist};
 
 pub(super) const PICTURE_STEPS: u64 = 20;
 
@@ -81,4 +81,9 @@ pub(super) fn pictures(source: &Source, output: &mut Output, name: &str) -> Writ
 pub(super) fn promo_codes(source: &Source, output: &mut Output, name: &str) -> Written {
     let own = source.state.vouchers(VoucherId(0)).filter(|voucher| voucher.organization == source.organization);
     output.items(name, own.map(|voucher| promo_codes::view(voucher)))
+}
+
+pub(super) fn packages(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.packages_of(source.organization);
+    output.items(name, own.map(|package| packages::view::view(&source.state, package, true, source.now_ms)))
 }

@@ -88,6 +88,13 @@ pub(super) const PARTS: &[Part] = &[
         write: catalogue::promo_codes,
     },
     Part {
+        name: "subscriptions.json",
+        about: "Subscriptions, with their performances and prices. The files call them packages.",
+        kinds: &["Package"],
+        steps: |_| 1,
+        write: catalogue::packages,
+    },
+    Part {
         name: "customers.csv",
         about: "One line for each customer, with notes, access needs and answers about marketing. Usher can import \
             it.",
@@ -131,6 +138,13 @@ pub(super) const PARTS: &[Part] = &[
         kinds: &[],
         steps: |_| 1,
         write: sales::upcoming_tickets,
+    },
+    Part {
+        name: "season-tickets.json",
+        about: "Who has which seat in which subscription, and what became of each evening.",
+        kinds: &["SeasonTicket"],
+        steps: |_| 1,
+        write: sales::season_tickets,
     },
     Part {
         name: "reservations.json",

@@ -3,10 +3,11 @@
 use booking::State;
 use booking::catalogue::ShowtimeState;
 use booking::finance::money::Money;
-use booking::ids::{HoldId, OrderId};
+use booking::ids::{HoldId, OrderId, SeasonTicketId};
 use booking::selling::orders::{Order, OrderState, Ticket, TicketPlace};
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use documents::spreadsheet::{BOM, Cell};
+use documents::ticket::Printable;
 use documents::time::format_local;
 use serde_json::{Value, json};
 
@@ -16,6 +17,7 @@ use crate::finance::lost_sales;
 use crate::selling::door::history::scan_json;
 use crate::selling::orders::csv;
 use crate::selling::orders::view::{OrderViewer, view_in};
+use crate::selling::packages::season_tickets::Loaded;
 use crate::selling::reservations::ReservationView;
 use crate::selling::tickets::{sign, signing_key};
 
@@ -104,7 +106,8 @@ fn ticket_row(
     let (view, line) = (views.get(usize::from(ticket.part))?, ticket.line(order)?);
     let (details, is_valid) = (&view.showtime.details, ticket.is_valid() && order.void_reason(ticket).is_none());
     let key = signing_key(&source.state, order).filter(|_| is_valid);
-    let code = key.and_then(|key| sign(&source.app.tokens, key, order, ticket)).unwrap_or_default();
+    let code =
+        key.and_then(|key| sign(&source.app.tokens, key, order, Printable::Ticket(ticket.id))).unwrap_or_default();
     let (place, [section, row, seat]) = match ticket.place {
         TicketPlace::Seat(seat) => (view.seat(seat), view.seat_label_parts(ticket.place).unwrap_or_default()),
         TicketPlace::Area(area) => (view.area(area).0, [view.area(area).1, "", ""]),
@@ -177,4 +180,14 @@ pub(super) fn reservations(source: &Source, output: &mut Output, name: &str) -> 
 pub(super) fn lost_sales(source: &Source, output: &mut Output, name: &str) -> Written {
     let own = source.state.lost_sales().filter(|sale| sale.organization == source.organization);
     output.items(name, own.filter_map(|sale| lost_sales::view(&source.state, sale)))
+}
+
+pub(super) fn season_tickets(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.season_tickets_of(source.organization, SeasonTicketId(0));
+    output.list(name, |output| {
+        source.each(own, |state, record| match Loaded::new(state, record) {
+            Some(loaded) => output.item(&loaded.json(state, true, None, source.now_ms)),
+            None => Ok(()),
+        })
+    })
 }

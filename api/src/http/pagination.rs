@@ -46,6 +46,10 @@ pub(crate) struct ListQuery {
     pub(crate) booking_reference: Option<String>,
     /// Filters by customer (orders, duplicates).
     pub(crate) customer: Option<String>,
+    /// Filters by package (season tickets).
+    pub(crate) package: Option<String>,
+    /// Filters by order (season tickets).
+    pub(crate) order: Option<String>,
     /// Filters by venue (showtimes).
     pub(crate) venue: Option<String>,
     /// Filters by event (orders, showtimes).
@@ -154,6 +158,8 @@ impl ListQuery {
             ("booking_reference", self.booking_reference.is_some()),
             ("event", self.event.is_some()),
             ("customer", self.customer.is_some()),
+            ("package", self.package.is_some()),
+            ("order", self.order.is_some()),
             ("venue", self.venue.is_some()),
             ("email", self.email.is_some()),
             ("note", self.note.is_some()),

@@ -10,6 +10,8 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use booking::catalogue::plans::Plan;
 use booking::ids::EventId;
+use booking::selling::orders::TicketPlace;
+use booking::selling::packages::{DateFault, DateRefusal};
 use booking::{Rejection, Resource, limits};
 use raft::CommandResult;
 use serde_json::{Map, Value, json};
@@ -337,7 +339,24 @@ impl Problem {
                 Kind::InvalidPlan.detail(why.to_string()).with("pointer", "").with_reason(why.name())
             }
             Rejection::TooManyForBuyer { showtime, max, has } => Self::too_many_for_buyer(*showtime, *max, *has),
+            Rejection::PackageDate(refusal) => Self::package_date(refusal, plan),
         }
+    }
+
+    fn package_date(refusal: &DateRefusal, plan: Option<&Plan>) -> Self {
+        let number = |place: &TicketPlace| if let TicketPlace::Seat(seat) = place { Some(*seat) } else { None };
+        let seats = seats_json(&refusal.places.iter().filter_map(number).collect::<Vec<_>>(), plan);
+        let problem = match refusal.fault {
+            DateFault::Taken => Kind::SeatsTaken.problem().with("seats", seats),
+            DateFault::NoSubstitute => Kind::SeatsTaken.problem().with("seats", seats).with_reason("NoSubstitute"),
+            DateFault::TooFew(free) => Kind::NotEnoughPlaces.problem().with("free", free),
+        };
+        problem.with("showtime", refusal.showtime.to_string())
+    }
+
+    pub(crate) fn with_detail(mut self, detail: String) -> Self {
+        self.0.detail = detail.into();
+        self
     }
 
     fn too_many_for_buyer(showtime: booking::ids::ShowtimeId, max: u32, has: u32) -> Self {
@@ -432,6 +451,8 @@ fn resource_name(resource: Resource) -> &'static str {
     match resource {
         Resource::Organization => "organization",
         Resource::ApiKey => "API key",
+        Resource::Package => "package",
+        Resource::SeasonTicket => "season ticket",
         Resource::Venue => "venue",
         Resource::Plan => "seating plan",
         Resource::Event => "event",

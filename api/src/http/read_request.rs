@@ -178,6 +178,8 @@ from_path!(
     booking::ids::CreditId,
     booking::ids::CustomerId,
     booking::ids::WebhookId,
+    booking::ids::PackageId,
+    booking::ids::SeasonTicketId,
     u32,
     u64,
     String

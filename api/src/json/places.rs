@@ -182,7 +182,8 @@ pub(crate) fn total(places: &PricedPlaces) -> MoneyJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Reduction)]
 pub(crate) struct ReductionJson {
-    /// `voucher`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason as `other`.
+    /// `voucher`, `package`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason
+    /// as `other`.
     reason: &'static str,
     /// The code of a voucher.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -245,6 +246,7 @@ pub(crate) fn receipt_of_parts<'a>(
 const fn reason_name(reason: Reason) -> &'static str {
     match reason {
         Reason::Code(_) => "voucher",
+        Reason::Package => "package",
         Reason::FreePlace => "free_places",
         Reason::Cap(CapReason::WaivedDifference) => "waived_difference",
         Reason::Cap(CapReason::PricePromise) => "price_promise",

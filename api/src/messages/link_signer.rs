@@ -2,8 +2,9 @@
 
 use booking::ids::{CustomerId, EntryId, HoldId, LinkId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
-use booking::selling::orders::{Order, Ticket};
+use booking::selling::orders::Order;
 use composer::LinkSigner;
+use documents::ticket::Printable;
 
 use crate::http::tokens::Tokens;
 use crate::selling::queues::tickets;
@@ -18,8 +19,8 @@ impl LinkSigner for Tokens {
         self.ticket(ticket, generation)
     }
 
-    fn ticket_code(&self, key: u16, order: &Order, ticket: &Ticket) -> Option<String> {
-        sign(self, key, order, ticket)
+    fn ticket_code(&self, key: u16, order: &Order, printable: Printable) -> Option<String> {
+        sign(self, key, order, printable)
     }
 
     fn account_token(&self, link: LinkId) -> String {

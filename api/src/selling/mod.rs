@@ -1,5 +1,5 @@
 //! Selling tickets and admitting their holders: availability and the live feed, queues, holds, reservations, promo
-//! codes, orders, waitlists, tickets, wallet passes and scans. Also the widget, and orders imported from
+//! codes, orders, packages, waitlists, tickets, wallet passes and scans. Also the widget, and orders imported from
 //! other systems.
 
 pub(crate) mod availability;
@@ -9,6 +9,7 @@ pub(crate) mod holds;
 pub(crate) mod imports;
 pub(crate) mod live;
 pub(crate) mod orders;
+pub(crate) mod packages;
 pub(crate) mod promo_codes;
 pub(crate) mod promoter;
 pub(crate) mod queues;
@@ -22,6 +23,8 @@ pub(crate) mod widget;
 use documents::fonts::Fonts;
 use std::sync::Arc;
 
+use axum::body::Bytes;
+use booking::ids::{PackageId, ShowtimeId};
 use raft::Cluster;
 
 use crate::config::Config;
@@ -30,18 +33,21 @@ use crate::http::client_address::AddressLimiter;
 use crate::http::error::Error;
 use live::Hub;
 use queues::WaitingRoom;
-use seats::SnapshotCache;
+use seats::{Encodings, SnapshotCache};
 
 /// The queue length for printing tickets and invoices; when the queue is full, requests fail with 429. Each job takes a
 /// few milliseconds and a few KB.
 const PRINT_QUEUE_MAX: usize = 200;
 const ORDER_QUEUE_MAX: usize = 500;
+const PACKAGE_QUEUE_MAX: usize = 500;
 
 pub(crate) struct SellingState {
     pub(crate) hub: Arc<Hub>,
     /// Open WebSockets per IP address.
     sockets: Arc<AddressLimiter>,
-    snapshots: SnapshotCache,
+    snapshots: SnapshotCache<ShowtimeId, Encodings>,
+    package_snapshots: SnapshotCache<PackageId, Bytes>,
+    package_pool: BlockingPool,
     waiting_room: WaitingRoom,
     order_index: Arc<orders::index::SharedOrderIndex>,
     order_pool: BlockingPool,
@@ -55,6 +61,8 @@ impl SellingState {
             hub: Hub::new(cluster, config.sockets_max, config.live_threads).map_err(Error::Threads)?,
             sockets: AddressLimiter::new(config.sockets_per_address),
             snapshots: SnapshotCache::default(),
+            package_snapshots: SnapshotCache::default(),
+            package_pool: BlockingPool::new("seat maps of packages", PACKAGE_QUEUE_MAX),
             waiting_room: WaitingRoom::default(),
             order_index: Arc::default(),
             order_pool: BlockingPool::new("searches for orders", ORDER_QUEUE_MAX),

@@ -32,7 +32,7 @@ use crate::app::App;
 use crate::catalogue::visibility;
 use crate::http::headers;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, ConsistencyQuery, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
 
 /// How long a cached snapshot is served.
@@ -54,11 +54,22 @@ pub(crate) struct SeatsJson<'a> {
     states: &'a str,
 }
 
-/// The seat states at one log index, encoded in both formats.
+/// The seat states at one log index.
 #[derive(Clone)]
-struct Snapshot {
-    index: u64,
+pub(super) struct Snapshot<B> {
+    pub(super) index: u64,
     created_at: Instant,
+    pub(super) body: B,
+}
+
+impl<B> Snapshot<B> {
+    pub(super) fn new(index: u64, body: B) -> Self {
+        Self { index, created_at: Instant::now(), body }
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Encodings {
     json: Bytes,
     packed: Bytes,
 }
@@ -75,25 +86,30 @@ pub fn packed(index: u64, epoch: u64, states: &[u8]) -> Bytes {
     bytes.into()
 }
 
-fn snapshot(inventory: &Inventory, index: u64, epoch: u64) -> Result<Snapshot, Problem> {
+fn snapshot(inventory: &Inventory, index: u64, epoch: u64) -> Result<Snapshot<Encodings>, Problem> {
     let states: Vec<u8> = inventory.seats().map(|cell| cell.state() as u8).collect();
     let digits: String = states.iter().map(|state| char::from(b'0' + state)).collect();
     let json =
         serde_json::to_vec(&SeatsJson { index, epoch, states: &digits }).map_err(|_| Kind::Internal.problem())?;
-    Ok(Snapshot { index, created_at: Instant::now(), json: json.into(), packed: packed(index, epoch, &states) })
+    Ok(Snapshot::new(index, Encodings { json: json.into(), packed: packed(index, epoch, &states) }))
 }
 
-/// A cache of each showtime's latest snapshot.
-#[derive(Default)]
-pub(crate) struct SnapshotCache(Mutex<BTreeMap<ShowtimeId, Snapshot>>);
+/// A cache of the latest snapshot of each showtime or package.
+pub(super) struct SnapshotCache<K, B>(Mutex<BTreeMap<K, Snapshot<B>>>);
 
-impl SnapshotCache {
-    fn get(&self, id: ShowtimeId, min_index: u64) -> Option<Snapshot> {
+impl<K, B> Default for SnapshotCache<K, B> {
+    fn default() -> Self {
+        Self(Mutex::default())
+    }
+}
+
+impl<K: Ord + Copy, B: Clone> SnapshotCache<K, B> {
+    pub(super) fn get(&self, id: K, min_index: u64) -> Option<Snapshot<B>> {
         let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         all.get(&id).filter(|s| s.index >= min_index && s.created_at.elapsed() <= CACHE_TTL).cloned()
     }
 
-    fn insert(&self, id: ShowtimeId, snapshot: &Snapshot) {
+    pub(super) fn insert(&self, id: K, snapshot: &Snapshot<B>) {
         let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if all.len() >= CACHED_SHOWTIMES_MAX && !all.contains_key(&id) {
             all.retain(|_, s| s.created_at.elapsed() <= CACHE_TTL);
@@ -103,6 +119,16 @@ impl SnapshotCache {
         }
         all.insert(id, snapshot.clone());
     }
+}
+
+/// The oldest log index that the snapshot for a request may have.
+pub(super) async fn required_index(app: &App, request: &ReadRequest) -> Result<u64, Problem> {
+    let consistency = request.consistency(Consistency::Local)?;
+    ensure_consistency(app, consistency).await?;
+    Ok(match consistency {
+        Consistency::Linearizable => app.cluster.applied(),
+        Consistency::Local => headers::min_index(&request.headers)?.unwrap_or(0),
+    })
 }
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/seats", tag = "Availability",
@@ -124,13 +150,7 @@ pub(crate) async fn read(
     if !json && !request.accepts(PACKED_MEDIA_TYPE) {
         return Err(Kind::NotAcceptable.problem());
     }
-    let query: ConsistencyQuery = request.query()?;
-    let consistency = query.consistency.unwrap_or(Consistency::Local);
-    ensure_consistency(&app, consistency).await?;
-    let min_index = match consistency {
-        Consistency::Linearizable => app.cluster.applied(),
-        Consistency::Local => headers::min_index(&request.headers)?.unwrap_or(0),
-    };
+    let min_index = required_index(&app, &request).await?;
     let (inventory, index, epoch) = {
         let state = app.cluster.state();
         let missing = || Kind::NotFound.problem();
@@ -147,9 +167,9 @@ pub(crate) async fn read(
     };
     let etag = |format_code: &str| format!("\"{epoch}-{}-{format_code}\"", snapshot.index);
     let response = if json {
-        ApiResponse::bytes("application/json", snapshot.json.clone()).with_etag(etag("j"), "no-cache")
+        ApiResponse::bytes("application/json", snapshot.body.json.clone()).with_etag(etag("j"), "no-cache")
     } else {
-        ApiResponse::bytes(PACKED_MEDIA_TYPE, snapshot.packed.clone()).with_etag(etag("p"), "no-cache")
+        ApiResponse::bytes(PACKED_MEDIA_TYPE, snapshot.body.packed.clone()).with_etag(etag("p"), "no-cache")
     };
     Ok(response.at_index(snapshot.index))
 }

@@ -213,3 +213,15 @@ async fn the_page_of_a_running_payment_is_left_out() {
     let exported = &json(&files, "orders.json")[0];
     assert_eq!((&exported["id"], exported["payments"][0].get("page")), (&order["id"], None));
 }
+
+#[tokio::test]
+async fn it_has_packages_and_season_tickets_without_their_cards() {
+    let node = Node::start().await;
+    let season = crate::selling::packages::Season::create(&node, &Fixture::build(&node).await).await;
+    let (_, own) = season.sell(&node, &["1-1"]).await;
+    let files = unzip(node.staff("GET", &path_of(&organization(&node).await), &Value::Null).await.body);
+    assert_eq!(json(&files, "subscriptions.json")[0]["name"], "Mondays");
+    let exported = &json(&files, "season-tickets.json")[0];
+    assert_eq!((&exported["id"], &exported["evenings"]), (&own["id"], &own["evenings"]));
+    assert_eq!(exported["card"]["code"], Value::Null);
+}

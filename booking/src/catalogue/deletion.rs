@@ -28,10 +28,13 @@ pub(crate) fn delete_showtime(state: &mut State, cx: &mut Context, c: &DeleteSho
     Ok(())
 }
 
-/// The reason why a showtime cannot be deleted, if any: it has orders, active holds or waitlist entries.
+/// The reason why a showtime cannot be deleted, if any: it has orders, a package, active holds or waitlist entries.
 fn deletion_conflict(state: &State, id: ShowtimeId) -> Option<Conflict> {
     if state.count_orders(id) > 0 {
         return Some(Conflict::ShowtimeHasOrders);
+    }
+    if state.packages_with(id).next().is_some() {
+        return Some(Conflict::ShowtimeInPackage);
     }
     if state.active_holds(id).next().is_some() {
         return Some(Conflict::ShowtimeHasHolds);

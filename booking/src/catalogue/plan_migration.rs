@@ -5,6 +5,7 @@
 //! versions. Such a seat, or one whose id is gone, is matched by section, row and number, provided that these are
 //! unique in both plans. Areas are matched by id, or likewise by name. Two places are never mapped to the same one.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -72,8 +73,34 @@ fn unique_by_key<K: Ord, V>(named: impl Iterator<Item = (K, V)>) -> BTreeMap<K, 
 }
 
 /// The seats of `plan` that have no match by id in `other`, keyed by label. An ambiguous label maps to `None`.
-fn by_label<'a>(plan: &'a Plan, other: &Plan) -> BTreeMap<Label<'a>, Option<u32>> {
+fn by_label<'a>(plan: &'a Plan, other: &Plan) -> ByLabel<'a> {
     unique_by_key((0..).zip(&plan.seats).filter(|(_, s)| by_id(other, s).is_none()).map(|(n, s)| (label(plan, s), n)))
+}
+
+type ByLabel<'a> = BTreeMap<Label<'a>, Option<u32>>;
+
+/// Finds the seats of one plan in another plan of the same venue: by id, or else by label.
+#[derive(Debug)]
+pub(crate) struct SeatMatcher<'a> {
+    from: &'a Plan,
+    to: &'a Plan,
+    labels: OnceCell<(ByLabel<'a>, ByLabel<'a>)>,
+}
+
+impl<'a> SeatMatcher<'a> {
+    pub(crate) const fn new(from: &'a Plan, to: &'a Plan) -> Self {
+        Self { from, to, labels: OnceCell::new() }
+    }
+
+    pub(crate) fn find(&self, number: u32) -> Option<u32> {
+        let Self { from, to, .. } = *self;
+        let seat = from.seats.get(number as usize)?;
+        by_id(to, seat).or_else(|| {
+            let (old, new) = self.labels.get_or_init(|| (by_label(from, to), by_label(to, from)));
+            let name = label(from, seat);
+            old.get(&name).copied().flatten().and(new.get(&name).copied().flatten())
+        })
+    }
 }
 
 impl PlanMigration {
@@ -81,17 +108,11 @@ impl PlanMigration {
     pub fn new(inventory: &Inventory, plan: &Plan, tiers: CategoryTiers<'_>) -> Self {
         let before = inventory.plan();
         let mut migration = Self::default();
-        let mut labels = None;
+        let matcher = SeatMatcher::new(before, plan);
         let used = (0..).zip(inventory.seats()).filter(|(_, cell)| cell.state() != PlaceState::Free);
         for (number, _) in used {
             let Some(seat) = before.seats.get(number as usize) else { continue };
-            let found = by_id(plan, seat).or_else(|| {
-                let (old_by_name, new_by_name) =
-                    labels.get_or_insert_with(|| (by_label(before, plan), by_label(plan, before)));
-                let name = label(before, seat);
-                old_by_name.get(&name).copied().flatten().and(new_by_name.get(&name).copied().flatten())
-            });
-            let Some(found) = found else {
+            let Some(found) = matcher.find(number) else {
                 migration.lost.push(number);
                 continue;
             };

@@ -71,9 +71,9 @@ fn reprice(state: &mut State, cx: &mut Context, id: ShowtimeId, new: &Arc<Prices
     state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| showtime.prices_version = number + 1);
 }
 
-/// Stores the prices of imported tickets among the showtime's former prices, unless they are there already. Their
+/// Stores prices that the showtime never had, such as those of imported tickets, unless they are there already. Their
 /// version numbers count down from `u32::MAX`. Returns the number and the prices.
-pub(crate) fn store_imported_prices(
+pub(crate) fn store_other_prices(
     state: &mut State,
     cx: &mut Context,
     showtime: ShowtimeId,

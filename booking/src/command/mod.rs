@@ -81,11 +81,12 @@ pub use payloads::months::{CloseMonth, SetAccounting};
 pub use payloads::orders::{
     CancelOrder, GivenAnswer, Pay, PayRest, PaymentEvent, PlaceOrder, RefundEvent, RefundOrder, RefundShowtime,
     ReportPayment, ReportRefund, ReportTaskError, Reseat, ResolveTask, RetryTask, ScanTicket, TransferHeldTicket,
-    TransferTicket, UpdateOrder,
+    TransferTicket, UndoTransfer, UpdateOrder,
 };
 pub use payloads::organizations::{
     CreateApiKey, CreateOrganization, RevokeApiKey, RotateTicketKey, SetSites, UpdateOrganization,
 };
+pub use payloads::packages::{CreatePackage, DeletePackage, HoldPackage, ReplaceCard, SetSeasonTicket, UpdatePackage};
 pub use payloads::privacy::{EraseBuyer, SetRetention};
 pub use payloads::queues::{AskQueueLink, JoinQueue, Joiner, MoveQueue, SetQueue};
 pub use payloads::time::SetTime;

@@ -23,6 +23,7 @@ use crate::integrations::webhooks::Webhook;
 use crate::selling::door::Scanned;
 use crate::selling::holds::Hold;
 use crate::selling::orders::Order;
+use crate::selling::packages::Package;
 use crate::selling::promo_codes::Voucher;
 use crate::selling::queues::JoinOutcome;
 use crate::selling::reservations::Reservation;
@@ -114,6 +115,7 @@ pub enum Reply {
     Webhook(Arc<Webhook>),
     Customer(CustomerId),
     ImportedCustomers(Box<[RowOutcome]>),
+    Package(Arc<Package>),
 }
 
 /// A type that a rule returns. It maps to one or more variants of [`Reply`].
@@ -170,6 +172,7 @@ reply_types! {
     Box<Scanned>: [value] = [Scanned(value)];
     Box<[JoinOutcome]>: [value] = [Joined(value)];
     CreditImportTotals: [value] = [Credits(value)];
+    Arc<Package>: [value] = [Package(value)];
     Arc<Venue>: [value] = [Venue(value)];
     Arc<Event>: [value] = [Event(value)];
     Arc<Showtime>: [value] = [Showtime(value)];

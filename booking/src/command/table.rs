@@ -51,13 +51,14 @@ use crate::operations::{backups, certificates};
 use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS,
-    LOST_CHANGES, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES, NAMED_CREDIT, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES,
-    RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS,
+    LOST_CHANGES, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES, NAMED_CREDIT, PACKAGES, PRICE_DEFAULTS, PROMOTER_LINKS,
+    QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS,
     WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::holds::{self, Hold};
 use crate::selling::orders::{self, Order};
+use crate::selling::packages::{self, Package};
 use crate::selling::promo_codes::{self, Voucher};
 use crate::selling::queues::{self, JoinOutcome};
 use crate::selling::waitlist::{self, Entry, Waitlist};
@@ -1291,5 +1292,51 @@ commands! {
         since: AUDITED_EXPORTS, priority: New, weight: 1,
         audit: drafts::export_reported(c),
         lost: Harmless,
+    }
+    186 CreatePackage(Box<CreatePackage>) -> Arc<Package> {
+        rule: packages::create(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::PackageCreated, c.id).named(&c.details.name),
+        lost: Counted(T::Programme),
+    }
+    187 UpdatePackage(Box<UpdatePackage>) -> Arc<Package> {
+        rule: packages::update(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::PackageChanged, c.id).named(&c.details.name),
+        lost: Counted(T::Programme),
+    }
+    188 DeletePackage(DeletePackage) -> () {
+        rule: packages::delete(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::PackageDeleted, c.id).named(state.package_name(c.id)),
+        lost: Counted(T::Programme),
+    }
+    /// Holds the same places on all remaining dates of a package, and replies with the hold of the first.
+    189 HoldPackage(Box<HoldPackage>) -> Arc<Hold> {
+        rule: packages::holding::hold(state, cx, actor, c)?,
+        since: PACKAGES, priority: New, weight: 64,
+        audit: drafts::hold_overridden(&c.wanted),
+        lost: Harmless,
+    }
+    /// Gives a season ticket a new card, and voids the old one.
+    190 ReplaceCard(ReplaceCard) -> () {
+        rule: packages::season_tickets::replace_card(state, cx, c)?,
+        since: PACKAGES, priority: InProgress, weight: 4,
+        audit: entry(c.organization?, A::CardReplaced, c.id),
+        lost: Repeated(T::TicketCodes),
+    }
+    /// Ends a season ticket, or brings it back.
+    191 SetSeasonTicket(SetSeasonTicket) -> () {
+        rule: packages::season_tickets::set(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: 4,
+        audit: entry(c.organization, if c.is_ended { A::SeasonTicketEnded } else { A::SeasonTicketReinstated }, c.id),
+        lost: Counted(T::OrderDetails),
+    }
+    /// Gives a transferred ticket back to its buyer.
+    192 UndoTransfer(UndoTransfer) -> Arc<Order> {
+        rule: door::undo_transfer(state, cx, actor, c)?,
+        since: PACKAGES, priority: InProgress, weight: 1,
+        audit: entry(c.organization?, A::TransferUndone, c.ticket),
+        lost: Repeated(T::TicketCodes),
     }
 }

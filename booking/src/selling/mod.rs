@@ -4,6 +4,7 @@
 //! - `best_available/`, `orphans`: choosing the best seats, and avoiding single empty seats
 //! - `holds/`, `reservations`, `orders/`: places that are kept until a deadline, kept under a name, and sold
 //! - `exchanges/`: swapping tickets for others within an order
+//! - `packages/`: showtimes that are sold together, and the season tickets for them
 //! - `promo_codes/`: codes that lower prices or unlock places; the API and the types call them vouchers
 //! - `queues/`, `waitlist/`: the waiting room of a busy on-sale; people who wait for returned seats
 //! - `door/`, `wallets`: scans and ticket transfers; passes in Apple Wallet and Google Wallet
@@ -24,6 +25,7 @@ pub mod imports;
 pub mod inventory;
 pub mod orders;
 pub(crate) mod orphans;
+pub mod packages;
 pub mod promo_codes;
 pub mod queues;
 pub mod reservations;

@@ -147,6 +147,7 @@ impl Reserve {
 /// Checks that a hold can be reserved, and returns its deadline.
 fn deadline_ms(state: &State, c: &Reserve, hold: &Hold, now_ms: u64) -> Result<u64, Rejection> {
     hold.check_usable_for(None)?;
+    hold.check_single()?;
     let showtime = state.showtime(hold.showtime).ok_or(Rejection::NotFound(Resource::Showtime))?;
     if showtime.details.state == ShowtimeState::Cancelled {
         return Err(Rejection::NotOnSale { from_ms: None });

@@ -14,13 +14,14 @@ use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource};
 use crate::command::{ChangePass, ChangeWallet, PassChange, WalletChange, text};
 use crate::finance::merchants::Sealed;
-use crate::ids::{OrganizationId, ShowtimeId, TicketId};
-use crate::limits;
+use crate::ids::{OrganizationId, SeasonTicketId, ShowtimeId, TicketId};
 use crate::selling::orders::{Order, Ticket};
+use crate::selling::packages::SeasonTicket;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::digest;
 use crate::store::table::{Index, Table, owner};
+use crate::{Added, limits};
 
 /// A wallet provider. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -62,15 +63,26 @@ pub struct Wallet {
 /// Identifies one generation of a ticket. The next holder gets another serial, so an old pass never shows the new code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Serial {
+    /// For a card, the number of its season ticket.
     pub ticket: TicketId,
     pub generation: u16,
 }
 
 impl Serial {
-    /// Whether the ticket is valid and still in this generation.
-    pub fn admits(self, ticket: &Ticket) -> bool {
-        ticket.is_valid() && ticket.generation == self.generation
+    pub fn of_card(card: &SeasonTicket) -> Self {
+        Self { ticket: TicketId(card.seat.id.0), generation: card.card_generation }
     }
+}
+
+/// What a pass shows.
+#[derive(Debug)]
+pub struct PassSubject<'a> {
+    pub order: &'a Arc<Order>,
+    /// For a card, the ticket of the next evening.
+    pub ticket: &'a Ticket,
+    pub card: Option<&'a Arc<SeasonTicket>>,
+    /// False if the pass is void.
+    pub admits: bool,
 }
 
 /// Identifies a pass on one device or platform.
@@ -100,6 +112,8 @@ pub struct Pass {
     pub pushed_at_ms: u64,
     /// When the pass is purged, unless its showtime has been moved to a later date.
     pub kept_until_ms: u64,
+    /// For a card with evenings to come: when to look for the next one.
+    pub shown_until_ms: Added<u64, 11>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -115,16 +129,20 @@ pub(crate) struct PassIndex {
     showtimes: ChunkMap<(OrganizationId, ShowtimeId, PassId), ()>,
     devices: ChunkMap<(u128, PassId), ()>,
     ends: ChunkMap<(u64, PassId), ()>,
+    cards: ChunkMap<(u64, PassId), ()>,
 }
 
 impl Index<Pass> for PassIndex {
-    type Entry = (PassId, OrganizationId, ShowtimeId, u64);
+    type Entry = (PassId, OrganizationId, ShowtimeId, u64, Option<u64>);
 
     fn entry(id: PassId, pass: &Arc<Pass>) -> Self::Entry {
-        (id, pass.organization, pass.showtime, pass.kept_until_ms)
+        (id, pass.organization, pass.showtime, pass.kept_until_ms, *pass.shown_until_ms)
     }
 
-    fn set(&mut self, &(id, organization, showtime, until_ms): &Self::Entry, present: bool) {
+    fn set(&mut self, &(id, organization, showtime, until_ms, shown_until_ms): &Self::Entry, present: bool) {
+        if let Some(at_ms) = shown_until_ms {
+            self.cards.set((at_ms, id), (), present);
+        }
         self.showtimes.set((organization, showtime, id), (), present);
         self.ends.set((until_ms, id), (), present);
         if id.platform == Platform::Apple {
@@ -185,10 +203,9 @@ pub(crate) fn change_pass(state: &mut State, cx: &mut Context, c: &ChangePass) -
 
 fn add(state: &mut State, cx: &mut Context, id: PassId, push_token: &str) -> Result<(), Rejection> {
     text::at_most("pushToken", push_token, limits::PUSH_TOKEN_CHARS_MAX)?;
-    let found = state.order_of_ticket(id.serial.ticket).and_then(|order| {
-        let part = order.parts.get(usize::from(order.current_ticket(id.serial.ticket)?.part))?;
-        Some((order.organization, part.showtime))
-    });
+    let found = state
+        .pass_subject(id.serial)
+        .and_then(|PassSubject { order, ticket, .. }| Some((order.organization, order.part_of(ticket)?.showtime)));
     let (organization, showtime) = found.ok_or(Rejection::NotFound(Resource::Ticket))?;
     let is_other_device = |other: &PassId| (other.serial, other.platform) == (id.serial, id.platform) && *other != id;
     let others = state.passes_of_ticket(id.serial.ticket).filter(is_other_device).count();
@@ -201,10 +218,46 @@ fn add(state: &mut State, cx: &mut Context, id: PassId, push_token: &str) -> Res
         pushed_hash: None,
         pushed_at_ms: 0,
         kept_until_ms,
+        shown_until_ms: Added(None),
     };
     state.wallets.passes.insert(&mut cx.journal, id, Arc::new(pass));
-    cx.changes.push(Change::PassDue(id));
+    show_next_evening(state, cx, id);
     Ok(())
+}
+
+/// Files a card under its next evening, and has any pass checked for an update.
+fn show_next_evening(state: &mut State, cx: &mut Context, id: PassId) {
+    let subject = state.pass_subject(id.serial).filter(|subject| subject.card.is_some() && subject.admits);
+    let next = subject.and_then(|subject| state.showtime_of(subject.order, subject.ticket).ok());
+    // An evening may be moved or cancelled meanwhile, so a card is looked at every day.
+    let until_ms = next.map(|next| next.shown_until_ms()).filter(|until_ms| *until_ms > cx.now_ms);
+    let (next, until_ms) =
+        (next.map(|next| next.id), until_ms.map(|until_ms| until_ms.min(cx.now_ms + limits::DAY_MS)));
+    if next.is_some() || state.pass(id).is_some_and(|pass| pass.shown_until_ms.is_some()) {
+        state.wallets.passes.update(&mut cx.journal, id, |pass| {
+            (pass.showtime, *pass.shown_until_ms) = (next.unwrap_or(pass.showtime), until_ms);
+        });
+    }
+    cx.changes.push(Change::PassDue(id));
+}
+
+/// Updates the passes of a season ticket whose card or evenings have changed.
+pub(crate) fn follow_card(state: &mut State, cx: &mut Context, id: SeasonTicketId) {
+    for pass in state.passes_of_ticket(TicketId(id.0)).collect::<Vec<_>>() {
+        show_next_evening(state, cx, pass);
+    }
+}
+
+pub(crate) fn next_due_ms(state: &State) -> Option<u64> {
+    state.wallets.passes.index().cards.first().map(|((at_ms, _), ())| *at_ms)
+}
+
+/// Moves cards on to their next evening.
+pub(crate) fn tick(state: &mut State, cx: &mut Context) {
+    let due = state.wallets.passes.index().cards.iter().take_while(|((at_ms, _), ())| *at_ms <= cx.now_ms);
+    for id in due.take(limits::CARDS_PER_TICK_MAX).map(|((_, id), ())| *id).collect::<Vec<_>>() {
+        show_next_evening(state, cx, id);
+    }
 }
 
 /// Files the passes of exchanged tickets under their new showtimes.
@@ -290,6 +343,21 @@ impl State {
         from.map(|((_, id), ())| *id).take_while(move |id| id.device == device)
     }
 
+    /// `None` if the ticket or the season ticket no longer exists.
+    pub fn pass_subject(&self, serial: Serial) -> Option<PassSubject<'_>> {
+        let Some(card) = self.season_ticket(SeasonTicketId(serial.ticket.0)) else {
+            let order = self.order_of_ticket(serial.ticket)?;
+            let ticket = order.current_ticket(serial.ticket)?;
+            let admits = ticket.is_valid() && ticket.generation == serial.generation;
+            return Some(PassSubject { order, ticket, card: None, admits });
+        };
+        let order = self.order(card.order)?;
+        let next = self.next_card_ticket(order, card.seat.id, self.now_ms());
+        let next = next.filter(|_| card.card_generation == serial.generation);
+        let ticket = next.or_else(|| order.tickets_of(card.seat.id).next())?;
+        Some(PassSubject { order, ticket, card: Some(card), admits: next.is_some() })
+    }
+
     /// The pass and its current content hash, if the pass is out of date.
     pub fn outdated_pass(&self, id: PassId) -> Option<(&Arc<Pass>, u64)> {
         let pass = self.pass(id)?;
@@ -299,13 +367,13 @@ impl State {
     /// A hash of everything that a pass shows. `None` if there are no credentials or the order no longer exists.
     fn content_hash(&self, id: PassId, pass: &Pass) -> Option<u64> {
         let wallet = self.wallet(WalletId { organization: pass.organization, platform: id.platform })?;
-        let order = self.order_of_ticket(id.serial.ticket)?;
-        let ticket = order.current_ticket(id.serial.ticket)?;
-        if !id.serial.admits(ticket) {
+        let PassSubject { order, ticket, card, admits } = self.pass_subject(id.serial)?;
+        if !admits {
             // A void pass must not show later changes to the ticket.
             return Some(0);
         }
-        let (organization, showtime) = (self.organization(pass.organization)?, self.showtime(pass.showtime)?);
+        let showtime = if card.is_some() { order.part_of(ticket)?.showtime } else { pass.showtime };
+        let (organization, showtime) = (self.organization(pass.organization)?, self.showtime(showtime)?);
         let details = &showtime.details;
         let called_off =
             Some(details.state).filter(|state| matches!(state, ShowtimeState::Cancelled | ShowtimeState::Postponed));
@@ -318,7 +386,8 @@ impl State {
         ));
         let language = order.buyer.language.as_deref().and_then(|tag| tag.split('-').next());
         let translations = organization.brand.translations.as_ref().and_then(|all| all.get(language.unwrap_or("en")));
+        let package = card.map_or(0, |card| digest::hash(self.package_name(card.seat.package)));
         // An exchange may change nothing but the code.
-        Some((hash ^ translations.map_or(0, digest::hash) ^ ticket.id.0 ^ id.serial.ticket.0) as u64)
+        Some((hash ^ package ^ translations.map_or(0, digest::hash) ^ ticket.id.0 ^ id.serial.ticket.0) as u64)
     }
 }

@@ -34,7 +34,7 @@ use crate::selling::waitlist::Waitlists;
 use crate::selling::waitlist::allocation::{self, FreedPlaces};
 use crate::selling::waitlist::extra_dates::ExtraDates;
 use crate::selling::wallets::{self, Wallets};
-use crate::selling::{imports, inventory, promo_codes, reservations, widget};
+use crate::selling::{imports, inventory, packages, promo_codes, reservations, widget};
 use crate::store::digest::Digest;
 use crate::store::legacy::records::{self as legacy, DigestOffset, SideTables};
 use crate::store::record::RecordKey;
@@ -120,6 +120,7 @@ pub struct State {
     pub(crate) holds: holds::Holds,
     pub(crate) reservations: reservations::Reservations,
     pub(crate) orders: orders::Orders,
+    pub(crate) packages: packages::Packages,
     pub(crate) customers: customers::Customers,
     pub(crate) vouchers: promo_codes::Vouchers,
     pub(crate) imports: imports::Imports,
@@ -331,7 +332,11 @@ impl State {
 fn idempotency_expiry(command: &Command, reply: &Result<Reply, Rejection>, now_ms: u64) -> (u64, bool) {
     let is_hold = matches!(
         command,
-        Command::PlaceHold(_) | Command::ChangeHold(_) | Command::ExtendHold(_) | Command::ReleaseHold(_)
+        Command::PlaceHold(_)
+            | Command::HoldPackage(_)
+            | Command::ChangeHold(_)
+            | Command::ExtendHold(_)
+            | Command::ReleaseHold(_)
     );
     if !is_hold {
         return (now_ms + limits::IDEMPOTENCY_MS, true);

@@ -8,7 +8,7 @@ use crate::finance::refunds;
 use crate::identity::privacy;
 use crate::messages::sale_alerts;
 use crate::selling::orders::booking_reference;
-use crate::selling::{holds, queues, reservations};
+use crate::selling::{holds, queues, reservations, wallets};
 use crate::store::record::RecordKey;
 use crate::time;
 
@@ -60,6 +60,7 @@ impl State {
             .chain(erasure.map(|due_ms| due_ms.max(paused_until_ms)))
             .chain(example::removal::next_ms(self))
             .chain(reservations::next_due_ms(self))
+            .chain(wallets::next_due_ms(self))
             .chain(schedule::next_ms(self))
             .chain(reminders::next_ms(self))
             .chain(crate::catalogue::changes::pending::next_ms(self))

@@ -16,13 +16,15 @@ use crate::finance::{bank_transfers, books, lost_sales, merchants, tasks};
 use crate::identity::{accounts, api_keys, audit, openid, organizations, privacy};
 use crate::ids::{
     BlockId, ChangeEventId, ClientId, CreditId, CustomerId, EntryId, EventId, GiftId, GrantId, HoldId, ImageId, KeyId,
-    LinkId, MailingId, MessageId, OrderId, OrganizationId, PlanId, SessionId, ShowtimeId, SigningKeyId, TaskId, TillId,
-    UserId, VenueId, VoucherId, WebhookId,
+    LinkId, MailingId, MessageId, OrderId, OrganizationId, PackageId, PlanId, SeasonTicketId, SessionId, ShowtimeId,
+    SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId, WebhookId,
 };
 use crate::integrations::{change_feed, webhooks};
 use crate::messages::{self, contacts, mailings, sale_alerts};
 use crate::operations::{archive, backups, certificates};
-use crate::selling::{holds, imports, inventory, orders, promo_codes, queues, reservations, waitlist, wallets, widget};
+use crate::selling::{
+    holds, imports, inventory, orders, packages, promo_codes, queues, reservations, waitlist, wallets, widget,
+};
 use crate::state::{Meta, State};
 use crate::store::digest::Digest;
 use crate::store::legacy::records as legacy;
@@ -307,4 +309,6 @@ records! {
     ArchivedGift(id: GiftId) => archive: archive::ArchivedGift,
     ArchiveGap(id: archive::SegmentId) => archive: archive::ArchiveGap,
     KeptRefusals(organization: OrganizationId, key: u128) => customers: customers::refusals::KeptRefusals,
+    Package(id: PackageId) => packages: packages::Package,
+    SeasonTicket(id: SeasonTicketId) => packages: packages::SeasonTicket,
 }

@@ -11,7 +11,7 @@ use crate::identity::privacy;
 use crate::messages::{self, mailings, sale_alerts};
 use crate::selling::orders::booking_reference;
 use crate::selling::waitlist::{inviting, joining};
-use crate::selling::{holds, queues, reservations};
+use crate::selling::{holds, queues, reservations, wallets};
 use crate::state::{Context, State};
 use crate::{customers, time};
 
@@ -35,6 +35,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
         }
         example::removal::tick(state, cx);
         reservations::tick(state, cx);
+        wallets::tick(state, cx);
         order_postings::continue_backfill(state, cx);
         booking_reference::tick(state, cx);
         customers::linking::tick(state, cx);

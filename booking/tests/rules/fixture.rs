@@ -19,6 +19,7 @@ use booking::ids::{
 };
 use booking::selling::exchanges::{ExchangeRule, LowerPrice};
 use booking::selling::orders::Buyer;
+use booking::selling::packages::{PackageDetails, PackagePrice, PackageState};
 use booking::{Actor, Added, Applied, Command, Idempotency, Position, Proposal, RULES_VERSION, Request, State};
 
 #[path = "archived_twin.rs"]
@@ -374,5 +375,22 @@ pub(crate) fn plain_order(id: OrderId, holds: Vec<HoldId>, buyer: Buyer, pay: Pa
         waiver: Added(None),
         customer: Added(None),
         consent: Added(None),
+    }
+}
+
+/// On sale, with one price of 100.00 for the tier `c`.
+pub(crate) fn package_details(showtimes: Vec<ShowtimeId>) -> PackageDetails {
+    PackageDetails {
+        name: "Season".into(),
+        description: "d".into(),
+        showtimes,
+        weights: [].into(),
+        currency: "EUR".parse().unwrap(),
+        prices: vec![PackagePrice { tier: "c".into(), ticket_type: None, name: "".into(), price: 10_000 }],
+        state: PackageState::OnSale,
+        on_sale_from_ms: None,
+        on_sale_until_ms: None,
+        exchanges: None,
+        allows_resale: true,
     }
 }

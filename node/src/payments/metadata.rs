@@ -158,9 +158,9 @@ mod fixture;
 #[cfg(not(feature = "fuzz"))]
 mod tests {
     use booking::Payload as _;
-    use booking::command::{CreateShowtime, Pay};
+    use booking::command::{CreatePackage, CreateShowtime, HoldPackage, Pay, PlaceHold};
     use booking::finance::lost_sales::contents::OrderContents;
-    use booking::ids::{EventId, HoldId, PaymentId, PlanId, ShowtimeId};
+    use booking::ids::{EventId, HoldId, PackageId, PaymentId, PlanId, ShowtimeId};
     use booking::limits::{HOLDS_PER_ORDER_MAX, PLACES_PER_ORDER_MAX};
     use booking::selling::orders::Buyer;
 
@@ -184,6 +184,26 @@ mod tests {
         let buyer = Buyer { name: "Ada".into(), email: "ada@example.org".into(), ..Buyer::default() };
         shop.must(fixture::plain_order(OrderId(1), holds, buyer, pay).into_command());
         shop.state.order(OrderId(1)).unwrap().online().unwrap().reference.as_deref().unwrap().clone()
+    }
+
+    #[test]
+    fn any_provider_has_room_for_four_season_tickets_of_sixty_dates() {
+        let (mut shop, plan) = (Fixture::new(), fixture::arena(PlanId(1)));
+        let id =
+            |nth: u64| OrderId::mint(nth, u128::from(nth).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835)).0;
+        let dates: Vec<_> = (1..=60).map(|nth| shop.open(id(nth), &plan)).collect();
+        let (package, mut details) = (PackageId(id(61)), fixture::package_details(dates.clone()));
+        details.prices[0].tier = shop.state.showtime(dates[0]).unwrap().details.prices.tiers[0].id.clone();
+        details.weights = dates.iter().copied().zip(100..).collect();
+        shop.must(CreatePackage { id: package, organization: SHOP, details }.into_command());
+        let wanted = PlaceHold { seats: vec![0, 1, 2, 3], ..fixture::empty_hold(id(62), dates[0], plan.id) };
+        shop.must(HoldPackage { package, wanted }.into_command());
+        let pay = Pay::Online { id: PaymentId(1), return_url: None, token: None };
+        let buyer = Buyer { name: "Ada".into(), email: "ada@example.org".into(), ..Buyer::default() };
+        shop.must(fixture::plain_order(OrderId(1), vec![HoldId(id(62))], buyer, pay).into_command());
+        let reference = shop.state.order(OrderId(1)).unwrap().online().unwrap().reference.as_deref().unwrap();
+        let metadata: Value = of_payment(OrderId(1), reference, Room::PROTOCOL).into_iter().collect();
+        assert_eq!(decode(&serde_json::json!({ "metadata": metadata })), reference.contents.0);
     }
 
     #[test]

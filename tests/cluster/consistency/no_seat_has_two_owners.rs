@@ -111,3 +111,43 @@ async fn an_area_is_not_oversold() {
     })
     .await;
 }
+
+/// For each seat, one buyer asks for a package while another, on another node, asks for its seventh evening.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_package_races_a_single_sale_for_its_seventh_evening() {
+    const SEATS: usize = 60;
+    let mut cluster = Cluster::start(Setup::nodes(3)).await;
+    let spec = FixtureSpec { rows: 3, seats_per_row: SEATS / 3, showtimes: 8, ..FixtureSpec::default() };
+    let stage = SalesFixture::create(&mut cluster, spec).await;
+    let prices = json!([{ "tier": "stalls", "price": { "amount": 28_000, "currency": "EUR" } }]);
+    let package = json!({ "name": "Eight", "showtimes": stage.showtimes, "prices": prices, "state": "on_sale" });
+    let package = cluster.call_as_staff(Call::post("/api/v1/packages", &package)).await.expect(201);
+    let (path, seventh) =
+        (format!("/api/v1/packages/{}/holds", package["id"].as_str().unwrap()), &package["showtimes"][6]);
+    let addresses: Vec<_> = cluster.nodes.iter().map(|n| n.http).collect();
+    cluster.settle().await;
+    let mut packages = 0;
+    for (nth, place) in stage.places.iter().enumerate() {
+        let whole = Call::post(&path, &json!({ "places": [place] })).idempotency_key(&unique_key());
+        let single = hold(seventh.as_str().unwrap(), &[place], &unique_key());
+        let (whole, single) = tokio::join!(
+            send_with_retries(addresses.clone(), nth, whole),
+            send_with_retries(addresses.clone(), nth + 1, single)
+        );
+        let (winner, loser) = if whole.status == 201 { (&whole, &single) } else { (&single, &whole) };
+        assert_eq!(
+            (winner.status, loser.status, loser.code().as_str()),
+            (201, 409, "seats-taken"),
+            "{}",
+            loser.summary()
+        );
+        packages += usize::from(whole.status == 201);
+    }
+    assert!((1..SEATS).contains(&packages), "each side wins sometimes: {packages}");
+    let index = cluster.settle().await;
+    for (number, showtime) in (1..=3).flat_map(|number| stage.showtimes.iter().map(move |one| (number, one))) {
+        let call = Call::get(&format!("/api/v1/showtimes/{showtime}/availability")).header("x-min-log-index", index);
+        let held = cluster.call(number, &call).await.unwrap().expect(200)["places"]["held"].take();
+        assert_eq!(held, if seventh == showtime { SEATS } else { packages }, "a package that lost holds nothing");
+    }
+}

@@ -56,6 +56,7 @@ mod queue;
 mod run;
 mod scenarios;
 mod staff;
+mod subscribers;
 mod time;
 mod trace;
 mod viewer;

@@ -22,6 +22,7 @@ use crate::network::address;
 use crate::provider::SimProvider;
 use crate::queue::QueueClient;
 use crate::staff::StaffClient;
+use crate::subscribers::SubscriberClient;
 use crate::trace::{SIMULATED_MS_COUNTER, Trace, TraceReport};
 use crate::waitlist::WaitlistClient;
 use crate::{archive, fixture, members};
@@ -58,8 +59,8 @@ pub fn run(options: RunOptions) -> TraceReport {
     run_with(options, false)
 }
 
-/// Like `run`, but adds a queue, a cashier, changes of holds and the archive. Those are left out of `run` so that seeds
-/// known to find bugs keep doing so.
+/// Like `run`, but adds a queue, a cashier, a package, changes of holds and the archive. Those are left out of `run` so
+/// that seeds known to find bugs keep doing so.
 pub fn run_extended(options: RunOptions) -> TraceReport {
     run_with(options, true)
 }
@@ -113,6 +114,7 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: 
         machines.tasks.spawn(Arc::clone(&past_sales).run(Arc::clone(&workload), Rng::new(options.seed, 8_000)));
         machines.tasks.spawn(QueueClient::new(&workload, Rng::new(options.seed, 5_000)).run());
         machines.tasks.spawn(Cashier::new(&workload, Rng::new(options.seed, 6_000)).run());
+        machines.tasks.spawn(SubscriberClient::new(&workload, Rng::new(options.seed, 9_000)).run());
         machines.tasks.spawn(archive::damage_files(
             Arc::clone(machines),
             Arc::clone(&workload),

@@ -3667,6 +3667,115 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/packages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List packages
+         * @description Those that are on sale or will be. Staff who name no `organization` get all of their own instead, drafts too. Oldest first.
+         */
+        get: operations["get_packages"];
+        put?: never;
+        /**
+         * Create a package
+         * @description Up to 60 showtimes that are sold together, with the same seat at each. To go on sale, their events must be published and they must not be drafts, but their own sales may open later.
+         */
+        post: operations["post_packages"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Preview a package
+         * @description Checks it and works out its shares, without storing anything.
+         */
+        post: operations["post_packages_preview"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/{package}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a package */
+        get: operations["get_packages_package"];
+        put?: never;
+        post?: never;
+        /**
+         * Delete a package
+         * @description Only while it has neither holds nor season tickets.
+         */
+        delete: operations["delete_packages_package"];
+        options?: never;
+        head?: never;
+        /**
+         * Update a package
+         * @description JSON merge patch. What has been held or sold keeps its price. `showtimes` cannot change once the package has holds or season tickets.
+         */
+        patch: operations["patch_packages_package"];
+        trace?: never;
+    };
+    "/api/v1/packages/{package}/holds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Hold seats for all dates
+         * @description All dates or none, on the plan of the package's `home`. The result is one hold, which is read, extended, released and ordered like any other, but cannot be changed or reserved. Its `package` shows any substitute seats. If one date is in the way, the 409 has its `showtime`.
+         */
+        post: operations["post_packages_package_holds"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/{package}/seats": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the seats that are free on every date
+         * @description On the plan of the package's `home`. To keep them current, subscribe to its showtimes on the live feed, and ask again after a frame. The response may be up to 250 ms old, but never older than `X-Min-Log-Index`. 409 `not-on-sale` if no date is left.
+         */
+        get: operations["get_packages_package_seats"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/payment-alerts": {
         parameters: {
             query?: never;
@@ -4059,6 +4168,90 @@ export interface paths {
         get: operations["get_search_suggestions"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/season-tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List season tickets
+         * @description Your organization's, oldest first. A buyer must name their `order`. With `order` and `Accept: application/pdf`, the order's cards in one file.
+         */
+        get: operations["get_season-tickets"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/season-tickets/{season_ticket}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a season ticket
+         * @description As JSON, or its card with `Accept: application/pdf` or `image/svg+xml`. The card admits at every showtime for which the season ticket has a ticket that was not transferred, and shares that ticket's admission.
+         */
+        get: operations["get_season-tickets_season_ticket"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * End a season ticket, or bring it back
+         * @description Ending gives up the right to the seat. It refunds nothing, and the tickets and the card stay valid. Refunding all its tickets ends a season ticket too.
+         */
+        patch: operations["patch_season-tickets_season_ticket"];
+        trace?: never;
+    };
+    "/api/v1/season-tickets/{season_ticket}/card": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace a card
+         * @description For a lost card, whose code stops working. The evenings' own tickets stay as they are. For the buyer, and for staff with the scope `sell`.
+         */
+        post: operations["post_season-tickets_season_ticket_card"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/season-tickets/{season_ticket}/passes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add a card to Apple Wallet or Google Wallet
+         * @description As for a ticket. The pass shows the next evening.
+         */
+        post: operations["post_season-tickets_season_ticket_passes"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5136,7 +5329,7 @@ export interface paths {
         put?: never;
         /**
          * Return a ticket for resale
-         * @description The ticket becomes void, and its place goes to the waitlist or on sale. Its price without fees is refunded when one more place is sold. For staff with the scope `sell`, and for buyers if the event has `resale` and the price tier is sold out.
+         * @description The ticket becomes void, and its place goes to the waitlist or on sale. Its price without fees is refunded when one more place is sold. For staff with the scope `sell`, for buyers if the event has `resale` and the price tier is sold out, and for subscribers as their season ticket's `returns_left` says.
          */
         post: operations["post_tickets_ticket_return"];
         /**
@@ -5183,7 +5376,11 @@ export interface paths {
          * @description The ticket gets a new code, and the old one stops working. For the buyer, for the ticket's holder (whose response only has `token`), and for staff with the scope `sell`. Give the `token` to the new holder, for example as a link to `/t/TICKET#TOKEN`. Sent as `Authorization: Bearer`, it gives access to the ticket and its code until the ticket is transferred again.
          */
         post: operations["post_tickets_ticket_transfer"];
-        delete?: never;
+        /**
+         * Take a transferred ticket back
+         * @description For the buyer, and for staff with the scope `sell`, until the ticket has been used. It gets a new code, and the holder's code and token stop working. The holder is not told.
+         */
+        delete: operations["delete_tickets_ticket_transfer"];
         options?: never;
         head?: never;
         patch?: never;
@@ -6960,6 +7157,8 @@ export interface components {
             seller?: components["schemas"]["Seller"] | null;
             /** @description Whether the gift voucher shop is open. Read only. */
             sells_gifts?: boolean | null;
+            /** @description Whether a package is on sale or soon will be. Read only. */
+            sells_packages?: boolean | null;
             texts?: components["schemas"]["Texts"];
             /** @description For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of ticket types, the names of price tiers and fees, and the labels of links. */
             translations?: {
@@ -7766,7 +7965,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -7925,6 +8124,11 @@ export interface components {
             order: string;
             repaid_twice?: components["schemas"]["Money"] | null;
         };
+        DoorCard: {
+            /** Format: int32 */
+            generation: number;
+            season_ticket: string;
+        };
         DoorList: {
             /** @description Get the next page with `?cursor=`; null on the last page. */
             next_cursor?: string | null;
@@ -7935,6 +8139,7 @@ export interface components {
             attributes?: string[];
             /** @description Whether the ticket has been admitted, even if its holder has left since. */
             came?: boolean;
+            card?: components["schemas"]["DoorCard"] | null;
             /** Format: int32 */
             generation: number;
             inside: boolean;
@@ -7999,6 +8204,28 @@ export interface components {
             /** @description Only show what would be erased. */
             preview?: boolean;
         };
+        Evening: {
+            attributes?: string[];
+            card_admits: boolean;
+            event: string;
+            exchanged_from?: components["schemas"]["ExchangedFrom"] | null;
+            holder?: components["schemas"]["Holder"] | null;
+            label: string;
+            /** @description Whether the place is not the season ticket's own. */
+            other_seat: boolean;
+            /** @description The date's share, and what an exchange has added for a dearer seat. */
+            paid: components["schemas"]["Money"];
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            status: components["schemas"]["EveningStatus"];
+            /** @description After an exchange, the new one. */
+            ticket: string;
+            title: string;
+            venue_name: string;
+            zone: string;
+        };
+        /** @enum {string} */
+        EveningStatus: "upcoming" | "used" | "past" | "passed_on" | "returned" | "resold" | "refunded" | "cancelled" | "postponed";
         Event: {
             /** @description Step-free access, hearing loops, surtitles and so on. */
             accessibility?: string;
@@ -8203,6 +8430,19 @@ export interface components {
             /** @description The old tickets. */
             tickets: string[];
         };
+        ExchangeAllowance: {
+            fee: components["schemas"]["Money"];
+            /**
+             * Format: int32
+             * @description The first so many have no fee.
+             */
+            free: number;
+            /** Format: int32 */
+            max: number;
+            /** Format: int64 */
+            until_minutes_before_start: number;
+            used: number;
+        };
         ExchangeAmounts: {
             /** @description `new_value` + `fee` + `kept` − `old_value`. Negative if money goes back. */
             difference: components["schemas"]["Money"];
@@ -8299,6 +8539,11 @@ export interface components {
             max?: number;
             /** Format: int32 */
             until_minutes_before_start: number;
+        };
+        ExchangedFrom: {
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            title: string;
         };
         ExportProgress: {
             /**
@@ -8820,6 +9065,36 @@ export interface components {
             /** @description Whether sales or data are at risk now, and not only soon. */
             urgent: boolean;
         };
+        HeldDate: {
+            event: string;
+            places: components["schemas"]["HeldDatePlace"][];
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            title: string;
+            /** @description This date's share of the hold's total. */
+            total: components["schemas"]["Money"];
+            venue_name: string;
+            zone: string;
+        };
+        HeldDatePlace: {
+            attributes?: string[];
+            label: string;
+            season_ticket: string;
+            /** @description Whether it stands in for the season ticket's own place. */
+            substitute: boolean;
+        };
+        HeldPackage: {
+            /** @description Earliest first. */
+            dates: components["schemas"]["HeldDate"][];
+            id: string;
+            name: string;
+            seats: components["schemas"]["HeldSeasonSeat"][];
+        };
+        HeldSeasonSeat: components["schemas"]["SeasonSeat"] & {
+            /** @description For all dates of the hold. */
+            price: components["schemas"]["Money"];
+            season_ticket: string;
+        };
         Hold: {
             areas?: components["schemas"]["PricedArea"][];
             expires_at: components["schemas"]["Time"];
@@ -8829,6 +9104,7 @@ export interface components {
             now?: components["schemas"]["Time"] | null;
             /** @description The order created from this hold. */
             order?: string | null;
+            package?: components["schemas"]["HeldPackage"] | null;
             places: components["schemas"]["PricedPlace"][];
             receipt: components["schemas"]["Receipt"];
             /** @description Number of rows the seats are in. */
@@ -9819,6 +10095,32 @@ export interface components {
             redirect_uris?: string[];
             scopes?: components["schemas"]["Scope"][];
         };
+        NewPackage: {
+            description?: string;
+            exchanges?: components["schemas"]["ExchangeRule"] | null;
+            name: string;
+            on_sale_from?: components["schemas"]["Time"] | null;
+            on_sale_until?: components["schemas"]["Time"] | null;
+            prices: components["schemas"]["NewPackagePrice"][];
+            /** @description Whether subscribers can return evenings for resale. By default they can. */
+            resale?: boolean;
+            showtimes: string[];
+            state?: components["schemas"]["PackageState"];
+            /** @description How a price is split over the showtimes, by their IDs. By default in proportion to their single prices. */
+            weights?: {
+                [key: string]: number;
+            };
+        };
+        /** @description What one seat costs for all showtimes, including all fees. */
+        NewPackagePrice: {
+            /** @description Makes a ticket type that the showtimes do not have the package's own. */
+            name?: string;
+            price: components["schemas"]["Money"];
+            /** @description By default the tier's default type. */
+            ticket_type?: string | null;
+            /** @description The ID of a price tier of the showtimes. */
+            tier: string;
+        };
         NewPass: {
             wallet: components["schemas"]["WalletName"];
         };
@@ -10017,6 +10319,7 @@ export interface components {
             receipt: components["schemas"]["Receipt"];
             refunds: components["schemas"]["Refund"][];
             rounding?: components["schemas"]["Money"] | null;
+            season_tickets?: components["schemas"]["OrderedSeasonSeat"][];
             /** @description `pending`, `paid`, `partly_refunded`, `refunded`, `cancelled` or `failed`. */
             state: string;
             /** @description The organization's own Stripe account that receives the payment; staff only. */
@@ -10093,6 +10396,8 @@ export interface components {
         OrderItem: {
             areas?: components["schemas"]["PricedArea"][];
             hold: string;
+            /** @description The package that the places are an evening of. */
+            package?: string | null;
             places: components["schemas"]["PricedPlace"][];
             receipt: components["schemas"]["Receipt"];
             showtime: string;
@@ -10168,6 +10473,12 @@ export interface components {
             value: components["schemas"]["Money"];
             withdrawal: components["schemas"]["Withdrawal"];
         };
+        /** @description A season ticket that an order buys. */
+        OrderedSeasonSeat: components["schemas"]["SeasonSeat"] & {
+            package: string;
+            package_name: string;
+            season_ticket: string;
+        };
         Organization: {
             created_at?: components["schemas"]["Time"] | null;
             id: string;
@@ -10207,6 +10518,107 @@ export interface components {
         OwnCustomerRecords: {
             records: components["schemas"]["OwnCustomerRecord"][];
         };
+        Package: {
+            dates: components["schemas"]["PackageDate"][];
+            description: string;
+            exchanges?: components["schemas"]["ExchangeRule"] | null;
+            home?: components["schemas"]["PackageHome"] | null;
+            id: string;
+            /** Format: int32 */
+            max_places_per_order: number;
+            name: string;
+            on_sale_from?: components["schemas"]["Time"] | null;
+            on_sale_until?: components["schemas"]["Time"] | null;
+            organization: string;
+            prices: components["schemas"]["PackagePrice"][];
+            /** @description Staff only: why it cannot be sold, even if its `state` is `on_sale`. */
+            problem?: string | null;
+            resale: boolean;
+            /** @description Whether buyers can hold it now. */
+            sale: components["schemas"]["PackageSale"];
+            /** @description Staff only: how many are active. */
+            season_tickets?: number | null;
+            /** @description Earliest first. */
+            showtimes: string[];
+            state: components["schemas"]["PackageState"];
+            /** Format: int64 */
+            version: number;
+            weights?: {
+                [key: string]: number;
+            } | null;
+        };
+        PackageDate: {
+            event: string;
+            /** @description The event's first image, if it has any. */
+            images: components["schemas"]["EventImage"][];
+            /** @description Whether it is in another venue than `home`, so that everybody gets a substitute seat. */
+            other_venue: boolean;
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            /** @description A buyer gets and pays for only the dates that are `included`. */
+            status: components["schemas"]["PackageDateStatus"];
+            summary: string;
+            /** @description Like `summary` and `images`, it is empty while the caller may not see the event. */
+            title: string;
+            venue: string;
+            venue_name: string;
+            zone: string;
+        };
+        /** @enum {string} */
+        PackageDateStatus: "included" | "past" | "cancelled" | "postponed";
+        /** @description The showtime on whose plan seats are chosen. */
+        PackageHome: {
+            plan: string;
+            showtime: string;
+            venue: string;
+        };
+        PackagePrice: {
+            companion?: boolean | null;
+            /** @description For the dates that are `included`, with taxes. */
+            current_price: components["schemas"]["Money"];
+            /** @description The ID that the tier has at `home`. */
+            home_tier: string;
+            /** @description As it was entered, for a ticket type of the package's own. */
+            name?: string;
+            /** @description For all dates. */
+            price: components["schemas"]["Money"];
+            /** @description The part of `price` for each of `dates`, in minor units. Empty if the package has a `problem` with its prices. */
+            shares: number[];
+            /** @description The same dates as single tickets, with their fees and taxes. */
+            single_price: components["schemas"]["Money"];
+            /** @description As it was entered; absent for the tier's default type. */
+            ticket_type?: string | null;
+            /** @description The ID that a hold takes as `ticket_type`; absent if the tier has no named types. */
+            ticket_type_id?: string;
+            ticket_type_name: string;
+            tier: string;
+            tier_name: string;
+        };
+        /** @enum {string} */
+        PackageSale: "open" | "not_yet" | "over" | "unavailable";
+        PackageSeats: {
+            /** @description The fewest free places that each area has on any date. */
+            areas: number[];
+            /**
+             * Format: int64
+             * @description Increases when a backup is restored.
+             */
+            epoch: number;
+            /**
+             * Format: int64
+             * @description The log index that `states` reflects.
+             */
+            index: number;
+            plan: string;
+            /** @description The package's `home`. */
+            showtime: string;
+            /** @description One digit for each seat, in the order of the plan: 0 can be had for all dates, 1 is held on one of them, 2 is sold on one or belongs to a subscriber, 3 is out of use on most. */
+            states: string;
+            /** @description The numbers of the free seats that get a substitute on some date in this venue. */
+            substituted: number[];
+        };
+        /** @enum {string} */
+        PackageState: "draft" | "on_sale" | "closed";
         Page_ApiKey: {
             items: components["schemas"]["ApiKey"][];
             next_cursor?: string | null;
@@ -10303,6 +10715,10 @@ export interface components {
             items: components["schemas"]["Organization"][];
             next_cursor?: string | null;
         };
+        Page_Package: {
+            items: components["schemas"]["Package"][];
+            next_cursor?: string | null;
+        };
         Page_Plan: {
             items: components["schemas"]["Plan"][];
             next_cursor?: string | null;
@@ -10313,6 +10729,10 @@ export interface components {
         };
         Page_Reservation: {
             items: components["schemas"]["Reservation"][];
+            next_cursor?: string | null;
+        };
+        Page_SeasonTicket: {
+            items: components["schemas"]["SeasonTicket"][];
             next_cursor?: string | null;
         };
         Page_Showtime: {
@@ -11063,7 +11483,7 @@ export interface components {
             amount: components["schemas"]["Money"];
             /** @description The code of a voucher. */
             code?: string | null;
-            /** @description `voucher`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason as `other`. */
+            /** @description `voucher`, `package`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason as `other`. */
             reason: string;
         };
         Refund: {
@@ -11355,6 +11775,8 @@ export interface components {
         Scanned: {
             /** @description The buyer's name, if the ticket was sold in another ticket system. Door staff can compare it with the old ticket. */
             buyer?: string | null;
+            /** @description True if the code is the card of a season ticket. `replaced` then means that the card was replaced or, with `ticket`, that this evening was passed on. */
+            card?: boolean | null;
             /** @description For `already_inside`: the gate at which the ticket was admitted. */
             gate?: string | null;
             /** @description Whether to let the person through. */
@@ -11383,6 +11805,56 @@ export interface components {
             /** @description Number of matching events on all pages. */
             total: number;
         };
+        SeasonCard: {
+            /** @description The content of its QR code. Only for the buyer and for staff with the scope `sell`, once it is paid. */
+            code?: string | null;
+            /**
+             * Format: int32
+             * @description How often the card was replaced.
+             */
+            generation: number;
+        };
+        /** @description The place that a season ticket is for, as it was when it was sold. */
+        SeasonSeat: {
+            /** @description ID of the area; absent for numbered seats. */
+            area?: string | null;
+            attributes?: string[];
+            label: string;
+            /** @description ID of the seat; absent in areas. */
+            place?: string | null;
+            /** @description Absent if the tier has no named types. */
+            ticket_type?: string | null;
+            ticket_type_name: string;
+            tier: string;
+            tier_name: string;
+        };
+        SeasonTicket: components["schemas"]["SeasonSeat"] & {
+            booking_reference: string;
+            card: components["schemas"]["SeasonCard"];
+            /** @description Staff only; absent for an anonymous sale. */
+            customer?: string | null;
+            /** @description Earliest first; empty until the order is paid. */
+            evenings: components["schemas"]["Evening"][];
+            exchanges?: components["schemas"]["ExchangeAllowance"] | null;
+            id: string;
+            /** @description The buyer's. */
+            name: string;
+            order: string;
+            organization: string;
+            package: string;
+            package_name: string;
+            /** @description How many more evenings the subscriber can return for resale. */
+            returns_left: number;
+            since: components["schemas"]["Time"];
+            /** @description `pending` until the order is paid. Once it has `ended`, the seat can go to another subscriber. */
+            state: components["schemas"]["SeasonTicketState"];
+        };
+        SeasonTicketChange: {
+            /** @description `ended` or `active`. */
+            state: components["schemas"]["SeasonTicketState"];
+        };
+        /** @enum {string} */
+        SeasonTicketState: "pending" | "active" | "ended";
         /** @description Numbers of seats and of places in areas by state, over all showtimes including past ones. */
         SeatFigures: {
             /** Format: int64 */
@@ -12074,6 +12546,8 @@ export interface components {
             replaced_by?: string | null;
             /** @description For a returned ticket: `offered`, `wanted_back` or `sold`. */
             resale?: string | null;
+            /** @description The season ticket that it is an evening of. */
+            season_ticket?: string | null;
             seat?: components["schemas"]["TicketSeat"] | null;
             showtime: string;
             starts_at: components["schemas"]["Time"];
@@ -13262,8 +13736,26 @@ export interface components {
                 "application/json": components["schemas"]["ReportSchedule"];
             };
         };
-        /** @description The briefing */
+        /** @description The season ticket */
         "200-31": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["SeasonTicket"];
+            };
+        };
+        /** @description Where to get the pass */
+        "200-32": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["PassLink"];
+            };
+        };
+        /** @description The briefing */
+        "200-33": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13272,7 +13764,7 @@ export interface components {
             };
         };
         /** @description Progress of the refunds */
-        "200-32": {
+        "200-34": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13281,7 +13773,7 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-33": {
+        "200-35": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13290,7 +13782,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-34": {
+        "200-36": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13299,7 +13791,7 @@ export interface components {
             };
         };
         /** @description The subscription */
-        "200-35": {
+        "200-37": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13308,7 +13800,7 @@ export interface components {
             };
         };
         /** @description The notes */
-        "200-36": {
+        "200-38": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13317,30 +13809,12 @@ export interface components {
             };
         };
         /** @description With `preview=true`: the plan that would be created */
-        "200-37": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Plan"];
-            };
-        };
-        /** @description The views */
-        "200-38": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Views"];
-            };
-        };
-        /** @description The settings */
         "200-39": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Wallets"];
+                "application/json": components["schemas"]["Plan"];
             };
         };
         /** @description The settings */
@@ -13352,8 +13826,26 @@ export interface components {
                 "application/json": components["schemas"]["AccountingSettings"];
             };
         };
-        /** @description The pass */
+        /** @description The views */
         "200-40": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Views"];
+            };
+        };
+        /** @description The settings */
+        "200-41": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Wallets"];
+            };
+        };
+        /** @description The pass */
+        "200-42": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13362,7 +13854,7 @@ export interface components {
             };
         };
         /** @description The webhook */
-        "200-41": {
+        "200-43": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13371,7 +13863,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-42": {
+        "200-44": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13380,7 +13872,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-43": {
+        "200-45": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13433,8 +13925,17 @@ export interface components {
                 "application/json": components["schemas"]["SigningKeys"];
             };
         };
-        /** @description The posting */
+        /** @description The package */
         "201-10": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Package"];
+            };
+        };
+        /** @description The posting */
+        "201-11": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13443,7 +13944,7 @@ export interface components {
             };
         };
         /** @description The waitlist entry */
-        "201-11": {
+        "201-12": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13452,7 +13953,7 @@ export interface components {
             };
         };
         /** @description The till */
-        "201-12": {
+        "201-13": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13461,7 +13962,7 @@ export interface components {
             };
         };
         /** @description The venue */
-        "201-13": {
+        "201-14": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13470,7 +13971,7 @@ export interface components {
             };
         };
         /** @description The voucher */
-        "201-14": {
+        "201-15": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13722,6 +14223,8 @@ export interface components {
         "organization-3": string;
         /** @description ID of the other customer */
         other: string;
+        /** @description ID of the package */
+        package: string;
         /** @description Pass type identifier */
         pass_type: string;
         /** @description ID of the pending change */
@@ -13740,6 +14243,8 @@ export interface components {
         preview: boolean;
         /** @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference */
         q: string;
+        /** @description ID of the season_ticket */
+        season_ticket: string;
         /** @description Serial number of the pass */
         serial: string;
         /** @description Only for this showtime */
@@ -19734,6 +20239,200 @@ export interface operations {
             201: components["responses"]["200-26"];
         };
     };
+    get_packages: {
+        parameters: {
+            query?: {
+                /** @description Only of this organization */
+                organization?: components["parameters"]["organization-3"];
+                /** @description Only with a showtime of this event */
+                event?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of packages */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_Package"];
+                };
+            };
+        };
+    };
+    post_packages: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPackage"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-10"];
+        };
+    };
+    post_packages_preview: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPackage"];
+            };
+        };
+        responses: {
+            /** @description The package as it would be */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Package"];
+                };
+            };
+        };
+    };
+    get_packages_package: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-10"];
+        };
+    };
+    delete_packages_package: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: components["responses"]["204-2"];
+        };
+    };
+    patch_packages_package: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
+                "If-Match"?: components["parameters"]["If-Match"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPackage"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-10"];
+        };
+    };
+    post_packages_package_holds: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HoldBody"];
+            };
+        };
+        responses: {
+            201: components["responses"]["200-15"];
+        };
+    };
+    get_packages_package_seats: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The states */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PackageSeats"];
+                };
+            };
+        };
+    };
     "get_payment-alerts": {
         parameters: {
             query?: {
@@ -20033,7 +20732,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-10"];
+            201: components["responses"]["201-11"];
         };
     };
     post_postings_posting_reversal: {
@@ -20055,7 +20754,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-10"];
+            201: components["responses"]["201-11"];
         };
     };
     "get_price-defaults": {
@@ -20402,6 +21101,138 @@ export interface operations {
                     "application/json": components["schemas"]["Suggestions"];
                 };
             };
+        };
+    };
+    "get_season-tickets": {
+        parameters: {
+            query?: {
+                /** @description Only in this package */
+                package?: string;
+                /** @description Only of this customer */
+                customer?: components["parameters"]["customer-2"];
+                /** @description Only of this order */
+                order?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of season tickets */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_SeasonTicket"];
+                    "application/pdf": string;
+                };
+            };
+        };
+    };
+    "get_season-tickets_season_ticket": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the season_ticket */
+                season_ticket: components["parameters"]["season_ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The season ticket */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SeasonTicket"];
+                    "application/pdf": string;
+                    "image/svg+xml": string;
+                };
+            };
+        };
+    };
+    "patch_season-tickets_season_ticket": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
+                "If-Match"?: components["parameters"]["If-Match"];
+            };
+            path: {
+                /** @description ID of the season_ticket */
+                season_ticket: components["parameters"]["season_ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SeasonTicketChange"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-31"];
+        };
+    };
+    "post_season-tickets_season_ticket_card": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the season_ticket */
+                season_ticket: components["parameters"]["season_ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-31"];
+        };
+    };
+    "post_season-tickets_season_ticket_passes": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the season_ticket */
+                season_ticket: components["parameters"]["season_ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPass"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-32"];
         };
     };
     "get_sending-pauses": {
@@ -21025,7 +21856,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-33"];
         };
     };
     put_showtimes_showtime_briefing: {
@@ -21047,7 +21878,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-33"];
         };
     };
     put_showtimes_showtime_choice: {
@@ -21486,7 +22317,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-34"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -21508,7 +22339,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-32"];
+            201: components["responses"]["200-34"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -21701,7 +22532,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-35"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -21725,7 +22556,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-11"];
+            201: components["responses"]["201-12"];
         };
     };
     patch_showtimes_showtime_waitlist: {
@@ -21749,7 +22580,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-35"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -21903,7 +22734,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-36"];
         };
     };
     post_stripe_keys: {
@@ -21922,7 +22753,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-36"];
         };
     };
     put_stripe_mode: {
@@ -21941,7 +22772,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-36"];
         };
     };
     "post_stripe_test-payment": {
@@ -21989,7 +22820,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-37"];
         };
     };
     put_subscriptions_token: {
@@ -22011,7 +22842,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-37"];
         };
     };
     get_tasks: {
@@ -22198,15 +23029,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Where to get the pass */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["PassLink"];
-                };
-            };
+            200: components["responses"]["200-32"];
         };
     };
     post_tickets_ticket_return: {
@@ -22308,6 +23131,24 @@ export interface operations {
             };
         };
     };
+    delete_tickets_ticket_transfer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the ticket */
+                ticket: components["parameters"]["ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-9"];
+        };
+    };
     get_tills: {
         parameters: {
             query?: {
@@ -22356,7 +23197,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-12"];
+            201: components["responses"]["201-13"];
         };
     };
     get_tills_current: {
@@ -22403,7 +23244,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-13"];
         };
     };
     post_tills_till_close: {
@@ -22425,7 +23266,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-13"];
         };
     };
     get_tills_till_movements: {
@@ -22468,7 +23309,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-12"];
+            201: components["responses"]["201-13"];
         };
     };
     get_tills_till_postings: {
@@ -22578,7 +23419,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-13"];
+            201: components["responses"]["201-14"];
         };
     };
     get_venues_venue: {
@@ -22599,7 +23440,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-14"];
         };
     };
     delete_venues_venue: {
@@ -22641,7 +23482,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-14"];
         };
     };
     get_venues_venue_notes: {
@@ -22662,7 +23503,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-38"];
         };
     };
     put_venues_venue_notes: {
@@ -22684,7 +23525,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-38"];
         };
     };
     get_venues_venue_plans: {
@@ -22748,7 +23589,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-39"];
             201: components["responses"]["200-28"];
         };
     };
@@ -22774,7 +23615,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-39"];
             201: components["responses"]["200-28"];
         };
     };
@@ -22796,7 +23637,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-40"];
         };
     };
     put_venues_venue_views: {
@@ -22818,7 +23659,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-40"];
         };
     };
     get_vouchers: {
@@ -22871,7 +23712,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-14"];
+            201: components["responses"]["201-15"];
         };
     };
     post_vouchers_bulk: {
@@ -22919,7 +23760,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-14"];
+            200: components["responses"]["201-15"];
         };
     };
     delete_vouchers_voucher: {
@@ -22961,7 +23802,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-14"];
+            200: components["responses"]["201-15"];
         };
     };
     get_waitlist_entry: {
@@ -22982,7 +23823,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-12"];
         };
     };
     delete_waitlist_entry: {
@@ -23000,7 +23841,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-12"];
         };
     };
     patch_waitlist_entry: {
@@ -23024,7 +23865,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-12"];
         };
     };
     post_waitlist_entry_confirmation: {
@@ -23042,7 +23883,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-12"];
         };
     };
     patch_waitlist_entry_contact: {
@@ -23092,7 +23933,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-12"];
         };
     };
     get_wallets: {
@@ -23137,7 +23978,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-41"];
         };
     };
     delete_wallets_apple: {
@@ -23152,7 +23993,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-41"];
         };
     };
     get_wallets_apple_downloads_serial: {
@@ -23177,7 +24018,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-42"];
         };
     };
     get_wallets_apple_v1_devices_device_registrations_pass_type: {
@@ -23340,7 +24181,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-42"];
         };
     };
     put_wallets_google: {
@@ -23359,7 +24200,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-41"];
         };
     };
     delete_wallets_google: {
@@ -23374,7 +24215,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-41"];
         };
     };
     get_webhooks: {
@@ -23452,7 +24293,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-43"];
         };
     };
     delete_webhooks_webhook: {
@@ -23494,7 +24335,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-43"];
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -23861,7 +24702,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-44"];
         };
     };
     post_oauth_logout: {
@@ -23877,7 +24718,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-44"];
         };
     };
     post_oauth_revoke: {
@@ -23935,7 +24776,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-45"];
         };
     };
     post_oauth_userinfo: {
@@ -23951,7 +24792,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-45"];
         };
     };
     get_problems_code: {

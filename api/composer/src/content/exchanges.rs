@@ -25,6 +25,10 @@ impl OrderContext<'_> {
         let is_concerned =
             |ticket: &Ticket| exchange.parts.clone().any(|new| showtime_of(new) == showtime_of(ticket.part));
         let mut content = self.worded(self.selected_tickets(message, is_concerned)?, texts.done, &[]);
+        let has_card = exchange
+            .new_tickets(&self.order)
+            .any(|ticket| ticket.holder.is_none() && self.order.share_of(ticket).is_some());
+        content.before.extend(has_card.then(|| self.texts.season.card_follows.to_owned()));
         let difference = exchange.amounts.difference();
         if difference > 0 {
             let text = if exchange.paid.is_on_invoice() { texts.added_to_invoice } else { texts.paid };

@@ -33,6 +33,7 @@ mod queue;
 mod report;
 mod reservations;
 mod sale_alerts;
+mod season_tickets;
 mod tickets;
 mod unsubscribe;
 mod visit;
@@ -455,7 +456,7 @@ impl<'a> OrderContext<'a> {
     fn reseated(&self, ticket: Option<TicketId>, to: &str) -> Option<EmailContent> {
         let Some(id) = ticket else {
             let has_valid_tickets = self.order.tickets.iter().any(Ticket::is_valid);
-            return has_valid_tickets.then(|| self.buyers_tickets(|_| true));
+            return has_valid_tickets.then(|| self.with_season_tickets(self.buyers_tickets(|_| true)));
         };
         let ticket = self.order.ticket(id).filter(|ticket| ticket.is_valid() && is_held_by(ticket, to))?;
         Some(self.holder_content(ticket))

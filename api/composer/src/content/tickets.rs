@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use booking::catalogue::prices::reductions::Reason;
 use booking::catalogue::prices::terms::CapReason;
-use booking::ids::TicketId;
 use booking::messages::Message;
 use booking::selling::orders::{Order, Ticket};
 use documents::receipt::{EXCHANGE_FEE, PRICE_DIFFERENCE, Receipt, TIER_FEES};
+use documents::ticket::Printable;
 use translations::fill;
 
 use super::{EmailContent, OrderContext};
@@ -36,7 +36,7 @@ pub(crate) struct EnclosedTickets {
     /// Says where the tickets are that are not shown.
     pub(crate) note: String,
     /// The tickets of the PDF. `None` if there is no PDF, and in previews, whose codes open no door.
-    pub(crate) to_print: Option<(Arc<Order>, Vec<TicketId>)>,
+    pub(crate) to_print: Option<(Arc<Order>, Vec<Printable>)>,
 }
 
 /// Whether the buyer may have a ticket's code. The code of a transferred ticket is only for its holder.
@@ -46,7 +46,7 @@ pub(super) fn is_buyers(ticket: &Ticket) -> bool {
 
 impl OrderContext<'_> {
     pub(super) fn tickets(&self, message: &Message) -> Option<EmailContent> {
-        self.selected_tickets(message, |_| true)
+        self.selected_tickets(message, |_| true).map(|content| self.with_season_tickets(content))
     }
 
     /// The selected tickets that are valid, with the receipt of the whole order.
@@ -88,7 +88,11 @@ impl OrderContext<'_> {
 
     /// Encloses the selected tickets, which must be the recipient's own.
     pub(super) fn enclose(&self, is_selected: impl Fn(&Ticket) -> bool) -> EnclosedTickets {
-        let tickets: Vec<&Ticket> = self.order.tickets.iter().filter(|ticket| is_selected(ticket)).collect();
+        let tickets = self.order.tickets.iter().filter(|ticket| is_selected(ticket));
+        self.enclose_all(tickets.map(|ticket| Printable::Ticket(ticket.id)).collect())
+    }
+
+    pub(super) fn enclose_all(&self, tickets: Vec<Printable>) -> EnclosedTickets {
         let (texts, count) = (&self.texts.ticket, tickets.len());
         let note = match count {
             0 => return EnclosedTickets::default(),
@@ -98,11 +102,15 @@ impl OrderContext<'_> {
             _ => texts.only_online,
         };
         let shown = (1..).zip(&tickets).filter(|_| count <= CODES_MAX);
+        let stub = |(nth, printable): (usize, &Printable)| match *printable {
+            Printable::Ticket(id) => Some(self.stub(self.order.ticket(id)?, nth, count)),
+            Printable::Card(id, _) => Some(self.card_stub(self.order.season_seat(id)?)),
+        };
         let is_printed = self.links == Links::Shown && count <= PDF_PAGES_MAX;
         EnclosedTickets {
-            stubs: shown.map(|(nth, ticket)| self.stub(ticket, nth, count)).collect(),
+            stubs: shown.filter_map(stub).collect(),
             note: fill(note, &[("n", &count.to_string())]),
-            to_print: is_printed.then(|| (Arc::clone(&self.order), tickets.iter().map(|ticket| ticket.id).collect())),
+            to_print: is_printed.then(|| (Arc::clone(&self.order), tickets)),
         }
     }
 
@@ -134,6 +142,7 @@ impl OrderContext<'_> {
         for reduction in &receipt.reductions {
             let name = match (reduction.reason, &reduction.code) {
                 (_, Some(code)) => fill(texts.promo_code, &[("code", code)]),
+                (Reason::Package, _) => texts.package_saving.to_owned(),
                 (Reason::FreePlace, _) => texts.free_places.to_owned(),
                 (Reason::Cap(CapReason::WaivedDifference), _) => texts.waived_difference.to_owned(),
                 (Reason::Cap(CapReason::PricePromise), _) => texts.price_promise.to_owned(),
@@ -159,17 +168,26 @@ impl OrderContext<'_> {
     /// One row for each ticket type and price, such as "2 × Adult", with the sum before discounts and fees.
     fn ticket_rows(&self) -> Vec<(String, i64)> {
         let mut rows: Vec<(String, i64, i64)> = Vec::new();
-        for ticket in self.order.tickets.iter().filter(|ticket| !self.order.was_exchanged(ticket)) {
+        let mut add = |name: String, price: i64| match rows.iter_mut().find(|row| (&row.0, row.1) == (&name, price)) {
+            Some((.., count)) => *count += 1,
+            None => rows.push((name, price, 1)),
+        };
+        let is_current = |ticket: &&Ticket| !self.order.was_exchanged(ticket);
+        for seat in self.order.season_seats() {
+            let lines = self.order.tickets_of(seat.id).filter(is_current).filter_map(|ticket| ticket.line(&self.order));
+            let names = [self.translated(&seat.ticket_type.1), self.state.package_name(seat.package)];
+            let name: Vec<&str> = names.into_iter().filter(|name| !name.is_empty()).collect();
+            add(name.join(", "), lines.map(|line| line.price).sum());
+        }
+        let singles = self.order.tickets.iter().filter(|ticket| self.order.season_ticket_of(ticket).is_none());
+        for ticket in singles.filter(is_current) {
             let Some((view, line)) = self.showtimes.get(usize::from(ticket.part)).zip(ticket.line(&self.order)) else {
                 continue;
             };
             let kind = self.translated(view.ticket_type_name(line.tier, line.ticket_type));
             let kind = if kind.is_empty() { self.formatter.texts.ticket } else { kind };
             let name = if self.has_several_showtimes() { format!("{kind}, {}", view.title()) } else { kind.to_owned() };
-            match rows.iter_mut().find(|(known, price, _)| *known == name && *price == line.price) {
-                Some((.., count)) => *count += 1,
-                None => rows.push((name, line.price, 1)),
-            }
+            add(name, line.price);
         }
         rows.into_iter().map(|(name, price, count)| (format!("{count} × {name}"), price * count)).collect()
     }

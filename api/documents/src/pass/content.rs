@@ -5,12 +5,12 @@
 
 use booking::State;
 use booking::catalogue::ShowtimeState;
-use booking::selling::orders::{BookingReference, Order, Ticket, TicketNumber, TicketPlace};
-use booking::selling::wallets::Serial;
+use booking::selling::orders::{BookingReference, Order, TicketNumber, TicketPlace};
+use booking::selling::wallets::{PassSubject, Serial};
 
 use crate::format::Formatter;
 use crate::showtime_view::{ShowtimeView, order_showtimes};
-use crate::ticket::DEFAULT_ACCENT;
+use crate::ticket::{DEFAULT_ACCENT, Printable};
 use crate::time;
 
 pub struct PassContent {
@@ -25,6 +25,8 @@ pub struct PassContent {
     pub address: String,
     /// Shown instead of the date if the showtime was cancelled or postponed.
     pub notice: Option<&'static str>,
+    /// For the card of a season ticket, whose pass shows the next evening.
+    pub package: Option<String>,
     /// `None` if the pass is void.
     pub admission: Option<PassAdmission>,
 }
@@ -42,21 +44,21 @@ impl PassContent {
     pub fn load(
         state: &State,
         serial: Serial,
-        code_of: impl FnOnce(&Order, &Ticket) -> Option<String>,
+        code_of: impl FnOnce(&Order, Printable) -> Option<String>,
     ) -> Option<Self> {
-        let order = state.order_of_ticket(serial.ticket)?;
-        let ticket = order.current_ticket(serial.ticket)?;
+        let PassSubject { order, ticket, card, admits } = state.pass_subject(serial)?;
         let showtime_view = order_showtimes(state, order)?.into_iter().nth(usize::from(ticket.part))?;
         let formatter = Formatter::for_language(order.buyer.language.as_deref());
         let (organization, venue) =
             (state.organization(order.organization)?, &state.venue(showtime_view.plan.venue)?.details);
-        let admission = if serial.admits(ticket) {
+        let admission = if admits {
             let line = ticket.line(order)?;
             let name = showtime_view.ticket_type_name(line.tier, line.ticket_type);
             let name = organization.brand.in_language(formatter.texts.language, name);
             let note = formatter.access_note(&showtime_view, ticket.place);
             let kind = note.map_or_else(|| name.to_owned(), |note| format!("{name} ({note})"));
-            Some(PassAdmission { code: code_of(order, ticket)?, place: ticket.place, kind })
+            let code = code_of(order, card.map_or(Printable::Ticket(ticket.id), |card| Printable::card(card)))?;
+            Some(PassAdmission { code, place: ticket.place, kind })
         } else {
             None
         };
@@ -74,6 +76,7 @@ impl PassContent {
                 ShowtimeState::Postponed => Some(formatter.texts.postponed),
                 ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => None,
             },
+            package: card.map(|card| state.package_name(card.seat.package).to_owned()),
             admission,
             showtime_view,
         })

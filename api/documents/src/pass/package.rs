@@ -55,12 +55,14 @@ fn fields(content: &PassContent) -> Value {
     // Repeat the notice on the back, because the front truncates long texts.
     back.extend(content.notice.map(|notice| field("notice", formatter.texts.wallet.notice, notice)));
     back.push(field("number", formatter.texts.ticket_number, &content.ticket_number.to_string()));
-    json!({
+    let header = content.package.iter().map(|name| field("package", formatter.texts.card.heading, name));
+    without_nulls(json!({
+        "headerFields": content.package.as_ref().map(|_| header.collect::<Vec<_>>()),
         "primaryFields": [field("event", &content.venue, showtime_view.title())],
         "secondaryFields": [notifying_field("date", formatter.texts.wallet.date, content.notice.unwrap_or(&date_time))],
         "auxiliaryFields": auxiliary,
         "backFields": back,
-    })
+    }))
 }
 
 fn pass_json(identity: &SigningIdentity, content: &PassContent, service: Option<&WebService>) -> Value {
@@ -79,7 +81,7 @@ fn pass_json(identity: &SigningIdentity, content: &PassContent, service: Option<
         "organizationName": content.organizer,
         "logoText": content.organizer,
         "description": format!("{}: {}", content.formatter.texts.ticket, content.showtime_view.title()),
-        "groupingIdentifier": content.showtime_view.showtime.id.to_string(),
+        "groupingIdentifier": content.package.clone().unwrap_or_else(|| content.showtime_view.showtime.id.to_string()),
         "backgroundColor": format!("rgb({red}, {green}, {blue})"),
         "foregroundColor": text_color,
         "labelColor": text_color,

@@ -1,17 +1,65 @@
 //! Collects the content of a printed ticket from the state. The layout is in `pdf`.
 
+mod card;
 mod pdf;
 
 use booking::State;
 use booking::catalogue::ShowtimeState;
 use booking::finance::money::Money;
+use booking::ids::{SeasonTicketId, TicketId};
 use booking::selling::orders::{Order, Ticket, TicketPlace};
+use booking::selling::packages::SeasonTicket;
 use translations::fill;
 
 use crate::format::Formatter;
 use crate::pdf_page::Rgb;
 use crate::showtime_view::ShowtimeView;
 pub use pdf::{DEFAULT_ACCENT, render};
+
+/// Something of an order that has a code.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Printable {
+    Ticket(TicketId),
+    /// With its generation.
+    Card(SeasonTicketId, u16),
+}
+
+impl Printable {
+    pub const fn card(of: &SeasonTicket) -> Self {
+        Self::Card(of.seat.id, of.card_generation)
+    }
+
+    /// Collects its content. `page_url` gives the URL of a ticket's page, or with `None` that of the order's.
+    pub fn page(
+        self,
+        state: &State,
+        order: &Order,
+        views: &[ShowtimeView],
+        page_url: impl Fn(Option<&Ticket>) -> String,
+    ) -> Option<PrintedTicket> {
+        match self {
+            Self::Ticket(id) => {
+                let ticket = order.ticket(id)?;
+                PrintedTicket::build(
+                    state,
+                    order,
+                    views.get(usize::from(ticket.part))?,
+                    ticket,
+                    &page_url(Some(ticket)),
+                )
+            }
+            Self::Card(id, _) => PrintedTicket::card(state, order, views, order.season_seat(id)?, &page_url(None)),
+        }
+    }
+}
+
+fn warning(formatter: Formatter, view: &ShowtimeView) -> &'static str {
+    match view.showtime.details.state {
+        ShowtimeState::Cancelled => formatter.texts.cancelled,
+        ShowtimeState::Postponed => formatter.texts.postponed,
+        ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => "",
+    }
+}
 
 pub struct PrintedTicket {
     organizer: String,
@@ -56,11 +104,6 @@ impl PrintedTicket {
         let event = &state.event(showtime_view.showtime.event)?.details;
         let venue = &state.venue(showtime_view.plan.venue)?.details;
         let format_time = |ms: u64| formatter.format_time_in_zone(ms, &details.zone);
-        let warning = match details.state {
-            ShowtimeState::Cancelled => texts.cancelled,
-            ShowtimeState::Postponed => texts.postponed,
-            ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => "",
-        };
         let place = match ticket.place {
             TicketPlace::Seat(_) => texts.seat,
             TicketPlace::Area(_) => texts.area,
@@ -100,7 +143,7 @@ impl PrintedTicket {
             date_time: format_time(details.starts_at_ms),
             venue: venue.name.to_string(),
             address: crate::venue::address(venue, ", "),
-            warning: warning.to_owned(),
+            warning: warning(formatter, showtime_view).to_owned(),
             place: (place, formatter.format_place(showtime_view, ticket.place)),
             color: organization.brand.accent.map(Into::into),
             fields: fields

@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use axum::extract::State as AxumState;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use booking::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
+use booking::ids::{OrderId, OrganizationId, SeasonTicketId, ShowtimeId, TicketId};
 use booking::selling::door::Direction;
-use booking::selling::orders::TicketNumber;
+use booking::selling::orders::{Order, Ticket, TicketNumber};
 use booking::{State, limits};
 use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
@@ -65,6 +65,23 @@ struct DoorTicketJson {
     /// a number).
     #[serde(skip_serializing_if = "Option::is_none")]
     old_code: Option<String>,
+    /// The card that stands for this ticket, and shares its admission.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    card: Option<DoorCardJson>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = DoorCard)]
+struct DoorCardJson {
+    #[schema(value_type = String)]
+    season_ticket: SeasonTicketId,
+    generation: u16,
+}
+
+fn card(state: &State, order: &Order, ticket: &Ticket, showtime: ShowtimeId) -> Option<DoorCardJson> {
+    let id = order.season_ticket_of(ticket).filter(|_| ticket.is_with_subscriber())?;
+    order.card_ticket_at(id, showtime).filter(|own| own.id == ticket.id)?;
+    Some(DoorCardJson { season_ticket: id, generation: state.season_ticket(id)?.card_generation })
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -148,6 +165,7 @@ fn page(state: &State, door: ShowtimeId, query: &DoorListQuery, after: Option<Or
                 inside: ticket.admission.as_ref().is_some_and(|admission| admission.direction == Direction::In),
                 came: ticket.admission.is_some(),
                 old_code: old_codes.get(nth).filter(|_| ticket.generation == 0).map(|code| format!("{code:032x}")),
+                card: card(state, order, ticket, part.showtime),
             });
         }
     }

@@ -2,10 +2,10 @@
 //! cannot both admit the same ticket, because each scan is a command in the Raft log.
 //!
 //! `attendance` counts admissions, `history` lists a ticket's scans, and `list` and `uploads` support offline scanning.
-//! `slots` lets one door serve a day of timed entry, and `guests` is the guest list.
+//! `slots` lets one door serve a day of timed entry, `cards` reads season tickets, and `guests` is the guest list.
 
 use axum::extract::State as AxumState;
-use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket};
+use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket, UndoTransfer};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
 use booking::selling::door::{Direction, Holder, Scanned, Verdict};
 use booking::selling::orders::{Order, Payment, TicketNumber};
@@ -26,9 +26,10 @@ use crate::json::people;
 use crate::json::time::Time;
 use crate::selling::orders;
 use crate::selling::orders::view::{OrderJson, OrderViewer, view as order_view};
-use crate::selling::tickets::{self, ScannedCode, TicketJson};
+use crate::selling::tickets::{self, ScannedCode, TicketJson, code};
 
 pub(crate) mod attendance;
+mod cards;
 pub(crate) mod guests;
 pub(crate) mod history;
 pub(crate) mod list;
@@ -107,6 +108,10 @@ struct ScannedJson<'a> {
     /// The name of the ticket's type, such as Child, or of its tier if that has no types.
     #[serde(skip_serializing_if = "Option::is_none")]
     ticket_type_name: Option<&'a str>,
+    /// True if the code is the card of a season ticket. `replaced` then means that the card was replaced or, with
+    /// `ticket`, that this evening was passed on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    card: Option<bool>,
     /// The buyer's name, if the ticket was sold in another ticket system. Door staff can compare it with the old
     /// ticket.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -194,6 +199,14 @@ async fn scan_command(
     let (ticket, generation) = match (body.code, body.ticket) {
         (Some(code), None) => match tickets::verify_code(app, organization, &code).await? {
             ScannedCode::Ticket(ticket, generation) => (ticket, generation),
+            ScannedCode::Card(id, generation) => {
+                // The card may just have been replaced, or its evening exchanged, through another node.
+                app.cluster.linearizable().await?;
+                match cards::resolve(&app.cluster.state(), organization, &served, (id, generation)) {
+                    Ok(found) => found,
+                    Err(verdict) => return Ok(Err(verdict)),
+                }
+            }
             ScannedCode::IssuedAfterBackup(other) if !served.contains(&other) => {
                 return Ok(Err(NoTicket("wrong_showtime")));
             }
@@ -249,11 +262,16 @@ fn with_ticket(app: &App, id: Option<TicketId>, verdict: ScannedJson<'_>) -> Res
     ApiResponse::ok(&json)
 }
 
-fn scan_response(app: &App, scanned: &Scanned, result: &CommandResult<Box<Scanned>>) -> Result<ApiResponse, Problem> {
+fn scan_response(
+    app: &App,
+    scanned: &Scanned,
+    card: Option<bool>,
+    result: &CommandResult<Box<Scanned>>,
+) -> Result<ApiResponse, Problem> {
     let (verdict, ok, inside) = describe_verdict(&scanned.verdict);
     let showtime = if let Verdict::WrongShowtime(id) = scanned.verdict { Some(id) } else { None };
     let (since, gate) = inside.map(|(at_ms, gate)| (Time(at_ms), gate)).unzip();
-    let json = ScannedJson { verdict, ok, since, gate, showtime, ..ScannedJson::default() };
+    let json = ScannedJson { verdict, ok, since, gate, showtime, card, ..ScannedJson::default() };
     Ok(with_ticket(app, scanned.order.map(|_| scanned.ticket), json)?.with_result(result))
 }
 
@@ -269,8 +287,10 @@ pub(crate) async fn scan(
     let organization = authorize_door(&app, &request.caller, id).await?;
     let body: ScanBody = request.json()?;
     let (minds_time, now_ms) = (body.slots == Some(slots::Slots::Current), app.now_ms());
+    let claims = body.code.as_deref().and_then(code::parse).map(|signed| signed.claims);
+    let card = claims.filter(|claims| matches!(claims.subject, code::Subject::Card(..))).map(|_| true);
     let unrecorded = |verdict, ticket| {
-        let response = with_ticket(&app, ticket, ScannedJson { verdict, ..ScannedJson::default() })?;
+        let response = with_ticket(&app, ticket, ScannedJson { verdict, card, ..ScannedJson::default() })?;
         Ok(response.at_index(app.cluster.applied()))
     };
     let command = match scan_command(&app, organization, id, body, None).await? {
@@ -285,7 +305,7 @@ pub(crate) async fn scan(
     let scanned = result.reply()?;
     // The verdict is in the reply, and the door must get it even from a node that cannot catch up.
     app.catch_up(result.index).await.ok();
-    scan_response(&app, scanned, &result)
+    scan_response(&app, scanned, card, &result)
 }
 
 /// The caller's organization. Fails with 404 unless the showtime belongs to it.
@@ -367,4 +387,22 @@ pub(crate) async fn transfer(
     let showtimes = order_showtimes(&app.cluster.state(), order).ok_or_else(|| Kind::Internal.problem())?;
     let order = order_view(&app, order, &showtimes, OrderViewer::from_organization(staff));
     Ok(ApiResponse::ok(&TransferredJson::Order(Box::new(TransferredOrderJson { order, token })))?.with_result(&result))
+}
+
+#[utoipa::path(delete, path = "/api/v1/tickets/{ticket}/transfer", tag = "Holds and orders",
+    summary = "Take a transferred ticket back",
+    description = "For the buyer, and for staff with the scope `sell`, until the ticket has been used. It gets a new \
+        code, and the holder's code and token stop working. The holder is not told.",
+    responses((status = 200, description = "The order", body = OrderJson)))]
+pub(crate) async fn undo_transfer(
+    AxumState(app): AxumState<App>,
+    Id(ticket): Id<TicketId>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    let order = app.must_find(|state| Some(state.order_of_ticket(ticket)?.id)).await?;
+    let (organization, tenant) = orders::authorize_change(&app, &request, order).await?;
+    request.no_body()?;
+    let result = app.propose(&request, tenant, UndoTransfer { organization, ticket }).await?;
+    let viewer = OrderViewer::from_organization(organization);
+    orders::respond_with_order(&app, &request, &result, viewer, |order| ApiResponse::ok(order)).await
 }

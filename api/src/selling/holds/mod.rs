@@ -32,6 +32,7 @@ use crate::json::money::MoneyJson;
 use crate::json::names;
 use crate::json::places::{self, AreaJson, ReceiptJson, SeatJson};
 use crate::json::time::Time;
+use crate::selling::packages::holds::{HeldPackage, HeldPackageJson};
 use crate::selling::queues::gate::{self, HoldPermission};
 use crate::selling::queues::{ProofHeader, TicketHeader};
 
@@ -40,7 +41,7 @@ pub(crate) mod change;
 
 /// How often a hold is attempted if the showtime's seating plan changes during each attempt. The request then fails
 /// with 409.
-const PLAN_CHANGES_MAX: usize = 3;
+pub(crate) const PLAN_CHANGES_MAX: usize = 3;
 
 /// A requested place, given as an id or as an object with an id and a ticket type.
 #[derive(Debug)]
@@ -166,6 +167,12 @@ pub(crate) struct HoldBody {
     replaces: Option<ReplacedJson>,
 }
 
+impl HoldBody {
+    pub(crate) const fn wants_best(&self) -> bool {
+        self.best_available.is_some()
+    }
+}
+
 /// The tickets that a hold is to replace in an exchange. They do not count against a quota, and their hidden ticket
 /// types can be held. A hold that needs this can only be used to exchange tickets of that order.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -233,6 +240,19 @@ pub(crate) struct HoldJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     order: Option<OrderId>,
+    /// For the hold of a package. `receipt` and `total` are then for all dates, and the places are those of the first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    package: Option<Box<HeldPackageJson>>,
+}
+
+impl HoldJson<'_> {
+    /// Adds the other dates, if the hold is of a package. The caller must not hold the cluster's state.
+    pub(crate) fn with_package(self, app: &App, hold: &Hold) -> Self {
+        match hold.package.as_ref().and_then(|_| HeldPackage::of(&app.cluster.state(), hold)) {
+            Some(HeldPackage { json, receipt, total }) => Self { package: Some(json.into()), receipt, total, ..self },
+            None => self,
+        }
+    }
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -274,7 +294,7 @@ pub(crate) fn hold_json<'a>(
     let (state, order) = state_of(hold, now_ms);
     let seats: Vec<u32> = hold.places.seats.iter().map(|seat| seat.seat).collect();
     let quality = (!seats.is_empty()).then(|| best_available::quality(&showtime_view.plan, &seats));
-    let choices_at_ms = (state == StateJson::Active).then_some(hold.placed_at_ms);
+    let choices_at_ms = (state == StateJson::Active && hold.package.is_none()).then_some(hold.placed_at_ms);
     HoldJson {
         id: hold.id,
         token,
@@ -291,6 +311,7 @@ pub(crate) fn hold_json<'a>(
         now: now_ms.map(Time),
         extensions_left: hold.extensions_left,
         order,
+        package: None,
     }
 }
 
@@ -370,7 +391,7 @@ pub(crate) fn voucher_code(code: Option<Box<str>>) -> Result<Option<Box<str>>, P
     }
 }
 
-fn hold_command(
+pub(crate) fn hold_command(
     app: &App,
     request: &WriteRequest,
     showtime_view: &ShowtimeView,
@@ -426,7 +447,7 @@ pub(crate) async fn place(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let body: HoldBody = request.json_on_hot_path()?;
-    let wants_best = body.best_available.is_some();
+    let wants_best = body.wants_best();
     for _ in 0..PLAN_CHANGES_MAX {
         let (showtime_view, inventory) = app
             .must_find(|s| {
@@ -500,8 +521,8 @@ pub(crate) async fn extend(
     let result = app.propose(&request, tenant_of(&app, id), ExtendHold { id, organization }).await?;
     let hold = result.reply()?;
     // Omit `now`, because a retry must get the same response.
-    Ok(ApiResponse::ok(&hold_json(&showtime_view_for(&app, hold, &result).await?, hold, None, None))?
-        .with_result(&result))
+    let view = showtime_view_for(&app, hold, &result).await?;
+    Ok(ApiResponse::ok(&hold_json(&view, hold, None, None).with_package(&app, hold))?.with_result(&result))
 }
 
 #[utoipa::path(delete, path = "/api/v1/holds/{hold}", tag = "Holds and orders", summary = "Release a hold",
@@ -539,5 +560,6 @@ pub(crate) async fn read(
         let now_ms = display_time_ms(&app, state.now_ms(), &hold);
         (hold, showtime_view, now_ms, state.index())
     };
-    Ok(ApiResponse::ok(&hold_json(&showtime_view, &hold, Some(now_ms), None))?.at_index(index))
+    Ok(ApiResponse::ok(&hold_json(&showtime_view, &hold, Some(now_ms), None).with_package(&app, &hold))?
+        .at_index(index))
 }

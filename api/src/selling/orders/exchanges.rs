@@ -74,7 +74,7 @@ pub(super) fn payment(app: &App, state: &State, order: &Order) -> Option<serde_j
         id: exchange_order.exchange.id,
         state: state_name(paid.state),
         tickets: &exchange_order.exchange.tickets,
-        items: parts().zip(&views).map(|(part, view)| item(part, view)).collect(),
+        items: parts().zip(&views).map(|(part, view)| item(order, part, view)).collect(),
         payment: online_payment(paid, paid.online()?, provider_name(app, paid)),
         refunded: (!paid.refunds.is_empty()).then(|| MoneyJson::new(paid.refunded_amount(), paid.total.currency)),
     };

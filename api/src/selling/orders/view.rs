@@ -5,7 +5,9 @@ use booking::finance::books::ledger::{Posting, PostingId, PostingKind};
 use booking::finance::books::tenders::Method;
 use booking::finance::merchants::Mode;
 use booking::finance::refunds::{Refund, RefundCause, RefundState};
-use booking::ids::{CustomerId, ExchangeId, HoldId, OrderId, OrganizationId, RefundId, ShowtimeId, TicketId};
+use booking::ids::{
+    CustomerId, ExchangeId, HoldId, OrderId, OrganizationId, PackageId, RefundId, ShowtimeId, TicketId,
+};
 use booking::messages::contacts::ContactId;
 use booking::selling::orders::{BookingReference, Buyer, Order, OrderPart, OrderState, Payment};
 use documents::receipt::Receipt;
@@ -31,6 +33,7 @@ use crate::json::money::MoneyJson;
 use crate::json::people::BuyerJson;
 use crate::json::places::{self, AreaJson, ReceiptJson, SeatJson};
 use crate::json::time::Time;
+use crate::selling::packages::season_tickets::OrderedSeatJson;
 use crate::selling::tickets::{self, TicketJson};
 
 /// Who is viewing an order. Some fields are for staff only.
@@ -73,6 +76,10 @@ pub(super) struct ItemJson<'a> {
     areas: Vec<AreaJson<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     voucher: Option<&'a str>,
+    /// The package that the places are an evening of.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    package: Option<PackageId>,
     receipt: ReceiptJson,
     total: MoneyJson,
 }
@@ -196,6 +203,8 @@ pub(crate) struct OrderJson<'a> {
     #[schema(value_type = Option<ExchangePaymentJson>)]
     exchange_payment: Option<serde_json::Value>,
     tickets: Vec<TicketJson<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    season_tickets: Vec<OrderedSeatJson>,
     /// The questions and the buyer's answers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     asked: Vec<AnsweredQuestionJson<'a>>,
@@ -289,7 +298,7 @@ pub(crate) fn refund<'a>(
     }
 }
 
-pub(super) fn item<'a>(part: &OrderPart, showtime_view: &'a ShowtimeView) -> ItemJson<'a> {
+pub(super) fn item<'a>(order: &Order, part: &OrderPart, showtime_view: &'a ShowtimeView) -> ItemJson<'a> {
     ItemJson {
         hold: part.hold,
         showtime: part.showtime,
@@ -299,6 +308,7 @@ pub(super) fn item<'a>(part: &OrderPart, showtime_view: &'a ShowtimeView) -> Ite
         places: places::seats(showtime_view, &part.places, None),
         areas: places::areas(showtime_view, &part.places, None),
         voucher: showtime_view.voucher(),
+        package: part.places.shares().find_map(|(_, share, _)| Some(order.season_seat(share.season_ticket)?.package)),
         receipt: places::receipt(showtime_view, &part.places),
         total: places::total(&part.places),
     }
@@ -346,8 +356,10 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         )
     };
     // A buyer's view of an online payment without refunds needs neither names nor the ledger, so skip the lock.
-    let is_plain =
-        matches!(order.payment, Payment::Online(_)) && order.refunds.is_empty() && order.exchanges().is_empty();
+    let is_plain = matches!(order.payment, Payment::Online(_))
+        && order.refunds.is_empty()
+        && order.exchanges().is_empty()
+        && order.season_seats.is_none();
     let state = (staff || !is_plain).then(read_state);
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
@@ -366,7 +378,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         buyer: buyer_json(order),
         text_messages_to,
         text_messages_stopped: is_stopped.then_some(true),
-        items: order.parts.iter().zip(showtimes).map(|(part, view)| item(part, view)).collect(),
+        items: order.parts.iter().zip(showtimes).map(|(part, view)| item(order, part, view)).collect(),
         receipt,
         total: order.total.into(),
         payments,
@@ -393,6 +405,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         exchanges: order.exchanges().iter().map(|exchange| ExchangeJson::new(order, exchange)).collect(),
         exchange_payment,
         tickets: order.tickets.iter().filter_map(|t| tickets::view(order, showtimes, t)).collect(),
+        season_tickets: state.as_ref().map(|state| OrderedSeatJson::all(state, order)).unwrap_or_default(),
         asked: order.questions.iter().map(answers::view).collect(),
         placed_at: Time(order.placed_at_ms),
         updated_at,

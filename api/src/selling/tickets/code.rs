@@ -1,9 +1,10 @@
 //! Encodes, signs and verifies ticket codes. A code is `USHER1:` followed by the base45 (RFC 9285) encoding of the
 //! version, key id, ticket, showtime and generation, signed with Ed25519 (RFC 8032) by one of the organization's keys.
-//! A door can verify it offline. `docs/api/tickets-and-scanning.md` documents the format.
+//! A card has the same format, with its season ticket and package. A door can verify either offline.
+//! `docs/api/tickets-and-scanning.md` documents the format.
 
 use aws_lc_rs::signature::{ED25519, Ed25519KeyPair, KeyPair, UnparsedPublicKey};
-use booking::ids::{OrganizationId, ShowtimeId, TicketId};
+use booking::ids::{OrganizationId, PackageId, SeasonTicketId, ShowtimeId, TicketId};
 
 use crate::http::tokens::{DerivedKeys, Tokens};
 
@@ -12,19 +13,25 @@ pub const PREFIX: &str = "USHER1:";
 /// The encoded length of the version, key id, ticket, showtime and generation.
 const CLAIMS_LEN: usize = 1 + 2 + 16 + 16 + 2;
 const SIGNATURE_LEN: usize = 64;
-const VERSION: u8 = 1;
+const TICKET_VERSION: u8 = 1;
+const CARD_VERSION: u8 = 2;
 /// How many of an organization's newest keys are accepted at the door. This is more than enough for monthly rotation
 /// with tickets sold a year ahead.
 pub(crate) const ACCEPTED_KEYS: u16 = 16;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Subject {
+    Ticket(TicketId, ShowtimeId),
+    Card(SeasonTicketId, PackageId),
+}
 
 /// The signed content of a ticket code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CodeClaims {
     /// The id of the signing key.
     pub key: u16,
-    pub ticket: TicketId,
-    pub showtime: ShowtimeId,
-    /// How many times the ticket had been transferred or reissued when the code was made.
+    pub subject: Subject,
+    /// How many times the ticket had been transferred or reissued, or the card replaced, when the code was made.
     pub generation: u16,
 }
 
@@ -42,10 +49,14 @@ impl CodeClaims {
     pub fn bytes(&self) -> Vec<u8> {
         let mut out = Vec::with_capacity(PREFIX.len() + CLAIMS_LEN + SIGNATURE_LEN);
         out.extend_from_slice(PREFIX.as_bytes());
-        out.push(VERSION);
+        let (version, id, scope) = match self.subject {
+            Subject::Ticket(ticket, showtime) => (TICKET_VERSION, ticket.0, showtime.0),
+            Subject::Card(season_ticket, package) => (CARD_VERSION, season_ticket.0, package.0),
+        };
+        out.push(version);
         out.extend_from_slice(&self.key.to_be_bytes());
-        out.extend_from_slice(&self.ticket.0.to_be_bytes());
-        out.extend_from_slice(&self.showtime.0.to_be_bytes());
+        out.extend_from_slice(&id.to_be_bytes());
+        out.extend_from_slice(&scope.to_be_bytes());
         out.extend_from_slice(&self.generation.to_be_bytes());
         out
     }
@@ -53,15 +64,16 @@ impl CodeClaims {
     fn parse(bytes: &[u8; CLAIMS_LEN]) -> Option<Self> {
         let (version, rest) = bytes.split_first()?;
         let (key, rest) = rest.split_first_chunk::<2>()?;
-        let (ticket, rest) = rest.split_first_chunk::<16>()?;
-        let (showtime, rest) = rest.split_first_chunk::<16>()?;
+        let (id, rest) = rest.split_first_chunk::<16>()?;
+        let (scope, rest) = rest.split_first_chunk::<16>()?;
         let generation: [u8; 2] = rest.try_into().ok()?;
-        (*version == VERSION).then_some(Self {
-            key: u16::from_be_bytes(*key),
-            ticket: TicketId(u128::from_be_bytes(*ticket)),
-            showtime: ShowtimeId(u128::from_be_bytes(*showtime)),
-            generation: u16::from_be_bytes(generation),
-        })
+        let (id, scope) = (u128::from_be_bytes(*id), u128::from_be_bytes(*scope));
+        let subject = match *version {
+            TICKET_VERSION => Subject::Ticket(TicketId(id), ShowtimeId(scope)),
+            CARD_VERSION => Subject::Card(SeasonTicketId(id), PackageId(scope)),
+            _ => return None,
+        };
+        Some(Self { key: u16::from_be_bytes(*key), subject, generation: u16::from_be_bytes(generation) })
     }
 }
 

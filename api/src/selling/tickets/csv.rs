@@ -5,6 +5,7 @@ use axum::extract::State as AxumState;
 use axum::response::Response;
 use booking::selling::orders::{Order, Ticket};
 use documents::showtime_view::order_showtimes;
+use documents::ticket::Printable;
 
 use super::{TicketJson, check_code_access, sign, signing_key, view};
 use crate::app::App;
@@ -70,7 +71,7 @@ pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest)
                 return None;
             }
             let key = key.filter(|_| check_code_access(app, &caller, order, ticket).is_ok());
-            json.code = key.and_then(|key| sign(&app.tokens, key, order, ticket));
+            json.code = key.and_then(|key| sign(&app.tokens, key, order, Printable::Ticket(ticket.id)));
             Some(line(order, ticket, views.get(usize::from(ticket.part))?.title(), &json))
         };
         order.tickets.iter().filter_map(ticket_line).collect()

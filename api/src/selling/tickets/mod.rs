@@ -18,12 +18,12 @@ use std::sync::Arc;
 
 use axum::extract::State as AxumState;
 use booking::State;
-use booking::ids::{EventId, OrderId, OrganizationId, ShowtimeId, TicketId};
-use booking::selling::door::Direction;
+use booking::ids::{EventId, OrderId, OrganizationId, SeasonTicketId, ShowtimeId, TicketId};
+use booking::selling::door::{Direction, Holder};
 use booking::selling::orders::{Order, Ticket, TicketNumber, TicketPlace, TicketState};
 use documents::qr::QrMatrix;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
-use documents::ticket::PrintedTicket;
+use documents::ticket::{Printable, PrintedTicket};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -102,6 +102,10 @@ pub(crate) struct TicketJson<'a> {
     /// The person that the ticket was transferred to.
     #[serde(skip_serializing_if = "Option::is_none")]
     holder: Option<HolderJson<'a>>,
+    /// The season ticket that it is an evening of.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    season_ticket: Option<SeasonTicketId>,
     /// The content of the ticket's QR code. Only shown to its holder and to staff with the scope `sell`, and never in
     /// the JSON of an order.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -121,9 +125,15 @@ struct SeatJson<'a> {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Holder)]
-struct HolderJson<'a> {
+pub(crate) struct HolderJson<'a> {
     name: &'a str,
     email: &'a str,
+}
+
+impl<'a> HolderJson<'a> {
+    pub(crate) fn new(holder: &'a Holder) -> Self {
+        Self { name: &holder.name, email: &holder.email }
+    }
 }
 
 /// Converts a ticket to JSON without its code, with labels from its showtime and plan.
@@ -170,7 +180,8 @@ pub(crate) fn view<'a>(
         inside_since: last_scan(Direction::In),
         left_at: last_scan(Direction::Out),
         generation: ticket.generation,
-        holder: ticket.holder.as_ref().map(|holder| HolderJson { name: &holder.name, email: &holder.email }),
+        holder: ticket.holder.as_deref().map(HolderJson::new),
+        season_ticket: order.season_ticket_of(ticket),
         code: None,
     })
 }
@@ -237,8 +248,8 @@ pub(crate) fn held_by(app: &App, caller: &Caller, id: TicketId) -> Result<(Organ
 }
 
 /// A ticket's code, signed with the organization's newest key.
-pub(crate) fn code_of(tokens: &Tokens, state: &State, order: &Order, ticket: &Ticket) -> Option<String> {
-    sign(tokens, signing_key(state, order)?, order, ticket)
+fn code_of(tokens: &Tokens, state: &State, order: &Order, ticket: &Ticket) -> Option<String> {
+    sign(tokens, signing_key(state, order)?, order, Printable::Ticket(ticket.id))
 }
 
 /// The number of the key that signs an order's tickets.
@@ -246,17 +257,24 @@ pub(crate) fn signing_key(state: &State, order: &Order) -> Option<u16> {
     Some(state.organization(order.organization)?.ticket_key)
 }
 
-/// Builds a ticket's code with the given key. It does not read the state, so that callers can release the state's lock
-/// before signing many codes.
-pub(crate) fn sign(tokens: &Tokens, key: u16, order: &Order, ticket: &Ticket) -> Option<String> {
-    let showtime = order.parts.get(usize::from(ticket.part))?.showtime;
-    let claim = code::CodeClaims { key, ticket: ticket.id, showtime, generation: ticket.generation };
-    code::encode(tokens, order.organization, &claim)
+/// Builds a ticket's or a card's code with the given key. It does not read the state, so that callers can release the
+/// state's lock before signing many codes.
+pub(crate) fn sign(tokens: &Tokens, key: u16, order: &Order, printable: Printable) -> Option<String> {
+    let (subject, generation) = match printable {
+        Printable::Ticket(id) => {
+            let ticket = order.ticket(id)?;
+            (code::Subject::Ticket(id, order.part_of(ticket)?.showtime), ticket.generation)
+        }
+        Printable::Card(id, generation) => (code::Subject::Card(id, order.season_seat(id)?.package), generation),
+    };
+    code::encode(tokens, order.organization, &code::CodeClaims { key, subject, generation })
 }
 
 pub(crate) enum ScannedCode {
     /// A genuine code: the ticket and its generation.
     Ticket(TicketId, u16),
+    /// A genuine card: the season ticket and the card's generation.
+    Card(SeasonTicketId, u16),
     /// A genuine code for this showtime, which was issued after the backup that the cluster was restored from.
     IssuedAfterBackup(ShowtimeId),
     /// Not a ticket code.
@@ -289,7 +307,11 @@ pub(crate) async fn verify_code(app: &App, organization: OrganizationId, text: &
         // The ticket may have been imported from another Usher.
         return Ok(imported_ticket(app, organization, text).await?.unwrap_or(ScannedCode::Forged));
     }
-    let code::CodeClaims { ticket, generation, showtime, .. } = signed.claims;
+    let generation = signed.claims.generation;
+    let (ticket, showtime) = match signed.claims.subject {
+        code::Subject::Ticket(ticket, showtime) => (ticket, showtime),
+        code::Subject::Card(id, _) => return Ok(ScannedCode::Card(id, generation)),
+    };
     let known = |state: &State| (!state.was_issued_after_backup(ticket, generation)).then_some(());
     Ok(app
         .find(known)
@@ -299,34 +321,29 @@ pub(crate) async fn verify_code(app: &App, organization: OrganizationId, text: &
 
 /// The URL of the ticket's page for its current holder. The buyer's link has no token, as the buyer's browser already
 /// has access to the order.
-fn page_url(app: &App, order: &Order, ticket: &Ticket) -> String {
+fn page_url(app: &App, order: &Order, ticket: Option<&Ticket>) -> String {
     let base = base_url(app);
-    if ticket.holder.is_none() {
-        return format!("{base}/o/{}", order.id);
-    }
+    let Some(ticket) = ticket.filter(|ticket| ticket.holder.is_some()) else { return format!("{base}/o/{}", order.id) };
     format!("{base}/t/{}#{}", ticket.id, app.tokens.ticket(ticket.id, ticket.generation))
 }
 
-/// Renders tickets of an order as a PDF, on the blocking pool.
-async fn pdf_response(
+/// Renders tickets or cards of an order as a PDF, on the blocking pool.
+pub(crate) async fn pdf_response(
     app: &App,
     order: &Arc<Order>,
     showtime_views: &[ShowtimeView],
-    ids: &[TicketId],
+    ids: &[Printable],
 ) -> Result<ApiResponse, Problem> {
     let collect = |state: &State| {
-        let print = |id: &TicketId| {
-            let ticket = order.ticket(*id)?;
-            let (view, page) = (showtime_views.get(usize::from(ticket.part))?, page_url(app, order, ticket));
-            Some((*id, PrintedTicket::build(state, order, view, ticket, &page)?))
-        };
+        let print =
+            |id: &Printable| Some((*id, id.page(state, order, showtime_views, |one| page_url(app, order, one))?));
         signing_key(state, order).zip(ids.iter().map(print).collect::<Option<Vec<_>>>())
     };
     let (key, printed_tickets) = collect(&app.cluster.state()).ok_or_else(|| Kind::Internal.problem())?;
     let (fonts, tokens, order) = (Arc::clone(&app.selling.fonts), Arc::clone(&app.tokens), Arc::clone(order));
     let render = move || {
-        let with_code = |(id, printed): (TicketId, PrintedTicket)| {
-            Some((printed, QrMatrix::encode(&sign(&tokens, key, &order, order.ticket(id)?)?)?))
+        let with_code = |(id, printed): (Printable, PrintedTicket)| {
+            Some((printed, QrMatrix::encode(&sign(&tokens, key, &order, id)?)?))
         };
         let pages = printed_tickets.into_iter().map(with_code).collect::<Option<Vec<_>>>()?;
         Some(documents::ticket::render(&fonts, pages))
@@ -383,7 +400,7 @@ pub(crate) async fn list(
             (Vec::new(), Kind::Conflict.detail("the order has no tickets yet: it has not been paid"));
         for ticket in order.tickets.iter().filter(is_selected) {
             match check_code_access(&app, &request.caller, &order, ticket) {
-                Ok(()) => printable.push(ticket.id),
+                Ok(()) => printable.push(Printable::Ticket(ticket.id)),
                 Err(problem) => last_problem = problem,
             }
         }
@@ -396,7 +413,7 @@ pub(crate) async fn list(
     let with_code = |ticket| {
         let key = key.filter(|_| check_code_access(&app, &request.caller, &order, ticket).is_ok());
         Some(TicketJson {
-            code: key.and_then(|key| sign(&app.tokens, key, &order, ticket)),
+            code: key.and_then(|key| sign(&app.tokens, key, &order, Printable::Ticket(ticket.id))),
             ..view(&order, &showtime_views, ticket)?
         })
     };
@@ -427,7 +444,7 @@ pub(crate) async fn read(
     let allowed = check_code_access(&app, &request.caller, &lookup.order, ticket);
     if request.prefers(PDF) {
         allowed?;
-        return Ok(pdf_response(&app, &lookup.order, &lookup.showtime_views, &[id])
+        return Ok(pdf_response(&app, &lookup.order, &lookup.showtime_views, &[Printable::Ticket(id)])
             .await?
             .at_index(lookup.index)
             .with_body_etag());

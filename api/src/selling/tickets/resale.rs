@@ -3,7 +3,6 @@
 use axum::extract::State as AxumState;
 use booking::Added;
 use booking::command::SetResale;
-use booking::finance::refunds::RefundCause;
 use booking::ids::{OrderId, OrganizationId, TicketId};
 use booking::selling::orders::{Order, Ticket};
 use serde::Deserialize;
@@ -21,8 +20,7 @@ pub(super) fn state_name(order: &Order, ticket: &Ticket) -> Option<&'static str>
     if let Some(resale) = &*ticket.resale {
         return Some(if resale.is_wanted_back { "wanted_back" } else { "offered" });
     }
-    let mut resales = order.refunds.iter().filter(|refund| *refund.cause == Some(RefundCause::Resale));
-    (!ticket.is_valid() && resales.any(|refund| refund.tickets.contains(&ticket.id))).then_some("sold")
+    (!ticket.is_valid() && order.was_resold(ticket)).then_some("sold")
 }
 
 async fn set(app: &App, request: &WriteRequest, ticket: TicketId, is_returned: bool) -> Result<ApiResponse, Problem> {
@@ -46,8 +44,8 @@ async fn propose(
 #[utoipa::path(post, path = "/api/v1/tickets/{ticket}/return", tag = "Holds and orders",
     summary = "Return a ticket for resale",
     description = "The ticket becomes void, and its place goes to the waitlist or on sale. Its price without fees is \
-        refunded when one more place is sold. For staff with the scope `sell`, and for buyers if the event has `resale` and \
-        the price tier is sold out.",
+        refunded when one more place is sold. For staff with the scope `sell`, for buyers if the event has `resale` and \
+        the price tier is sold out, and for subscribers as their season ticket's `returns_left` says.",
     responses((status = 200, description = "The order", body = OrderJson)))]
 pub(crate) async fn create(
     AxumState(app): AxumState<App>,

@@ -137,6 +137,10 @@ impl GooglePass {
             let non_empty = parts.into_iter().filter(|(_, value)| !value.is_empty());
             non_empty.map(|(name, value)| (name, text(value))).collect::<Value>()
         });
+        let package = content
+            .package
+            .as_ref()
+            .map(|name| json!([{ "id": "package", "header": formatter.texts.card.heading, "body": name }]));
         let object = json!({
             "id": account.object_id(content.serial),
             "classId": class_id,
@@ -146,7 +150,7 @@ impl GooglePass {
             "ticketType": admission.filter(|admission| !admission.kind.is_empty()).map(|admission| text(&admission.kind)),
             "seatInfo": seat,
             "barcode": admission.map(|admission| json!({ "type": "QR_CODE", "value": admission.code })),
-            "textModulesData": admission.is_none().then(|| note(formatter.texts.wallet.void)),
+            "textModulesData": if admission.is_none() { Some(note(formatter.texts.wallet.void)) } else { package },
             "notifyPreference": NOTIFY,
         });
         Self { account, class: without_nulls(class), object: without_nulls(object) }

@@ -73,7 +73,9 @@ pub(crate) fn offered_platforms(app: &App, state: &State, organization: Organiza
 
 /// The content of a pass, with its ticket's code. `None` if the ticket no longer exists.
 fn pass_content(state: &State, tokens: &Tokens, serial: Serial) -> Option<PassContent> {
-    PassContent::load(state, serial, |order, ticket| tickets::code_of(tokens, state, order, ticket))
+    PassContent::load(state, serial, |order, printable| {
+        tickets::sign(tokens, tickets::signing_key(state, order)?, order, printable)
+    })
 }
 
 async fn change_pass(app: &App, organization: OrganizationId, id: PassId, change: PassChange) -> Result<(), Problem> {
@@ -93,23 +95,33 @@ pub(crate) async fn add(
     Id(id): Id<TicketId>,
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
-    let platform = Platform::from(request.json::<PassBody>()?.wallet);
+    let body: PassBody = request.json()?;
     app.cluster.linearizable().await?;
     let (organization, generation) = tickets::held_by(&app, &request.caller, id)?;
-    let serial = Serial { ticket: id, generation };
-    let offered = offered_platforms(&app, &app.cluster.state(), organization);
+    link(&app, organization, Serial { ticket: id, generation }, &body).await
+}
+
+/// Responds with the link that adds a pass to a wallet.
+pub(crate) async fn link(
+    app: &App,
+    organization: OrganizationId,
+    serial: Serial,
+    body: &PassBody,
+) -> Result<ApiResponse, Problem> {
+    let platform = Platform::from(body.wallet);
+    let offered = offered_platforms(app, &app.cluster.state(), organization);
     let not_offered = || Kind::Conflict.detail(format!("this organizer does not offer {}", platform.name()));
     if !offered.into_iter().any(|json| Platform::from(json) == platform) {
         return Err(not_offered());
     }
     let url = match platform {
         Platform::Apple => {
-            let signer = credentials::open(&app, WalletId { organization, platform }).ok_or_else(not_offered)?;
-            apple::service::link(&app, &signer, serial)
+            let signer = credentials::open(app, WalletId { organization, platform }).ok_or_else(not_offered)?;
+            apple::service::link(app, &signer, serial)
         }
         Platform::Google => {
-            let account = credentials::open(&app, WalletId { organization, platform }).ok_or_else(not_offered)?;
-            google::link(&app, organization, &account, serial).await?
+            let account = credentials::open(app, WalletId { organization, platform }).ok_or_else(not_offered)?;
+            google::link(app, organization, &account, serial).await?
         }
     };
     ApiResponse::ok(&LinkJson { url })

@@ -20,7 +20,8 @@ use crate::http::problem::{Kind, Problem};
 use crate::selling::queues::plain;
 
 /// Pages whose path is a single fixed segment.
-const STATIC_PAGES: [&str; 11] = [
+const STATIC_PAGES: [&str; 12] = [
+    "subscriptions",
     "account",
     "basket",
     "find",
@@ -34,7 +35,7 @@ const STATIC_PAGES: [&str; 11] = [
     "consent",
 ];
 /// Pages whose path is `/{segment}/{id}`: the segment, and the prefix that the id must have.
-const RESOURCE_PAGES: [(&str, &str); 10] = [
+const RESOURCE_PAGES: [(&str, &str); 11] = [
     ("e", "evt_"),
     ("s", "sht_"),
     ("q", "sht_"),
@@ -44,6 +45,7 @@ const RESOURCE_PAGES: [(&str, &str); 10] = [
     ("w", "sht_"),
     ("w", "wle_"),
     ("gift", "org_"),
+    ("subscriptions", "pkg_"),
     // The second segment is an unsubscribe token rather than an id.
     ("unsubscribe", "uns_"),
 ];
@@ -58,6 +60,7 @@ pub fn is_page(path: &str) -> bool {
         ("", None, _) | (STAFF_SEGMENT, ..) => true,
         (name, None, _) => STATIC_PAGES.contains(&name),
         (segment, Some(id), None) => RESOURCE_PAGES.iter().any(|(l, prefix)| *l == segment && id.starts_with(prefix)),
+        ("subscriptions", Some(id), Some("seats")) => id.starts_with("pkg_") && parts.next().is_none(),
         _ => false,
     }
 }

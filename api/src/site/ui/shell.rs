@@ -15,8 +15,9 @@ use axum::response::{IntoResponse, Response};
 use booking::State;
 use booking::catalogue::{Event, Visibility};
 use booking::identity::organizations::Organization;
-use booking::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
+use booking::ids::{EventId, OrganizationId, PackageId, PlanId, ShowtimeId};
 use booking::messages::contacts::Channel;
+use booking::selling::packages::PackageState;
 use documents::escape::{in_script, markup};
 
 use super::prerender::{self, HERO_IMAGE_SIZES, Prerendered, Renderer};
@@ -227,6 +228,13 @@ async fn add_gift_shop(app: &App, id: OrganizationId, content: &mut PageContent)
     content.embed_response(format!("/api/v1/organizations/{id}/gift-shop"), response);
 }
 
+async fn add_package(app: &App, id: PackageId, content: &mut PageContent) {
+    let package = app.cluster.state().package(id).cloned();
+    let Some(package) = package.filter(|package| package.details.state != PackageState::Draft) else { return };
+    content.set_title(&package.details.name, "The same seat for a whole season.");
+    add_branding(app, package.organization, content).await;
+}
+
 /// Embeds an organization's branding, so that it applies from the first paint.
 async fn add_branding(app: &App, id: OrganizationId, content: &mut PageContent) {
     let response = brand::read(AxumState(app.clone()), Id(id), ReadRequest::default()).await;
@@ -282,6 +290,11 @@ async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_kn
         add_showtime_page(app, id, language, &mut content).await;
     } else if let Some(id) = path.strip_prefix("/gift/").and_then(|id| id.parse().ok()) {
         add_gift_shop(app, id, &mut content).await;
+    } else if path == "/subscriptions" {
+        content.set_title("Subscriptions", "The same seat for a whole season.");
+    } else if let Some(id) = path.strip_prefix("/subscriptions/").and_then(|rest| rest.split('/').next()?.parse().ok())
+    {
+        add_package(app, id, &mut content).await;
     }
     if content.head.is_empty() {
         content.set_title("Usher", "Tickets");

@@ -12,6 +12,7 @@ pub(crate) mod hold_changes;
 pub(crate) mod holds;
 pub(crate) mod imports;
 pub(crate) mod live;
+pub(crate) mod packages;
 pub(crate) mod promo_codes;
 pub(crate) mod promoter;
 pub(crate) mod queues;

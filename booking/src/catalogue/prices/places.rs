@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::Added;
 use crate::catalogue::prices::Prices;
 use crate::catalogue::prices::calculation::{Charge, Surcharges};
-use crate::catalogue::prices::terms::Terms;
+use crate::catalogue::prices::terms::{PackageShare, Terms};
 use crate::command::AreaQuantity;
 use crate::finance::money::Currency;
 use crate::ids::{PlanId, VoucherId};
@@ -174,7 +174,7 @@ impl PricedPlaces {
 
     /// Recalculates the per-order fees, and takes the other fields from `per_order`.
     pub(crate) fn set_per_order(&mut self, prices: &Prices, per_order: PerOrder) {
-        let is_waived = *per_order.without_fees == Some(WithoutFees::AllPlaces);
+        let is_waived = *per_order.without_fees == Some(WithoutFees::AllPlaces) || self.has_shares();
         let Surcharges { fees, tax } = if is_waived {
             Surcharges::default()
         } else {
@@ -202,7 +202,7 @@ impl PricedPlaces {
     /// How much the total drops, including taxes, if another part pays the fixed per-order fees.
     pub(crate) fn waivable(&self, prices: &Prices) -> i64 {
         let order = |waived| prices.order_surcharges(self.subtotal() - self.discount(), self.count(), waived).total();
-        if self.without_fees() == Some(WithoutFees::AllPlaces) { 0 } else { order(false) - order(true) }
+        if self.has_order_fees() { order(false) - order(true) } else { 0 }
     }
 
     /// Removes the fixed per-order fees, because another part pays them.
@@ -219,7 +219,15 @@ impl PricedPlaces {
         if let Some(per_order) = &mut self.per_order {
             (per_order.fees, per_order.tax) = (0, 0);
         }
-        (self.complimentary, *self.terms) = (true, None);
+        self.complimentary = true;
+        if !self.has_shares() {
+            *self.terms = None;
+        }
+        // The shares stay, because they name the season tickets.
+        for terms in self.terms.iter_mut().flatten() {
+            let share = terms.share.map(|share| PackageShare { amount: 0, single: 0, ..share });
+            *terms = Terms { is_free: true, share, ..Terms::default() };
+        }
     }
 
     /// Rebuilds the places from units of which staff have made some free. Only for rules 10.
@@ -266,6 +274,20 @@ impl PricedPlaces {
 
     pub(crate) fn is_of_exchange(&self) -> bool {
         self.per_order().of_exchange.is_some()
+    }
+
+    /// Whether any of the places is an evening of a package.
+    pub fn has_shares(&self) -> bool {
+        self.terms.iter().flatten().any(|terms| terms.share.is_some())
+    }
+
+    /// Each place that is an evening of a package, with its share and its line.
+    pub fn shares(&self) -> impl Iterator<Item = (TicketPlace, PackageShare, &Line)> {
+        self.units().filter_map(|unit| Some((unit.place, self.stored_terms(unit.line)?.share?, self.line(unit.line)?)))
+    }
+
+    fn has_order_fees(&self) -> bool {
+        self.without_fees() != Some(WithoutFees::AllPlaces) && !self.has_shares()
     }
 
     pub(crate) fn stored_terms(&self, line: u16) -> Option<&Terms> {
@@ -401,7 +423,7 @@ impl PricedPlaces {
             let quantity = i64::from(line.quantity);
             line.charges(prices, self.without_fees_on(index), &mut |part, amount| add(part, amount * quantity));
         }
-        if self.without_fees() != Some(WithoutFees::AllPlaces) && !self.is_of_exchange() {
+        if self.has_order_fees() && !self.is_of_exchange() {
             let waived = self.per_order.as_ref().is_some_and(|b| b.waived);
             prices.order_charges(self.subtotal() - self.discount(), waived, &mut add);
         }

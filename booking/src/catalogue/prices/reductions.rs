@@ -7,6 +7,7 @@ use crate::ids::VoucherId;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reason {
     Code(VoucherId),
+    Package,
     FreePlace,
     Cap(CapReason),
     /// An exchange under rules 10 has left a discount without its reason, or a restore has lost the code.
@@ -29,8 +30,11 @@ impl PricedPlaces {
                 Some(cap) => Reason::Cap(cap.reason),
                 None => Reason::Unknown,
             };
-            let (code, amount) = (terms.voucher().map_or(Reason::Unknown, Reason::Code), terms.code_amount());
-            [(code, amount), (rest, line.discount - amount)]
+            let (first, amount) = match terms.share {
+                Some(share) => (Reason::Package, share.amount_off(line.price)),
+                None => (terms.voucher().map_or(Reason::Unknown, Reason::Code), terms.code_amount()),
+            };
+            [(first, amount), (rest, line.discount - amount)]
                 .map(|(why, each)| (why, each * i64::from(quantity_of_line(index))))
         });
         all.filter(|(_, amount)| *amount != 0)

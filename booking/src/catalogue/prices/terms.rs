@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::calculation::{BASIS_POINTS_WHOLE, Discount, split_discount};
 use super::places::{Line, Unit};
 use super::{Per, Prices};
-use crate::ids::{HoldId, VoucherId};
+use crate::ids::{HoldId, SeasonTicketId, VoucherId};
 use crate::limits;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -20,6 +20,24 @@ pub struct Terms {
     pub is_free: bool,
     pub waives_fees: bool,
     pub cap: Option<PriceCap>,
+    /// A ticket with a share has no fees and no code.
+    pub share: Option<PackageShare>,
+}
+
+/// One date's part of a package's price. Amounts are in minor units.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct PackageShare {
+    pub season_ticket: SeasonTicketId,
+    pub amount: i64,
+    /// The list price that the share pays for; never less than the share.
+    pub single: i64,
+}
+
+impl PackageShare {
+    /// What it takes off a list price. A dearer ticket costs the difference, and a cheaper one still costs the share.
+    pub(super) fn amount_off(self, price: i64) -> i64 {
+        (price.min(self.single) - self.amount).max(0)
+    }
 }
 
 /// A promo code's rule as it was when the code was entered.
@@ -63,7 +81,7 @@ pub enum CapReason {
 
 impl Terms {
     pub(crate) fn has_fees(&self) -> bool {
-        !self.is_free && !self.waives_fees && !self.cap.is_some_and(|cap| cap.drops_fees)
+        !self.is_free && !self.waives_fees && self.share.is_none() && !self.cap.is_some_and(|cap| cap.drops_fees)
     }
 
     /// The promo code, if it is valid for the ticket.
@@ -88,6 +106,9 @@ impl Terms {
         let fits = |share: CodeShare| share.price == line.price && (0..=line.discount).contains(&share.amount);
         self.code.is_none_or(|code| code.discount.is_none_or(is_sound) && code.share.is_none_or(fits))
             && (0..=limits::AMOUNT_MAX).contains(&self.kept())
+            && self
+                .share
+                .is_none_or(|share| (0..=share.single).contains(&share.amount) && share.single <= limits::AMOUNT_MAX)
             && (!self.is_free || line.unit_total() == 0)
             && self.cap.is_none_or(|cap| line.unit_total() <= cap.total)
     }
@@ -140,7 +161,9 @@ pub(crate) fn price(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeTerms]) 
         }
     }
     for (unit, prices) in tickets {
-        unit.discount = if unit.terms.is_free { unit.price } else { unit.terms.code_amount() };
+        unit.price = unit.price.max(unit.terms.share.map_or(0, |share| share.amount));
+        let off = unit.terms.share.map_or(unit.terms.code_amount(), |share| share.amount_off(unit.price));
+        unit.discount = if unit.terms.is_free { unit.price } else { off };
         apply_cap(unit, prices);
     }
 }

@@ -24,6 +24,7 @@ pub(super) mod messages;
 pub(super) mod months;
 pub(super) mod orders;
 pub(super) mod organizations;
+pub(super) mod packages;
 pub(super) mod privacy;
 pub(super) mod queues;
 pub(super) mod time;

@@ -280,6 +280,13 @@ pub struct TransferHeldTicket {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UndoTransfer {
+    /// The organization of a staff caller; `None` if the caller has the order's token.
+    pub organization: Option<OrganizationId>,
+    pub ticket: TicketId,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reseat {
     /// The caller's organization.
     pub organization: OrganizationId,

@@ -261,4 +261,16 @@ reasons! {
     GiftAlreadyRepaid => "the gift voucher that made this payment has already got it back",
     OrdersGivenUp => "the seating plan cannot be changed, because orders of this showtime are lost from the archive",
     LostExchange => "an exchange of this order is listed under lost sales: the box office has to settle that first",
+    PackageIdTaken => "a package with this id already exists",
+    PackageInUse => "this package has season tickets or holds, so it must keep its showtimes and stay visible: close it \
+        instead",
+    PackageDateUnpublished { title: Box<str> } => "{title} must be published, and its showtime must not be a draft, \
+        before the package can go on sale",
+    PackageQueued => "one of the showtimes has a queue at the moment, so only the box office can sell this package",
+    ShowtimeInPackage => "the showtime is part of a package: take it out of that first",
+    SeasonTicketUnpaid => "this season ticket has not been paid for yet",
+    SeasonTicketRefunded => "all tickets of this season ticket have been refunded: sell a new one instead",
+    SeasonSeatTaken => "the seat belongs to another season ticket now",
+    TooManyCards => "the card of this season ticket has been replaced too often",
+    NotTransferred => "this ticket has not been transferred",
 }

@@ -63,6 +63,8 @@ pub enum Resource {
     /// An entry in the ledger.
     Posting,
     Customer,
+    Package,
+    SeasonTicket,
 }
 
 /// Why a rule rejected a command. Append-only.
@@ -162,6 +164,8 @@ pub enum Rejection {
     /// The command needs orders that may be archived. It is proposed again once they have been recalled, so this is not
     /// recorded under the idempotency key.
     Archived(Vec<crate::operations::archive::ArchiveKey>),
+    /// One date of a package does not have the places.
+    PackageDate(Box<crate::selling::packages::DateRefusal>),
 }
 
 impl Rejection {

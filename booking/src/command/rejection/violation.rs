@@ -141,6 +141,21 @@ reasons! {
     CompanionWithoutSpace => "each companion's ticket needs a wheelchair space for the same showtime",
     OnlyCompanionTypes { tier: Box<str> } => "{tier} needs one public ticket type that is not for companions",
     NotAWebAddress { member: Box<str> } => "{member} must be an address that begins with https:// or http://",
+    PackageShowtimeTwice => "a showtime can be in a package only once",
+    PackageCurrency => "all showtimes and prices of a package must have the same currency",
+    PackageOfExamples => "example data cannot be part of a package",
+    PackageWeights => "weights must name every showtime of the package and no other, and cannot all be 0",
+    PackageTierUnknown { tier: Box<str> } => "none of the showtimes has the price tier {tier}",
+    PackageTierMissing { tier: Box<str>, title: Box<str> } => "{title} has no price tier like {tier}: give one of its \
+        tiers that name",
+    PackageTypeUnknown { id: Box<str> } => "none of the showtimes has the ticket type {id}: give the price a name to \
+        make it the package's own",
+    PackagePriceTwice { tier: Box<str> } => "{tier} has two prices for one ticket type",
+    PackageWithVoucher => "a voucher cannot be used for a package or its tickets",
+    PackageWithFreePlaces => "a package cannot have free places: give it away as a complimentary order of its own",
+    PackageHold => "the hold of a package cannot be changed, reserved, used for an exchange or take blocked places",
+    OneEveningAtATime => "the evenings of a season ticket can only be exchanged one at a time",
+    TooManyReturns => "you must keep more than half of the evenings of a season ticket",
 }
 
 reasons! {

@@ -20,7 +20,9 @@ use crate::finance::refunds::{Refund, RefundCause};
 use crate::ids::{GiftId, OrderId, RefundId, TicketId};
 use crate::selling::exchanges::Exchange;
 use crate::selling::orders::{BookingReference, NO_SERIAL, Order, OrderPart, Payment, Ticket};
+use crate::selling::packages::SeasonSeat;
 use crate::state::State;
+use crate::store::shared::Shared;
 use crate::{Added, limits};
 
 /// Everything about an order besides its payment. It has no code that could be spent.
@@ -33,6 +35,7 @@ pub struct OrderContents {
     pub bought_gift: Option<GiftId>,
     pub language: Option<Box<str>>,
     pub exchange: Added<Box<ExchangeContents>, 11>,
+    pub season_seats: Added<Shared<[SeasonSeat]>, 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -112,6 +115,7 @@ impl OrderContents {
             bought_gift: order.gift_purchase().map(|purchase| purchase.gift.id),
             language: order.buyer.language.clone(),
             exchange: Added(exchange),
+            season_seats: order.season_seats.clone(),
         }
     }
 
@@ -129,7 +133,7 @@ impl OrderContents {
     /// A shorter form, for a provider that cannot store all. A promo code's terms then follow from the amounts.
     #[must_use]
     pub fn without_terms(mut self) -> Self {
-        self.parts.iter_mut().for_each(|part| *part.places.terms = None);
+        self.parts.iter_mut().filter(|part| !part.places.has_shares()).for_each(|part| *part.places.terms = None);
         self
     }
 
@@ -152,11 +156,25 @@ impl OrderContents {
             Some(exchange) => exchange.is_sound(&self.parts).then(|| exchange.exchange.amounts.difference().max(0)),
             None => Some(parts().map(|part| part.places.total()).sum()),
         };
-        self.parts.len() <= limits::HOLDS_PER_ORDER_MAX
+        self.parts.len()
+            <= if self.season_seats.is_some() { limits::PARTS_PER_SALE_MAX } else { limits::HOLDS_PER_ORDER_MAX }
+            && (self.exchange.is_some() || self.has_sound_shares())
             && (1..=limits::TICKETS_PER_ORDER_MAX).contains(&parts().count())
             && parts().all(is_sound)
             && self.gifts.iter().all(|(id, amount)| gifts.insert(*id) && (1..=limits::TENDER_MAX).contains(amount))
             && due() == Some(self.gift_amount() + paid.amount)
+    }
+
+    /// Whether each share names one of the season tickets, which has no other on that date.
+    fn has_sound_shares(&self) -> bool {
+        let seats = self.season_seats.as_deref().unwrap_or_default();
+        let ids: BTreeSet<_> = seats.iter().map(|seat| seat.id).collect();
+        let mut seen = BTreeSet::new();
+        let mut shares = self
+            .parts
+            .iter()
+            .flat_map(|part| part.places.shares().map(|(_, one, _)| (one.season_ticket, part.showtime)));
+        ids.len() == seats.len() && shares.all(|entry| ids.contains(&entry.0) && seen.insert(entry))
     }
 
     pub(super) fn gift_amount(&self) -> i64 {

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use itertools::Itertools as _;
+
 use super::catching_up::{self, Promised};
 use super::{LostOrder, LostRefund, LostSale, exchanges, finding, paid_parts, places, rules_10};
 use crate::catalogue::prices::Prices;
@@ -28,6 +30,7 @@ use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::orders::{
     self, Order, OrderPart, OrderState, OrderStep, Payment, Ticket, TicketPlace, add_step, change, tickets,
 };
+use crate::selling::packages::SeasonSeat;
 use crate::selling::promo_codes::redemption;
 use crate::state::{Context, State};
 use crate::store::shared::Shared;
@@ -46,7 +49,7 @@ pub enum Obstacle {
     EarlierExchange,
     /// It is an exchange of tickets that the order does not have, so staff have to make it again.
     Exchange,
-    /// A showtime is missing, or has another plan or other fees.
+    /// A showtime or a package is missing, or a showtime has another plan or other fees.
     ShowtimeChanged,
     /// A gift voucher that paid is missing or has too little left, or the code of one that was sold is taken.
     GiftUnavailable,
@@ -200,7 +203,7 @@ fn refund_tickets(state: &mut State, cx: &mut Context, actor: Actor, order: &Ord
 fn refund_payment(state: &mut State, cx: &mut Context, actor: Actor, mut order: Order, sale: &mut LostSale) {
     let Some(online) = order.online().cloned() else { return };
     order.history = order.history.iter().take(1).cloned().collect();
-    (order.parts, order.tickets, order.questions, order.exchange_order) = Default::default();
+    (order.parts, order.tickets, order.questions, order.exchange_order, order.season_seats) = Default::default();
     let (total, payment) = (Money { amount: 0, ..order.total }, Payment::Online(Box::new(online)));
     let order = insert(state, cx, actor, Order { state: OrderState::Failed, total, payment, ..order });
     let mut left = order.received();
@@ -234,7 +237,7 @@ fn mark_as_paid(state: &mut State, cx: &mut Context, id: OrderId, lost: &LostRef
 pub(super) fn adapt_prices(state: &mut State, cx: &mut Context, lost: &LostOrder, nth: usize, part: &mut OrderPart) {
     let stored = state.prices_of(part.showtime, part.places.prices);
     if let Some(prices) = prices_for(state, lost, nth, part).filter(|prices| Some(prices) != stored.as_ref()) {
-        part.places.prices = showtimes::store_imported_prices(state, cx, part.showtime, Prices::clone(&prices)).0;
+        part.places.prices = showtimes::store_other_prices(state, cx, part.showtime, Prices::clone(&prices)).0;
     }
     let exists = |id: &_| state.voucher(*id).is_some_and(|voucher| voucher.organization == lost.order.organization);
     if let Some(per_order) = &mut part.places.per_order {
@@ -271,7 +274,14 @@ fn prices_for(state: &State, lost: &LostOrder, nth: usize, part: &OrderPart) -> 
         state.plan(places.plan).filter(|_| (details.plan, details.currency) == (places.plan, places.currency))?;
     places.units().all(|unit| plan.category_of(unit.place).is_some()).then_some(())?;
     let candidates = [lost.prices.get(nth).cloned(), state.prices_of(part.showtime, places.prices)];
-    candidates.into_iter().flatten().chain([details.prices.clone()]).find(|prices| places.is_consistent(prices))
+    let packages = lost.order.season_seats().iter().map(|seat| seat.package).dedup().filter_map(|id| state.package(id));
+    let of_packages = packages.filter_map(|package| state.package_prices_at(package, showtime)).map(Arc::new);
+    candidates
+        .into_iter()
+        .flatten()
+        .chain([details.prices.clone()])
+        .chain(of_packages)
+        .find(|prices| places.is_consistent(prices))
 }
 
 pub(super) fn insert(state: &mut State, cx: &mut Context, actor: Actor, mut order: Order) -> Arc<Order> {
@@ -380,6 +390,10 @@ impl State {
         };
         let is_code_taken =
             lost.desk_gift.as_ref().is_some_and(|gift| gift_vouchers::check_new(self, organization, gift).is_err());
+        let can_be_booked = |seat: &SeasonSeat| {
+            self.package(seat.package).is_some_and(|package| package.organization == organization)
+                && self.season_ticket(seat.id).is_none_or(|known| known.order == order.id)
+        };
         let mut showtimes = order.parts.iter().filter_map(|part| self.showtime(part.showtime));
         if order.payee.is_some_and(|number| self.merchant_account(AccountId { organization, number }).is_none()) {
             Some(Obstacle::AccountMissing)
@@ -389,7 +403,9 @@ impl State {
             Some(obstacle)
         } else if lost.priced_parts().next().is_none() && lost.gift_sold().is_none() {
             Some(Obstacle::ContentsUnknown)
-        } else if lost.priced_parts().enumerate().any(|(nth, part)| prices_for(self, lost, nth, part).is_none()) {
+        } else if lost.priced_parts().enumerate().any(|(nth, part)| prices_for(self, lost, nth, part).is_none())
+            || !order.season_seats().iter().all(can_be_booked)
+        {
             Some(Obstacle::ShowtimeChanged)
         } else if is_code_taken || !lost.gifts_spent().all(can_pay) {
             Some(Obstacle::GiftUnavailable)

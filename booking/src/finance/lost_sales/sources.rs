@@ -56,7 +56,7 @@ impl LostOrder {
         let total = Money { amount: amount.amount + contents.gift_amount(), ..amount };
         let mut order =
             paid_order(OrderDraft { id, organization, buyer, total, parts: contents.parts }, at_ms, payment);
-        *order.payee = payee;
+        (*order.payee, order.season_seats) = (payee, contents.season_seats);
         Self { places: reference.places, exchange: contents.exchange, ..Self::new(order) }
     }
 

@@ -53,7 +53,8 @@ impl State {
     /// The terms while the showtime goes ahead as planned. Those of the tickets that this one was exchanged for apply
     /// too, or an exchange would make any ticket refundable.
     pub fn usual_refund_terms(&self, order: &Order, ticket: &Ticket) -> Option<RefundTerms> {
-        let showtime = self.showtime_of(order, ticket).ok()?;
+        // Refunding the other evenings would leave one at the package's price.
+        let showtime = self.showtime_of(order, ticket).ok().filter(|_| order.share_of(ticket).is_none())?;
         let RefundRule { until_before_start_ms, keeps_fees } = self.event(showtime.event)?.details.refunds?;
         let until_ms = Some(showtime.details.starts_at_ms.saturating_sub(until_before_start_ms));
         let inherited = order.exchange_of(ticket).map_or(Some(RefundTerms::UNLIMITED), |from| from.refund_terms)?;

@@ -253,4 +253,11 @@ actions! {
     ArchiveGivenUp = "archive_given_up",
     CustomersExported = "customers_exported",
     OrganizationExported = "organization_exported",
+    PackageCreated = "package_created",
+    PackageChanged = "package_changed",
+    PackageDeleted = "package_deleted",
+    SeasonTicketEnded = "season_ticket_ended",
+    SeasonTicketReinstated = "season_ticket_reinstated",
+    CardReplaced = "card_replaced",
+    TransferUndone = "transfer_undone",
 }

@@ -9,7 +9,7 @@ use crate::catalogue::Showtime;
 use crate::finance::books::ledger::{Posting, PostingId};
 use crate::finance::refunds::RefundState;
 use crate::identity::privacy;
-use crate::ids::{OrderId, ShowtimeId};
+use crate::ids::{OrderId, ShowtimeId, TicketId};
 use crate::selling::orders::{Order, OrderState, Ticket, booking_reference};
 use crate::state::State;
 use crate::store::table::Stored;
@@ -30,6 +30,7 @@ impl State {
             && (!order.parts.is_empty() || is_gift_settled())
             && order.parts.iter().all(|part| self.showtime(part.showtime).is_some_and(|one| !self.has_job(one)))
             && order.tickets.iter().all(is_ticket_settled)
+            && order.season_seats().iter().all(|seat| self.passes_of_ticket(TicketId(seat.id.0)).next().is_none())
             && self.messages_of_order(order.id).all(|message| !message.is_waiting())
             && self.lost_sale(order.id).is_none()
             && self.lost_exchanges_of(order.id).next().is_none()

@@ -103,6 +103,7 @@ impl Command {
         matches!(
             self,
             Self::PlaceHold(_)
+                | Self::HoldPackage(_)
                 | Self::ChangeHold(_)
                 | Self::PlaceOrder(_)
                 | Self::ExchangeTickets(_)

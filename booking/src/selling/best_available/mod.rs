@@ -34,6 +34,16 @@ pub(crate) fn choose(
     search.best().ok_or_else(|| Rejection::NotEnoughPlaces { wanted: criteria.quantity, free: search.free_count() })
 }
 
+/// Whether [`choose`] would take the node's pick, and so look at no other seat.
+pub(crate) fn is_pick_valid(
+    inventory: &Inventory,
+    showtime: &Showtime,
+    criteria: &BestAvailable,
+    excluded: &[u32],
+) -> bool {
+    Search::new(inventory, showtime, criteria, excluded).is_ok_and(|search| search.is_valid_pick(&criteria.pick))
+}
+
 /// The best seats in this node's copy of the state, for `BestAvailable::pick`. Empty if there are none.
 pub fn pick(inventory: &Inventory, showtime: &Showtime, criteria: &BestAvailable, excluded: &[u32]) -> Vec<u32> {
     Search::new(inventory, showtime, criteria, excluded).ok().and_then(|s| s.best()).unwrap_or_default()

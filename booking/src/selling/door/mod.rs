@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource};
-use crate::command::{Actor, ScanTicket, TransferHeldTicket, TransferTicket, text};
+use crate::command::{Actor, ScanTicket, TransferHeldTicket, TransferTicket, UndoTransfer, text};
 use crate::finance::refunds::find;
 use crate::ids::{OrderId, OrganizationId, ShowtimeId, TicketId};
 use crate::operations::archive::ArchiveKey;
@@ -241,7 +241,7 @@ pub(crate) fn transfer(
     {
         return Err(Conflict::TicketTransferred.into());
     }
-    transfer_to(state, cx, actor, c.ticket, c.organization, None, &c.holder)
+    transfer_to(state, cx, actor, c.ticket, c.organization, None, Some(&c.holder))
 }
 
 /// Transfers a ticket on behalf of its current holder. Rejected if the ticket has been transferred again in the
@@ -252,10 +252,19 @@ pub(crate) fn transfer_held(
     actor: Actor,
     c: &TransferHeldTicket,
 ) -> Result<Arc<Order>, Rejection> {
-    transfer_to(state, cx, actor, c.ticket, None, Some(c.generation), &c.holder)
+    transfer_to(state, cx, actor, c.ticket, None, Some(c.generation), Some(&c.holder))
 }
 
-/// Sets the new holder and raises the ticket's generation, which invalidates the old code.
+pub(crate) fn undo_transfer(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &UndoTransfer,
+) -> Result<Arc<Order>, Rejection> {
+    transfer_to(state, cx, actor, c.ticket, c.organization, None, None)
+}
+
+/// Sets the new holder, or with `None` the buyer, and raises the ticket's generation, which invalidates the old code.
 fn transfer_to(
     state: &mut State,
     cx: &mut Context,
@@ -263,10 +272,12 @@ fn transfer_to(
     id: TicketId,
     organization: Option<OrganizationId>,
     expected_generation: Option<u16>,
-    holder: &Holder,
+    holder: Option<&Holder>,
 ) -> Result<Arc<Order>, Rejection> {
-    text::name("name", &holder.name)?;
-    text::at_most("email", &holder.email, limits::NAME_CHARS_MAX)?;
+    if let Some(holder) = holder {
+        text::name("name", &holder.name)?;
+        text::at_most("email", &holder.email, limits::NAME_CHARS_MAX)?;
+    }
     let order = state.order_of_ticket(id).map(|order| order.id).ok_or(Rejection::NotFound(Resource::Ticket))?;
     let order = find(state, order, organization).map_err(|_| Rejection::NotFound(Resource::Ticket))?;
     let ticket = order.ticket(id).ok_or(Rejection::NotFound(Resource::Ticket))?;
@@ -279,16 +290,20 @@ fn transfer_to(
     if ticket.admission.is_some() {
         return Err(Conflict::TicketUsed.into());
     }
-    if ticket.generation >= limits::TRANSFERS_PER_TICKET_MAX {
+    if holder.is_none() && ticket.holder.is_none() {
+        return Err(Conflict::NotTransferred.into());
+    }
+    if holder.is_some() && ticket.generation >= limits::TRANSFERS_PER_TICKET_MAX {
         return Err(Conflict::TooManyTransfers.into());
     }
     update_ticket(state, cx, order.id, id, |ticket| {
         ticket.generation += 1;
-        ticket.holder = Some(Box::new(holder.clone()));
+        ticket.holder = holder.cloned().map(Box::new);
     });
     let part = order.parts.get(usize::from(ticket.part));
     cx.changes.extend(part.map(|part| Change::AttendanceChanged(part.showtime)));
-    change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, OrderStep::Transferred(id)));
+    let step = if holder.is_some() { OrderStep::Transferred(id) } else { OrderStep::Reissued(id) };
+    change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, step));
     messages::orders::notify_transferred(state, cx, order.id, id);
     find(state, order.id, organization)
 }

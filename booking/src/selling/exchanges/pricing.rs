@@ -8,7 +8,7 @@ use super::{ExchangeAmounts, ExchangeTerms, LowerPrice, without_terms};
 use crate::catalogue::prices::Prices;
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
 use crate::catalogue::prices::terms::{self, CapReason, CodeTerms, PriceCap, Terms};
-use crate::command::rejection::{Rejection, Resource};
+use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::ids::{TicketId, VoucherId};
 use crate::rules_version;
 use crate::selling::orders::OrderPart;
@@ -108,6 +108,10 @@ impl Pricing<'_> {
             let needs_right_to_type = !self.by_staff
                 && (per_order.voucher.is_some() || state.hold(part.hold).is_some_and(|hold| hold.replaces.is_some()));
             for (unit, (new, old)) in units.iter_mut().zip(&mut pairs) {
+                let share = old.and_then(|old| old.terms.share);
+                if share.is_some() && unit.terms.code.is_some() {
+                    return Err(Violation::PackageWithVoucher.into());
+                }
                 let code = codes.choose(old.and_then(|old| old.terms.code), unit.terms.code);
                 // A ticket that gives its code up also gives up the price and the type that the code has got it.
                 let with_same_code = old.filter(|old| old.terms.code.is_none() || old.terms.code == code);
@@ -118,6 +122,7 @@ impl Pricing<'_> {
                     is_free: unit.terms.is_free || old.is_some_and(stays_free),
                     waives_fees: unit.terms.waives_fees || old.map_or(group_has_no_fees, |old| old.terms.waives_fees),
                     cap: with_same_code.and_then(|old| self.promised_price(old, new)),
+                    share,
                 };
                 let voucher = valid_voucher(state, code, new);
                 unit.covered = voucher.is_some();

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use itertools::Itertools as _;
+
 use super::pairing::PlaceIds;
 use super::pricing::{Priced, Pricing};
 use super::{Exchange, ExchangeTerms, LowerPrice, OldTickets};
@@ -55,7 +57,11 @@ pub(super) fn terms(
     for ticket in old {
         terms = terms.strictest(state.exchange_terms(order, ticket, staff.is_some(), now_ms)?);
     }
-    let Some(StaffTerms { fee, lower_price, .. }) = staff else { return Ok(terms) };
+    let Some(StaffTerms { fee, lower_price, .. }) = staff else {
+        // One exchange of all evenings would use only one of the allowance.
+        let are_single = terms.is_choice || old.iter().filter_map(|one| order.season_ticket_of(one)).all_unique();
+        return if are_single { Ok(terms) } else { Err(Violation::OneEveningAtATime.into()) };
+    };
     text::between("fee", fee, 0, limits::AMOUNT_MAX)?;
     Ok(ExchangeTerms { fee, lower_price, ..terms })
 }
@@ -116,7 +122,7 @@ fn held_parts(state: &State, order: &Order, c: &ExchangeTickets, is_needed: bool
         return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
     }
     let holds = placing::check_holds(state, &c.holds, Some(order.organization))?;
-    holds.iter().try_for_each(|hold| hold.check_usable_for(Some(order.id)))?;
+    holds.iter().try_for_each(|hold| hold.check_usable_for(Some(order.id)).and_then(|()| hold.check_single()))?;
     placing::check_showtimes(state, &holds, c.staff.is_some_and(|staff| staff.beyond_limit))?;
     // No real money was taken for example data, so it must not buy real tickets.
     let is_example = order.parts.iter().any(|part| state.is_example(part.showtime));

@@ -23,7 +23,7 @@ pub struct ExchangeRule {
     pub until_before_start_ms: u64,
     /// Whether the new tickets may be for another of the organization's events.
     pub allows_any_event: bool,
-    /// The most exchanges of one order.
+    /// The most exchanges of one order, or of one season ticket.
     pub max: u8,
     /// The first so many have no fee.
     pub free: u8,
@@ -94,14 +94,15 @@ impl State {
             let until_ms = (!by_staff).then_some(choice.until_ms);
             return Ok(ExchangeTerms { until_ms, is_choice: true, ..ExchangeTerms::UNLIMITED });
         }
-        let Some(rule) = self.event(showtime.event).and_then(|event| *event.details.exchanges) else {
+        let of_package = self.package_of(order, ticket).and_then(|package| package.details.exchanges);
+        let Some(rule) = of_package.or_else(|| *self.event(showtime.event)?.details.exchanges) else {
             return if by_staff { Ok(ExchangeTerms::UNLIMITED) } else { Err(Violation::NotExchangeable.into()) };
         };
         if self.follows(rules_version::CALLED_OFF_CHARGES) && showtime.waives_exchange_charges(now_ms) {
             let allows_any_event = by_staff || rule.allows_any_event;
             return Ok(ExchangeTerms { allows_any_event, is_choice: true, ..ExchangeTerms::UNLIMITED });
         }
-        let used = order.exchanges().iter().filter(|exchange| exchange.counts_for_rule).count();
+        let used = order.exchanges_used(order.season_ticket_of(ticket));
         let fee = if used < rule.free.into() { 0 } else { rule.fee };
         let terms = ExchangeTerms { fee, lower_price: rule.lower_price, ..ExchangeTerms::UNLIMITED };
         let until_ms = showtime.details.starts_at_ms.saturating_sub(rule.until_before_start_ms);

@@ -70,6 +70,7 @@ pub(crate) fn change(
     holds::expire_due(state, cx, showtime);
     let hold = holds::find(state, wanted.id, c.organization)?.clone();
     hold.check_active()?;
+    hold.check_single()?;
     let showtime = state.showtime(showtime).cloned().ok_or(Rejection::NotFound(Resource::Showtime))?;
     if showtime.details.state == ShowtimeState::Cancelled {
         return Err(Rejection::NotOnSale { from_ms: None });

@@ -98,6 +98,33 @@ pub(crate) fn price_as_hold(
     Ok(chooser.choose_within_quotas(state, showtime, wanted, None)?.places)
 }
 
+/// Chooses places in a scratch inventory, for a showtime that is not stored.
+pub(crate) fn choose_places(
+    state: &State,
+    inventory: &Inventory,
+    showtime: &Showtime,
+    wanted: &PlaceHold,
+    is_staff: bool,
+    is_group: bool,
+) -> Result<PricedPlaces, Rejection> {
+    let (now_ms, rules) = (state.now_ms(), state.meta().rules_version);
+    let (redemption, staff_block, previous, old) = Default::default();
+    let chooser = Chooser {
+        inventory,
+        showtime,
+        now_ms,
+        is_staff,
+        is_seller: false,
+        is_group,
+        redemption,
+        staff_block,
+        previous,
+        rules,
+        old,
+    };
+    Ok(chooser.choose(wanted)?.places)
+}
+
 impl Chooser<'_> {
     /// Chooses the places of a new hold, or of one that is `changed`. The tickets that it replaces count only if the
     /// places cannot be held without them, because that ties the hold to their exchange.

@@ -16,6 +16,7 @@ use crate::identity::api_keys::Scope;
 use crate::ids::{BlockId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use crate::selling::holds::choice::{Choice, Chooser};
 use crate::selling::inventory::{Inventory, PlaceSet, PlaceState, Transition};
+use crate::selling::packages::PackageHold;
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::queues::{QueuePosition, allowances};
 use crate::selling::reservations;
@@ -31,7 +32,7 @@ pub(crate) mod change;
 mod choice;
 mod expiry;
 
-pub(crate) use choice::price_as_hold;
+pub(crate) use choice::{choose_places, price_as_hold};
 pub(crate) use expiry::{expire_due, expire_earliest, next_due, purge_ended};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -80,9 +81,45 @@ pub struct Hold {
     pub counts_for_quota: Added<(), 10>,
     /// Present if the places could be held only in place of these tickets.
     pub replaces: Added<Box<Replaced>, 11>,
+    /// Present if the hold is one date of a package.
+    pub package: Added<Box<PackageHold>, 11>,
 }
 
 impl Hold {
+    /// An ordinary hold with the showtime's times. The caller updates the inventory.
+    pub(crate) fn new(state: &mut State, cx: &Context, id: HoldId, showtime: &Showtime, places: PricedPlaces) -> Self {
+        let details = &showtime.details;
+        Self {
+            id,
+            showtime: showtime.id,
+            organization: showtime.organization,
+            serial: state.next_serial(),
+            state: HoldState::Active,
+            places: places.into(),
+            placed_at_ms: cx.now_ms,
+            expires_at_ms: cx.now_ms + details.hold_ttl_ms,
+            extensions_left: details.max_extensions,
+            latest_deadline_ms: cx.now_ms + details.hold_ttl_ms.max(limits::EXTENDED_UNTIL_MS),
+            ended_at_ms: None,
+            idempotency_key: cx.idempotency_key,
+            from_block: None,
+            replaces: Added(None),
+            counts_for_quota: Added(details.prices.has_quotas().then_some(())),
+            package: Added(None),
+        }
+    }
+
+    /// The holds of the other dates of its package.
+    fn other_dates(&self) -> impl Iterator<Item = HoldId> + use<> {
+        let id = self.id;
+        self.package.as_deref().map(PackageHold::holds).into_iter().flatten().filter(move |other| *other != id)
+    }
+
+    /// Rejects the hold of a package, which can only be ordered as it is.
+    pub(crate) fn check_single(&self) -> Result<(), Rejection> {
+        if self.package.is_some() { Err(Violation::PackageHold.into()) } else { Ok(()) }
+    }
+
     pub(crate) fn check_usable_for(&self, exchanged: Option<OrderId>) -> Result<(), Rejection> {
         let is_usable = self.replaces.as_ref().is_none_or(|replaced| Some(replaced.order) == exchanged);
         if is_usable { Ok(()) } else { Err(Violation::HoldForExchange.into()) }
@@ -234,26 +271,8 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         allowance.spend(state, cx, c.id, places.count())?;
     }
 
-    let details = &showtime.details;
-    let serial = state.next_serial();
-    let expires_at_ms = cx.now_ms + details.hold_ttl_ms;
-    let hold = Hold {
-        id: c.id,
-        showtime: c.showtime,
-        organization: showtime.organization,
-        serial,
-        state: HoldState::Active,
-        places: places.into(),
-        placed_at_ms: cx.now_ms,
-        expires_at_ms,
-        extensions_left: details.max_extensions,
-        latest_deadline_ms: cx.now_ms + details.hold_ttl_ms.max(limits::EXTENDED_UNTIL_MS),
-        ended_at_ms: None,
-        idempotency_key: cx.idempotency_key,
-        from_block,
-        replaces: Added(replaces),
-        counts_for_quota: Added(details.prices.has_quotas().then_some(())),
-    };
+    let hold = Hold { from_block, replaces: Added(replaces), ..Hold::new(state, cx, c.id, &showtime, places) };
+    let serial = hold.serial;
     let unblocked = unblocked_places(&hold.places, hold.from_block.as_deref());
     state.move_places(cx, c.showtime, serial, unblocked, Transition { from: PlaceState::Free, to: PlaceState::Held });
     if let Some(from) = &hold.from_block {
@@ -265,7 +284,7 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     Ok(insert(state, cx, hold))
 }
 
-fn insert(state: &mut State, cx: &mut Context, hold: Hold) -> Arc<Hold> {
+pub(crate) fn insert(state: &mut State, cx: &mut Context, hold: Hold) -> Arc<Hold> {
     let hold = Arc::new(hold);
     state.holds.all.insert(&mut cx.journal, hold.id, hold.clone());
     cx.changes.push(Change::HoldPlaced(hold.id));
@@ -307,21 +326,11 @@ pub(crate) fn offer(
     expires_at_ms: u64,
 ) -> Arc<Hold> {
     let hold = Hold {
-        id,
-        showtime: showtime.id,
-        organization: showtime.organization,
-        serial: state.next_serial(),
-        state: HoldState::Active,
-        places: places.into(),
-        placed_at_ms: cx.now_ms,
         expires_at_ms,
         extensions_left: 0,
         latest_deadline_ms: expires_at_ms,
-        ended_at_ms: None,
         idempotency_key: None,
-        from_block: None,
-        replaces: Added(None),
-        counts_for_quota: Added(showtime.details.prices.has_quotas().then_some(())),
+        ..Hold::new(state, cx, id, showtime, places)
     };
     insert(state, cx, hold)
 }
@@ -433,9 +442,11 @@ pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Res
         // used up.
         return reply(state, c.id);
     }
-    let hold = hold.clone();
-    set_deadline(state, cx, &hold, new);
-    state.holds.all.update(&mut cx.journal, c.id, |hold| hold.extensions_left -= 1);
+    for id in hold.other_dates().chain([c.id]) {
+        let hold = reply(state, id)?;
+        set_deadline(state, cx, &hold, new);
+        state.holds.all.update(&mut cx.journal, id, |hold| hold.extensions_left -= 1);
+    }
     reply(state, c.id)
 }
 
@@ -521,8 +532,17 @@ fn reply(state: &State, id: HoldId) -> Result<Arc<Hold>, Rejection> {
     state.holds.all.get(&id).cloned().ok_or(Rejection::NotFound(Resource::Hold))
 }
 
-/// Ends an active hold. Unless the hold became part of an order, its places are freed or returned to their block.
+/// Ends an active hold, and with it the other dates of its package. Unless the hold became part of an order, its places
+/// are freed or returned to their block.
 pub(crate) fn end(state: &mut State, cx: &mut Context, id: HoldId, outcome: HoldState) {
+    let Some(others) = state.hold(id).map(|hold| hold.other_dates()) else { return };
+    end_date(state, cx, id, outcome);
+    for other in others {
+        end_date(state, cx, other, outcome);
+    }
+}
+
+fn end_date(state: &mut State, cx: &mut Context, id: HoldId, outcome: HoldState) {
     let Some(hold) = state.holds.all.get(&id).cloned() else { return };
     if !matches!(outcome, HoldState::Confirmed(_)) {
         let unblocked = unblocked_places(&hold.places, hold.from_block.as_deref());

@@ -179,6 +179,7 @@ fn create_order(
         waiver: Added(None),
         exchanges: Added(None),
         exchange_order: Added(None),
+        season_seats: Added(None),
         customer: Added(None),
     };
     let codes = codes(&order, by_showtime);
@@ -228,7 +229,7 @@ fn prices(state: &mut State, cx: &mut Context, showtime: ShowtimeId) -> Option<(
     prices.fees.clear();
     prices.tiers.iter_mut().for_each(|tier| tier.fees = 0);
     prices.taxes = prices.taxes.into_iter().map(|tax| Tax { included: true, ..tax }).collect();
-    Some(showtimes::store_imported_prices(state, cx, showtime, prices))
+    Some(showtimes::store_other_prices(state, cx, showtime, prices))
 }
 
 /// Sends new tickets to the next batch of buyers of imported orders, and reports how many orders are left.

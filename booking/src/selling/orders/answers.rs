@@ -94,16 +94,21 @@ pub(crate) fn collect(
     for given_answer in given {
         set_answer(state, parts, &mut questions_asked, given_answer)?;
     }
+    // Nobody can answer for every evening of a season in advance.
+    let of_package =
+        parts.iter().flat_map(|part| std::iter::repeat_n(part.places.has_shares(), part.places.count() as usize));
     for asked_question in
         questions_asked.iter().filter(|asked_question| asked_question.question.required && !may_be_missing)
     {
+        let of_package: Vec<bool> = of_package.clone().collect();
+        let mut numbers = tickets_at(state, parts, asked_question.event);
+        numbers.retain(|(number, _)| of_package.get(usize::from(*number)) != Some(&true));
         let missing =
             |ticket| bad_answer(asked_question.event, &asked_question.question.id, ticket, AnswerFault::Required);
         match asked_question.question.per {
-            Per::Order if asked_question.answers.is_empty() => return Err(missing(None)),
+            Per::Order if asked_question.answers.is_empty() && !numbers.is_empty() => return Err(missing(None)),
             Per::Order => {}
             Per::Ticket => {
-                let numbers = tickets_at(state, parts, asked_question.event);
                 let unanswered = numbers.iter().find(|(number, _)| !asked_question.answers.contains_key(number));
                 if let Some((number, _)) = unanswered {
                     return Err(missing(Some(*number)));

@@ -115,13 +115,16 @@ impl OrderDraft<'_> {
         }
     }
 
-    /// The description for the provider's page: the event titles without consecutive repeats, or the organization's
+    /// The description for the provider's page: the titles of events and packages without consecutive repeats, or the organization's
     /// name for a gift voucher.
     fn description(&self, state: &State) -> Box<str> {
-        let events = self.parts.iter().filter_map(|part| state.event(state.showtime(part.showtime)?.event));
+        let title = |part: &OrderPart| match state.hold(part.hold).and_then(|hold| hold.package.as_ref()) {
+            Some(link) => Some(state.package_name(link.package)),
+            None => Some(&*state.event(state.showtime(part.showtime)?.event)?.details.title),
+        };
         let seller = state.organization(self.organization).filter(|_| self.parts.is_empty());
         let mut titles: Vec<&str> =
-            events.map(|event| &*event.details.title).chain(seller.map(|organization| &*organization.name)).collect();
+            self.parts.iter().filter_map(title).chain(seller.map(|organization| &*organization.name)).collect();
         titles.dedup();
         titles.join(", ").chars().take(limits::PAYMENT_DESCRIPTION_CHARS_MAX).collect()
     }
@@ -155,6 +158,7 @@ impl OrderDraft<'_> {
             exchanges: Added(None),
             exchange_order: Added(None),
             customer: Added(None),
+            season_seats: Added(None),
         }
     }
 }

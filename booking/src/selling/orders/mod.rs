@@ -36,6 +36,7 @@ use crate::ids::{CustomerId, ExchangeId, HoldId, OrderId, OrganizationId, Refund
 use crate::selling::exchanges::{Exchange, ExchangeOrder};
 use crate::selling::holds::FromBlock;
 use crate::selling::inventory::PlaceState;
+use crate::selling::packages::SeasonSeat;
 use crate::store::shared::Shared;
 
 pub mod answers;
@@ -254,6 +255,8 @@ pub struct Order {
     pub exchanges: Added<Shared<[Exchange]>, 10>,
     /// Present if this order only pays the difference of another order's exchange.
     pub exchange_order: Added<Box<ExchangeOrder>, 10>,
+    /// The season tickets that the order buys.
+    pub season_seats: Added<Shared<[SeasonSeat]>, 11>,
 }
 
 impl Order {

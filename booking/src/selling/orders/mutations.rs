@@ -11,6 +11,7 @@ use crate::ids::{CustomerId, OrderId};
 use crate::messages::contacts::{self, ContactId};
 use crate::selling::imports;
 use crate::selling::orders::{Order, OrderStep, Payment, booking_reference};
+use crate::selling::packages::season_tickets;
 use crate::state::{Context, State};
 use crate::store::table::Journal;
 use crate::{limits, rules_version};
@@ -25,8 +26,15 @@ pub(crate) fn insert(state: &mut State, cx: &mut Context, mut order: Order) -> A
     }
     let order = Arc::new(order);
     state.orders.all.insert(&mut cx.journal, order.id, order.clone());
+    update_season_tickets(state, cx, order.id);
     cx.changes.push(Change::OrderChanged(order.id));
     order
+}
+
+fn update_season_tickets(state: &mut State, cx: &mut Context, id: OrderId) {
+    if let Some(order) = state.order_in_memory(id).filter(|order| order.season_seats.is_some()).cloned() {
+        season_tickets::follow_order(state, cx, &order);
+    }
 }
 
 /// Adds a step to an order's history, unless the history is full. Repeatable steps, such as declines and reseats, may
@@ -62,6 +70,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, edit: imp
     if let Some(before) = former_customer {
         credit::follow_order(state, cx, id, before);
     }
+    update_season_tickets(state, cx, id);
     cx.changes.push(Change::OrderChanged(id));
 }
 
@@ -71,6 +80,9 @@ pub(crate) fn remove(state: &mut State, cx: &mut Context, id: OrderId) {
     merchants::remove_disputes(state, cx, id);
     imports::remove_codes(state, cx, id);
     let removed = state.orders.all.remove(&mut cx.journal, id);
+    if let Some(order) = &removed {
+        season_tickets::remove_with(state, cx, order);
+    }
     cx.customers_left.extend(removed.and_then(|order| *order.customer));
 }
 
@@ -86,6 +98,7 @@ pub(crate) fn set_archived(state: &mut State, journal: &mut Journal, order: &Arc
 pub(crate) fn backfill_customer(state: &mut State, cx: &mut Context, id: OrderId, customer: Option<CustomerId>) {
     state.orders.all.update(&mut cx.journal, id, |order| *order.customer = customer);
     credit::follow_order(state, cx, id, None);
+    update_season_tickets(state, cx, id);
 }
 
 fn last_step_or_scan_ms(order: &Order) -> u64 {

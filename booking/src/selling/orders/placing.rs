@@ -35,7 +35,8 @@ pub(crate) fn place(
     if c.holds.is_empty() || c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
         return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
     }
-    let showtimes: Vec<ShowtimeId> = c.holds.iter().filter_map(|h| state.hold(*h)).map(|h| h.showtime).collect();
+    let hold_ids = state.with_package_dates(&c.holds);
+    let showtimes: Vec<ShowtimeId> = hold_ids.iter().filter_map(|h| state.hold(*h)).map(|h| h.showtime).collect();
     for showtime in showtimes {
         holds::expire_due(state, cx, showtime);
     }
@@ -50,7 +51,7 @@ pub(crate) fn place(
     if state.orders.all.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());
     }
-    let order_holds = check_holds(state, &c.holds, c.organization)?;
+    let order_holds = check_sale_holds(state, &hold_ids, c.organization)?;
     order_holds.iter().try_for_each(|hold| hold.check_usable_for(None))?;
     check_showtimes(
         state,
@@ -82,13 +83,16 @@ pub(crate) fn place(
     check_free(c, total)?;
     let draft = OrderDraft { id: c.id, organization, buyer: &c.buyer, total, parts };
     let payment = draft.payment(state, cx, &c.pay, actor)?;
-    for hold in &order_holds {
-        holds::end(state, cx, hold.id, HoldState::Confirmed(c.id));
+    for hold in &c.holds {
+        holds::end(state, cx, *hold, HoldState::Confirmed(c.id));
     }
     for voucher in uses {
         state.count_use(cx, voucher, |voucher| voucher.ordered = voucher.ordered.saturating_add(1));
     }
-    let mut order = Order { questions, account, waiver, customer, ..draft.into_order(cx, actor, payment) };
+    let seats = order_holds.iter().filter_map(|hold| hold.package.as_ref()).flat_map(|link| &link.seats);
+    let season_seats = Added(seats.clone().next().map(|_| seats.cloned().collect()));
+    let mut order =
+        Order { questions, account, waiver, customer, season_seats, ..draft.into_order(cx, actor, payment) };
     if order.online().is_none() && order.transfer().is_none() {
         ownership::sell(state, cx, &order, None);
         order.state = OrderState::Paid;
@@ -175,7 +179,7 @@ impl State {
         if holds.len() > limits::HOLDS_PER_ORDER_MAX {
             return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
         }
-        let order_holds = check_holds(self, holds, staff)?;
+        let order_holds = check_sale_holds(self, &self.with_package_dates(holds), staff)?;
         let first = order_holds.first().ok_or(Rejection::NotFound(Resource::Hold))?;
         let mut parts: Box<[OrderPart]> = order_holds.iter().map(|hold| part_from_hold(hold)).collect();
         redemption::for_order(self, voucher, first.organization, &order_holds, self.now_ms(), &mut parts)?;
@@ -218,6 +222,19 @@ fn check_free(c: &PlaceOrder, total: Money) -> Result<(), Rejection> {
         return Err(Violation::NotFree.into());
     }
     Ok(())
+}
+
+/// As [`check_holds`], for holds that include every date of their packages.
+fn check_sale_holds(
+    state: &State,
+    holds: &[HoldId],
+    staff: Option<OrganizationId>,
+) -> Result<Vec<Arc<Hold>>, Rejection> {
+    text::count("dates in one order", holds.len(), 0, limits::PARTS_PER_SALE_MAX)?;
+    let holds = check_holds(state, holds, staff)?;
+    let tickets = holds.iter().map(|hold| hold.places.count() as usize).sum();
+    text::count("tickets in one order", tickets, 0, limits::HOLDS_PER_ORDER_MAX * limits::GROUP_PLACES_MAX as usize)?;
+    Ok(holds)
 }
 
 /// Checks that the holds exist, belong to one organization (the caller's, for staff), are active and are not repeated.

@@ -73,7 +73,7 @@ fn of_lines(state: &State, part: &OrderPart, parts: &[OrderPart]) -> Vec<Terms> 
     let read = |line: &Line| {
         let is_free = places.complimentary || places.reason_without_terms(line) == Reason::FreePlace;
         let code = if is_free { None } else { code_from_amounts(state, part, parts, line) };
-        Terms { code, is_free, waives_fees: places.without_fees() == Some(WithoutFees::AllPlaces), cap: None }
+        Terms { code, is_free, waives_fees: places.without_fees() == Some(WithoutFees::AllPlaces), ..Terms::default() }
     };
     places.lines().map(read).collect()
 }
@@ -118,7 +118,7 @@ fn carried_by_amounts(old: Terms, own: Terms, line: &Line) -> Terms {
         code: old.code.filter(|code| own.code.is_none_or(|own| own.voucher == code.voucher)).map(carry).or(own.code),
         is_free: old.is_free && line.discount > 0 && line.unit_total() == 0,
         waives_fees: old.waives_fees && line.fees == 0,
-        cap: None,
+        ..Terms::default()
     }
 }
 

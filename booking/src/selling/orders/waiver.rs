@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::prices::places::{Unit, WithoutFees};
-use crate::command::rejection::{Rejection, Resource};
+use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::text;
 use crate::ids::HoldId;
 use crate::selling::orders::terms::PartDraft;
@@ -30,6 +30,8 @@ impl Waiver {
         text::between("waiver.free_places", self.free_places, 0, parts.iter().map(|part| part.places.count()).sum())?;
         if !state.follows(rules_version::TERMS) {
             return self.apply_without_terms(state, parts);
+        } else if self.free_places > 0 && parts.iter().any(|part| part.places.has_shares()) {
+            return Err(Violation::PackageWithFreePlaces.into());
         }
         let mut drafts = PartDraft::all(state, parts);
         let mut tickets = PartDraft::tickets(&mut drafts);

@@ -189,6 +189,9 @@ pub(crate) fn for_order(
     if holds.iter().any(|hold| hold.places.voucher() == Some(voucher.id)) {
         return Ok(());
     }
+    if parts.iter().all(|part| part.places.has_shares()) {
+        return Err(Violation::PackageWithVoucher.into());
+    }
     let details = &voucher.details;
     let is_eligible = |part: &OrderPart| can_take(state, details, part);
     let in_currency = holds.iter().all(|hold| accepts_currency(details, hold.places.currency));
@@ -260,7 +263,9 @@ pub(crate) fn carry_over(state: &State, old: &PricedPlaces, parts: &mut [OrderPa
 
 fn can_take(state: &State, details: &VoucherDetails, part: &OrderPart) -> bool {
     let showtime = state.showtime(part.showtime);
-    showtime.is_some_and(|s| details.scope.covers_showtime(s.event, s.id)) && part.places.voucher().is_none()
+    showtime.is_some_and(|s| details.scope.covers_showtime(s.event, s.id))
+        && part.places.voucher().is_none()
+        && !part.places.has_shares()
 }
 
 /// The vouchers that an order uses, one for each use.

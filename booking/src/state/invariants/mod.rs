@@ -38,6 +38,7 @@ mod merchants;
 mod messages;
 mod money;
 mod ownership;
+mod packages;
 mod queues;
 mod waitlist;
 
@@ -69,6 +70,7 @@ pub fn check(state: &State) -> Vec<String> {
     broken.extend(mailings::check(state));
     broken.extend(imports::check(state));
     broken.extend(merchants::check(state));
+    broken.extend(packages::check(state));
     broken.extend(queues::check(state));
     broken.extend(change_feed::check(state));
     check_certificates(state, &mut broken);

@@ -14,12 +14,12 @@ use crate::fixture::{EXCHANGE_RULE, MIDNIGHT_MS, SHOP, SHOW_START_MS, archived_t
 
 impl BoxOffice {
     /// The archive finds an order by the time in its id.
-    fn with_dated_ids() -> Self {
+    pub(super) fn with_dated_ids() -> Self {
         Self { last_id: OrderId::mint(MIDNIGHT_MS, 0).0, ..Self::new() }
     }
 
     /// Archives what is due a month after the shows, and returns the number of orders that stay in memory.
-    fn archive_later(&mut self) -> usize {
+    pub(super) fn archive_later(&mut self) -> usize {
         self.advance((SHOW_START_MS + 30 * DAY_MS).saturating_sub(self.fixture.now_ms));
         self.fixture.index += 1;
         let (state, at) = (&mut self.fixture.state, Position { index: self.fixture.index, offset: 0 });

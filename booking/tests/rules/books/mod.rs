@@ -19,6 +19,7 @@ mod laws;
 mod lost_changes;
 mod lost_sales;
 mod months;
+mod packages;
 mod random;
 mod receipts;
 mod reconciliation;

@@ -109,6 +109,7 @@ pub(super) fn order_with_contents() -> Record {
         bought_gift: Some(GiftId(3)),
         language: Some("de".into()),
         exchange: Added(None),
+        season_seats: Added(None),
     };
     let mut online = super::orders::online();
     *online.reference =

@@ -64,6 +64,7 @@ mod messages;
 mod months;
 mod orders;
 mod organizations;
+mod packages;
 mod pauses;
 mod pinned;
 mod privacy;
@@ -163,6 +164,7 @@ fn hold() -> Hold {
         from_block: Some(Box::new(FromBlock { block: BLOCK, serial: 9, seats: [1].into(), areas: [FLOOR].into() })),
         counts_for_quota: Added(None),
         replaces: Added(None),
+        package: Added(None),
     }
 }
 
@@ -550,6 +552,7 @@ fn bytes_that_reach_the_disk_never_change() {
     archive::pin(&mut pinned);
     lost_changes::pin(&mut pinned);
     customers::pin(&mut pinned);
+    packages::pin(&mut pinned);
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {
         let idempotency = Idempotency { key: 1, fingerprint: 2, minted: true };
         let origin = Origin { address: Some([127, 0, 0, 1].into()), request_id: "r".into() };

@@ -105,6 +105,7 @@ pub(super) fn order() -> Order {
         exchange_order: Added(None),
         waiver: Added(None),
         customer: Added(None),
+        season_seats: Added(None),
     }
 }
 

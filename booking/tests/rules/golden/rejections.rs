@@ -103,5 +103,7 @@ pub(super) fn resources() -> Vec<Resource> {
         Resource::Delivery,
         Resource::Posting,
         Resource::Customer,
+        Resource::Package,
+        Resource::SeasonTicket,
     ]
 }

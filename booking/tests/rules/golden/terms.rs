@@ -34,6 +34,7 @@ pub(super) fn records() -> [Record; 3] {
         is_free: false,
         waives_fees: true,
         cap: Some(PriceCap { reason, total: 6, drops_fees: true }),
+        share: None,
     });
     let (mut hold, mut order) = (super::hold(), super::exchanges::exchanged_order());
     (*hold.places.terms, hold.replaces) = (Some(terms.into()), replaces());

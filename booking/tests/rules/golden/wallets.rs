@@ -33,13 +33,17 @@ pub(super) fn wallet_records() -> [(RecordKey, Record); 2] {
     let credentials = Sealed([1].into());
     let wallet =
         Wallet { credentials, expires_at_ms: Some(2), saved_at_ms: 3, version: 4, last_error: Some("t".into()) };
-    let pass = Pass {
+    [(RecordKey::Wallet(WALLET), Record::Wallet(wallet.into())), (RecordKey::Pass(PASS), Record::Pass(pass().into()))]
+}
+
+pub(super) fn pass() -> Pass {
+    Pass {
         organization: ORG,
         showtime: SHOW,
         push_token: "p".into(),
         pushed_hash: Some(1),
         pushed_at_ms: 2,
         kept_until_ms: 3,
-    };
-    [(RecordKey::Wallet(WALLET), Record::Wallet(wallet.into())), (RecordKey::Pass(PASS), Record::Pass(pass.into()))]
+        shown_until_ms: booking::Added(None),
+    }
 }

@@ -33,6 +33,16 @@ pub(super) struct DemoOrganization {
     pub(super) examples: String,
     pub(super) venue: Vec<DemoVenue>,
     pub(super) event: Vec<DemoEvent>,
+    pub(super) package: Option<DemoPackage>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct DemoPackage {
+    /// The titles of the events whose last showtimes it includes.
+    pub(super) events: Vec<String>,
+    /// The remaining fields, in the API's format.
+    pub(super) details: serde_json::Map<String, Value>,
 }
 
 #[derive(Debug, Deserialize)]

@@ -1,5 +1,5 @@
-//! The demo's sales of the past weeks: tickets at the desk, a promo code, reservations, invoices, bank transfers and a
-//! gift voucher. Each sale is planned for a day, and made when the demo's clock shows that day.
+//! The demo's sales of the past weeks: tickets at the desk, a promo code, reservations, invoices, bank transfers,
+//! subscriptions and a gift voucher. Each sale is planned for a day, and made when the demo's clock shows that day.
 
 use anyhow::Context as _;
 use client::{RestClient, text};
@@ -23,6 +23,7 @@ enum SaleKind {
     Invoice { school: &'static str, is_paid: bool },
     Transfer { is_paid: bool },
     GiftVoucher,
+    Subscription { tier: &'static str },
 }
 
 /// The days ago, kind and number of tickets of the sales that every organization has.
@@ -41,9 +42,14 @@ const TRANSFER_EXAMPLES: [(u64, SaleKind, u64); 3] = [
     (1, SaleKind::Transfer { is_paid: false }, 4),
 ];
 
+/// The days ago, price tier and number of seats of the subscriptions sold.
+const SUBSCRIBERS: [(u64, &str, u64); 6] =
+    [(26, "premium", 2), (24, "stalls", 2), (22, "circle", 1), (17, "stalls", 3), (11, "circle", 2), (4, "upper", 2)];
+
 struct Sale {
     days_ago: u64,
-    showtime: String,
+    /// The id of a showtime, or of a package for a subscription.
+    subject: String,
     kind: SaleKind,
     tickets: u64,
 }
@@ -65,7 +71,7 @@ impl SalesPlan {
         for n in 0..orders {
             self.sales.push(Sale {
                 days_ago: order_days_ago(n, orders, stagger),
-                showtime: showtime.to_owned(),
+                subject: showtime.to_owned(),
                 kind: if n % 3 == 0 { SaleKind::Cash } else { SaleKind::Card },
                 tickets: (tickets - n * TICKETS_PER_ORDER).min(TICKETS_PER_ORDER),
             });
@@ -76,7 +82,18 @@ impl SalesPlan {
     pub(super) fn add_examples(&mut self, showtime: &str, has_bank_account: bool) {
         let transfers = TRANSFER_EXAMPLES.into_iter().filter(|_| has_bank_account);
         for (days_ago, kind, tickets) in DESK_EXAMPLES.into_iter().chain(transfers) {
-            self.sales.push(Sale { days_ago, showtime: showtime.to_owned(), kind, tickets });
+            self.sales.push(Sale { days_ago, subject: showtime.to_owned(), kind, tickets });
+        }
+    }
+
+    pub(super) fn add_subscribers(&mut self, package: &str) {
+        for (days_ago, tier, tickets) in SUBSCRIBERS {
+            self.sales.push(Sale {
+                days_ago,
+                subject: package.to_owned(),
+                kind: SaleKind::Subscription { tier },
+                tickets,
+            });
         }
     }
 
@@ -124,6 +141,9 @@ impl SaleRequests<'_> {
             SaleKind::Card => {
                 self.order(at_desk, tender("card")).await?;
             }
+            SaleKind::Subscription { .. } => {
+                self.order(online, tender("card")).await?;
+            }
             SaleKind::Reservation => {
                 let hold = self.hold().await?;
                 self.post("reservations", json!({"hold": hold, "name": name, "note": "Booked by phone"})).await?;
@@ -161,9 +181,13 @@ impl SaleRequests<'_> {
 
     async fn hold(&mut self) -> anyhow::Result<String> {
         let voucher = matches!(self.sale.kind, SaleKind::PromoCode).then_some(PROMO_CODE);
-        let wanted = json!({"best_available": {"quantity": self.sale.tickets}, "voucher": voucher});
-        let path = format!("showtimes/{}/holds", self.sale.showtime);
-        Ok(text(&self.post(&path, wanted).await?, "id"))
+        let quantity = self.sale.tickets;
+        let (collection, wanted) = if let SaleKind::Subscription { tier } = self.sale.kind {
+            ("packages", json!({"best_available": {"quantity": quantity, "tier": tier}}))
+        } else {
+            ("showtimes", json!({"best_available": {"quantity": quantity}, "voucher": voucher}))
+        };
+        Ok(text(&self.post(&format!("{collection}/{}/holds", self.sale.subject), wanted).await?, "id"))
     }
 
     async fn order(&mut self, buyer: Value, payment: Value) -> anyhow::Result<Value> {
@@ -180,7 +204,7 @@ impl SaleRequests<'_> {
     /// A sale posts to each resource at most once, so that name completes the idempotency key.
     async fn post(&mut self, path: &str, body: Value) -> anyhow::Result<Value> {
         let resource = path.rsplit('/').next().unwrap_or(path);
-        let key = format!("demo-{resource}-{}-{}", self.number, self.sale.showtime);
+        let key = format!("demo-{resource}-{}-{}", self.number, self.sale.subject);
         Ok(self.rest.post_with_key(&format!("/api/v1/{path}"), &body, &key).await?)
     }
 }

@@ -97,7 +97,7 @@ impl Seeder {
             id = self.create_venue(venue, &mut halls).await?;
         }
         self.save_settings(&id, organization).await?;
-        let mut plan = SalesPlan::new(id);
+        let (mut plan, mut season) = (SalesPlan::new(id), Vec::new());
         for (n, event) in organization.event.iter().enumerate() {
             let hall = halls.get(event.hall.as_str()).with_context(|| format!("no hall {}", event.hall))?;
             let showtimes =
@@ -112,6 +112,15 @@ impl Seeder {
             if let Some(first) = showtimes.first().filter(|_| event.title == organization.examples) {
                 plan.add_examples(first, organization.bank.is_some());
             }
+            if organization.package.as_ref().is_some_and(|package| package.events.contains(&event.title)) {
+                season.extend(showtimes.last().cloned());
+            }
+        }
+        if let Some(package) = &organization.package {
+            let mut body = package.details.clone();
+            body.insert("showtimes".to_owned(), season.into());
+            let key = idempotency_key("package", &organization.name);
+            plan.add_subscribers(&text(&self.rest.post_with_key("/api/v1/packages", &body.into(), &key).await?, "id"));
         }
         Ok(plan)
     }

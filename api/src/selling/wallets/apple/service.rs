@@ -87,7 +87,7 @@ impl AuthorizedPass {
     async fn verify(app: &App, serial: &str, text: &str, token: &str) -> Result<Self, Problem> {
         let serial = parse_serial(serial).ok_or_else(|| Kind::TokenInvalid.problem())?;
         app.cluster.linearizable().await?;
-        let organization = app.cluster.state().order_of_ticket(serial.ticket).map(|order| order.organization);
+        let organization = app.cluster.state().pass_subject(serial).map(|subject| subject.order.organization);
         let authorized = organization.and_then(|organization| {
             let signer = credentials::open(app, WalletId { organization, platform: Platform::Apple })?;
             Some(Self { serial, organization, signer })

@@ -27,6 +27,7 @@ use crate::messages::{self, MessageKind};
 use crate::selling::holds::{self, HoldState};
 use crate::selling::inventory::{Inventory, PlaceState, Transition};
 use crate::selling::orders::{Order, OrderStep, Ticket, TicketPlace, TicketState, add_step, change};
+use crate::selling::packages::Package;
 use crate::selling::waitlist::{EntryState, joining};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -106,6 +107,29 @@ fn is_sold_out(state: &State, showtime: &Showtime, place: TicketPlace) -> bool {
     free <= returned.into_iter().map(|(place, count)| count.min(free_count(inventory, place))).sum()
 }
 
+/// A subscriber could not choose the date, so they need not wait until it is on sale or sold out.
+fn check_subscriber(
+    order: &Order,
+    ticket: &Ticket,
+    package: &Package,
+    showtime: &Showtime,
+    now_ms: u64,
+) -> Result<(), Rejection> {
+    if !package.details.allows_resale {
+        Err(Violation::ResaleNotOffered.into())
+    } else if showtime.is_called_off() || now_ms >= showtime.sales_end_ms() {
+        Err(Conflict::ResaleClosed.into())
+    } else {
+        check_returns_left(order, [ticket])
+    }
+}
+
+fn check_returns_left<'t>(order: &Order, tickets: impl IntoIterator<Item = &'t Ticket>) -> Result<(), Rejection> {
+    let season_tickets = tickets.into_iter().filter(|one| one.is_valid()).filter_map(|one| order.season_ticket_of(one));
+    let is_too_many = season_tickets.sorted().dedup_with_count().any(|(count, id)| count > order.returns_left(id));
+    if is_too_many { Err(Violation::TooManyReturns.into()) } else { Ok(()) }
+}
+
 impl State {
     /// Whether a sale at the showtime may have to repay somebody. Long after it, the returns may be in the archive.
     pub(crate) fn has_open_returns(&self, showtime: ShowtimeId) -> bool {
@@ -125,6 +149,9 @@ impl State {
             Err(Conflict::TicketUsed.into())
         } else if ticket.holder.is_some() && !by_staff {
             Err(Conflict::TicketTransferred.into())
+        } else if let Some(package) = self.package_of(order, ticket).filter(|_| !by_staff) {
+            check_subscriber(order, ticket, package, showtime, now_ms)
+                .map(|()| refund_amount(self, order, std::slice::from_ref(ticket), Fees::Kept))
         } else if !by_staff && self.event(showtime.event).is_none_or(|event| event.details.resale.is_none()) {
             Err(Violation::ResaleNotOffered.into())
         } else if showtime.is_called_off() || (!by_staff && holds::check_on_sale(self, showtime, now_ms).is_err()) {
@@ -178,6 +205,7 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetResa
     }
     let is_by_buyer = c.organization.is_none() && actor != Actor::Node;
     if is_by_buyer && c.is_returned {
+        check_returns_left(&order, tickets.iter().copied())?;
         companions::check_giving_up(state, &order, tickets.iter().copied(), &[])?;
     } else if is_by_buyer {
         companions::check_taking_back(state, &order, tickets.iter().copied())?;

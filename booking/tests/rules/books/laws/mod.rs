@@ -2,6 +2,7 @@
 //!
 //! - `reference`: what a ticket should cost, worked out without the product's code
 //! - `story`, `random`: customers, staff and time act, and the laws are checked after each step
+//! - `subscriptions`: the house's package, and its sale
 //! - `money`, `provider`, `world`: the actions that only move money, and what everybody really has
 //! - `restore`: the story goes back to a backup, and staff work through the lost sales
 //! - `examples`: single cases with their fair amounts
@@ -13,6 +14,7 @@ mod random;
 mod reference;
 mod restore;
 mod story;
+mod subscriptions;
 mod world;
 
 use std::collections::BTreeMap;

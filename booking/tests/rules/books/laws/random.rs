@@ -17,7 +17,8 @@ const STEPS: usize = 50;
 /// In these seeds, appeals and returns meet lost refunds in ways that few others do.
 const RARE_RESTORES: [u64; 6] = [444, 814, 1_406, 1_802, 1_900, 2_506];
 /// An order begins with exactly one of these.
-const SALES: [Action; 4] = [Action::Buy, Action::SellToGroup, Action::Reserve, Action::BuyWithCredit];
+const SALES: [Action; 5] =
+    [Action::Buy, Action::SellToGroup, Action::Reserve, Action::BuyWithCredit, Action::Subscribe];
 const LATER: [Action; 28] = [
     Action::Exchange,
     Action::ExchangeWithCode,
@@ -54,8 +55,10 @@ type Step = (Action, u64);
 
 fn steps(seed: u64) -> Vec<Step> {
     let mut rng = Rng::new(seed, 1);
+    // Half of the houses sell no subscriptions.
+    let sales = &SALES[..SALES.len() - usize::from(seed.is_multiple_of(2))];
     let step = |nth| {
-        let actions: &[Action] = if nth < 2 || rng.one_in(12) { &SALES } else { &LATER };
+        let actions: &[Action] = if nth < 2 || rng.one_in(12) { sales } else { &LATER };
         (rng.choose(actions), rng.next_u64())
     };
     (0..STEPS).map(step).collect()

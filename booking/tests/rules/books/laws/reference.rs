@@ -43,6 +43,8 @@ pub(super) struct Fair {
     pub(super) has_no_fees: bool,
     /// The most that it may cost, by a gift of the house.
     pub(super) cap: Option<i64>,
+    /// For an evening of a package, its share and the list price that the share has paid for.
+    pub(super) share: Option<(i64, i64)>,
 }
 
 fn percent(amount: i64, rate: i64) -> i64 {
@@ -51,6 +53,10 @@ fn percent(amount: i64, rate: i64) -> i64 {
 
 impl Fair {
     pub(super) fn price(&self) -> i64 {
+        if let Some((share, paid_for)) = self.share {
+            // The exception to law 1: an exchanged evening keeps its saving.
+            return share + (self.list - paid_for).max(0);
+        }
         match self.code {
             _ if self.is_free => 0,
             Some(Code::Half) if self.date < 2 => self.list - percent(self.list, 50),
@@ -88,6 +94,18 @@ impl Tariff {
 
     pub(super) fn ticket(&self, (date, kind): (usize, Kind)) -> Fair {
         Fair { date, kind, list: self.list[date][kind.0][kind.1], ..Fair::default() }
+    }
+
+    /// A package of all dates costs a fifth less than its single tickets.
+    pub(super) fn package_price(&self, kind: Kind) -> i64 {
+        (0..DATES).map(|date| self.ticket((date, kind)).list).sum::<i64>() * 4 / 5
+    }
+
+    /// An evening of a package that costs `price`, which is split in proportion to today's list prices.
+    pub(super) fn evening(&self, (date, kind): (usize, Kind), price: i64) -> Fair {
+        let (ticket, all) = (self.ticket((date, kind)), (0..DATES).map(|one| self.ticket((one, kind)).list));
+        let share = price * ticket.list / all.sum::<i64>();
+        Fair { share: Some((share, ticket.list.max(share))), has_no_fees: true, ..ticket }
     }
 
     pub(super) fn with_tax(&self, amount: i64) -> i64 {

@@ -9,6 +9,7 @@ use booking::command::rejection::Conflict;
 use booking::command::{ChangeHold, ExchangeTickets, PlaceHold, RefundShowtime, ReleaseHold, Reseat, SetResale};
 use booking::ids::{ExchangeId, HoldId, OrderId, TicketId};
 use booking::selling::exchanges::{ExchangeRule, LowerPrice};
+use booking::selling::holds::HoldState;
 use booking::selling::orders::{Order, TicketPlace, Waiver};
 use booking::{Actor, Added, Rejection};
 use seeded::Rng;
@@ -32,6 +33,7 @@ pub(super) enum Action {
     Buy,
     SellToGroup,
     Reserve,
+    Subscribe,
     Exchange,
     ExchangeWithCode,
     ExchangeUnpaid,
@@ -56,7 +58,7 @@ pub(super) enum Action {
 #[derive(Default)]
 pub(super) struct Booking {
     pub(super) customer: usize,
-    code: Option<Code>,
+    pub(super) code: Option<Code>,
     pub(super) actions: BTreeSet<Action>,
 }
 
@@ -72,13 +74,15 @@ struct Requested {
 pub(super) struct Story {
     pub(super) house: House,
     pub(super) world: World,
-    tariff: Tariff,
+    pub(super) tariff: Tariff,
+    /// The prices from which those of the package were made.
+    pub(super) first_tariff: Tariff,
     /// The cancelled dates, and whether each has a choice.
-    cancelled: BTreeMap<usize, bool>,
+    pub(super) cancelled: BTreeMap<usize, bool>,
     pub(super) bookings: BTreeMap<OrderId, Booking>,
-    tickets: BTreeMap<TicketId, Fair>,
+    pub(super) tickets: BTreeMap<TicketId, Fair>,
     /// The least that has been paid for a ticket beside its own cost.
-    charges: BTreeMap<TicketId, i64>,
+    pub(super) charges: BTreeMap<TicketId, i64>,
     requested: BTreeMap<ExchangeId, Requested>,
     /// The first breach of each law.
     pub(super) broken: BTreeMap<u8, String>,
@@ -92,12 +96,12 @@ fn random_code(rng: &mut Rng) -> Code {
     rng.choose(&[Code::Half, Code::Fiver, Code::OneFree, Code::Fixed, Code::Club])
 }
 
-fn random_kinds(rng: &mut Rng, count: usize, code: Option<Code>) -> Vec<Kind> {
+pub(super) fn random_kinds(rng: &mut Rng, count: usize, code: Option<Code>) -> Vec<Kind> {
     let types: &[usize] = if code == Some(Code::Club) { &[CLUB] } else { &[ADULT, ADULT, CHILD] };
     (0..count).map(|_| (rng.index(2), rng.choose(types))).collect()
 }
 
-fn charged(order: &Order, ticket: TicketId) -> i64 {
+pub(super) fn charged(order: &Order, ticket: TicketId) -> i64 {
     order.ticket(ticket).unwrap().line(order).unwrap().unit_total()
 }
 
@@ -143,10 +147,24 @@ impl Story {
         house.add_code("ONEFREE", each(Discount::Share(10_000)), |code| code.max_tickets = Some(1));
         house.add_code("FIXED", each(Discount::Fixed(euros(FIXED_PRICE))), |code| code.max_uses_per_buyer = Some(1));
         house.add_code("CLUB", None, |code| code.unlocks = true);
+        if house.has_terms() {
+            house.add_package(&tariff);
+        }
         let (cancelled, bookings, tickets, charges, requested, broken) = Default::default();
         let world = World::new(&mut house);
         house.office.fixture.log = Some(Vec::new());
-        Self { house, world, tariff, cancelled, bookings, tickets, charges, requested, broken }
+        Self {
+            house,
+            world,
+            first_tariff: tariff.clone(),
+            tariff,
+            cancelled,
+            bookings,
+            tickets,
+            charges,
+            requested,
+            broken,
+        }
     }
 
     pub(super) fn require(&mut self, law: u8, holds: bool, what: impl FnOnce() -> String) {
@@ -156,7 +174,7 @@ impl Story {
     }
 
     /// Too little breaks law 1, and too much law 2.
-    fn compare(&mut self, actual: i64, fair: i64, tickets: usize, what: &dyn std::fmt::Debug) {
+    pub(super) fn compare(&mut self, actual: i64, fair: i64, tickets: usize, what: &dyn std::fmt::Debug) {
         let is_close = (actual - fair).abs() <= ROUNDING * i64::try_from(tickets).unwrap();
         self.require(if actual < fair { 1 } else { 2 }, is_close, || format!("{actual} and not {fair} for {what:?}"));
     }
@@ -172,6 +190,7 @@ impl Story {
             Action::Buy | Action::SellToGroup | Action::Reserve | Action::BuyWithCredit => {
                 self.sell(action, rng).into_iter().collect()
             }
+            Action::Subscribe => self.subscribe(rng).into_iter().collect(),
             Action::Cancel | Action::OfferChoice | Action::RefundEverybody | Action::Reprice | Action::Wait => {
                 let date = self.change_date(action, rng).map(showtime);
                 before
@@ -219,7 +238,10 @@ impl Story {
         }
         let left: Vec<HoldId> = (0..DATES).flat_map(|date| self.house.state().active_holds(showtime(date))).collect();
         for id in left {
-            self.house.apply(CLERK, ReleaseHold { id, organization: None }).unwrap();
+            // The first date of a package takes the others with it.
+            if self.house.state().hold(id).is_some_and(|hold| hold.state == HoldState::Active) {
+                self.house.apply(CLERK, ReleaseHold { id, organization: None }).unwrap();
+            }
         }
         self.check_money(&before, sold_before);
         for old in before {
@@ -349,6 +371,11 @@ impl Story {
         if keeps_date {
             date = self.tickets[&ticket].date;
             ids.retain(|id| self.tickets[id].date == date);
+        }
+        if self.tickets[&ticket].share.is_some() && action != Action::WaiveDifference {
+            // Subscribers exchange one evening of each seat at a time.
+            let mut seats = BTreeSet::new();
+            ids.retain(|id| order.season_ticket_of(order.ticket(*id).unwrap()).is_none_or(|seat| seats.insert(seat)));
         }
         let mut kinds = random_kinds(rng, ids.len(), code);
         for (kind, id) in kinds.iter_mut().zip(&ids).filter(|_| keeps_date || rng.one_in(2)) {

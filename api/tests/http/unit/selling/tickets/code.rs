@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use api::WallClock;
 use api::internals::http::tokens::Tokens;
 use api::internals::selling::tickets::code::{
-    BASE45_ALPHABET, CodeClaims, PREFIX, base45, encode, from_base45, parse, public_keys,
+    BASE45_ALPHABET, CodeClaims, PREFIX, Subject, base45, encode, from_base45, parse, public_keys,
 };
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
@@ -19,7 +19,7 @@ fn tokens() -> Tokens {
 }
 
 fn claim(key: u16) -> CodeClaims {
-    CodeClaims { key, ticket: TicketId(0x1234_5678_9abc), showtime: ShowtimeId(0xdef0), generation: 2 }
+    CodeClaims { key, subject: Subject::Ticket(TicketId(0x1234_5678_9abc), ShowtimeId(0xdef0)), generation: 2 }
 }
 
 /// The examples of RFC 9285, section 4.

@@ -1,0 +1,104 @@
+//! Season tickets in the e-mail that confirms an order: one card for each seat and a list of the dates, instead of a
+//! code for each date.
+
+use booking::selling::orders::Ticket;
+use booking::selling::packages::{Package, SeasonSeat};
+use documents::ticket::Printable;
+use translations::fill;
+
+use super::tickets::is_buyers;
+use super::{Card, EmailContent, OrderContext, Section, Stub, join_distinct};
+
+impl OrderContext<'_> {
+    /// The packages with their seats that have a valid ticket.
+    fn packages(&self) -> Vec<(&Package, Vec<&SeasonSeat>)> {
+        let by_package = self.order.season_seats().chunk_by(|a, b| a.package == b.package).filter_map(|seats| {
+            let running: Vec<_> =
+                seats.iter().filter(|seat| self.order.tickets_of(seat.id).any(Ticket::is_valid)).collect();
+            Some((&**self.state.package(running.first()?.package)?, running))
+        });
+        by_package.collect()
+    }
+
+    pub(super) fn card_stub(&self, seat: &SeasonSeat) -> Stub {
+        let (label, reference) = self.booking_reference();
+        let lines = [
+            self.state.package_name(seat.package),
+            self.translated(&seat.ticket_type.1),
+            self.formatter.texts.card.every_date,
+        ];
+        Stub {
+            place: self.formatter.format_season_seat(&self.order, &self.showtimes, seat),
+            lines: lines.into_iter().filter(|line| !line.is_empty()).map(str::to_owned).collect(),
+            number: format!("{label}: {reference}"),
+        }
+    }
+
+    fn package_card(&self, package: &Package, seats: &[&SeasonSeat]) -> Card {
+        let venue =
+            seats.first().and_then(|seat| self.state.venue(seat.venue)).map(|venue| venue.details.name.to_string());
+        let places = seats.iter().map(|seat| self.formatter.format_season_seat(&self.order, &self.showtimes, seat));
+        let evenings = self.formatter.format_evenings(self.state, &self.order, &self.showtimes, seats);
+        Card {
+            title: package.details.name.to_string(),
+            lines: venue.into_iter().chain(places).chain(evenings).collect(),
+            ..Card::default()
+        }
+    }
+
+    fn package_rules(&self, package: &Package) -> Vec<String> {
+        let texts = &self.texts.season;
+        let exchanges = package.details.exchanges.map(|rule| {
+            let text = match (rule.fee, rule.free) {
+                (0, _) => texts.exchanges,
+                (_, free) if free >= rule.max => texts.exchanges,
+                (_, 0) => texts.exchanges_with_fee,
+                _ => texts.exchanges_partly_free,
+            };
+            fill(
+                text,
+                &[
+                    ("max", &rule.max.to_string()),
+                    ("free", &rule.free.to_string()),
+                    ("fee", &self.format_money(rule.fee)),
+                ],
+            )
+        });
+        let others =
+            [Some(texts.pass_on), package.details.allows_resale.then_some(texts.give_back), Some(texts.no_refund)];
+        exchanges.into_iter().chain(others.into_iter().flatten().map(str::to_owned)).collect()
+    }
+
+    /// Replaces what the content says about each evening of a season ticket.
+    pub(super) fn with_season_tickets(&self, mut content: EmailContent) -> EmailContent {
+        let packages = self.packages();
+        if packages.is_empty() {
+            return content;
+        }
+        let is_single = |ticket: &Ticket| ticket.is_valid() && self.order.season_ticket_of(ticket).is_none();
+        let seats = || packages.iter().flat_map(|(_, seats)| seats);
+        let cards = seats().filter_map(|seat| Some(Printable::card(self.state.season_ticket(seat.id)?)));
+        let singles = self.order.tickets.iter().filter(|ticket| is_single(ticket) && is_buyers(ticket));
+        content.tickets = self.enclose_all(cards.chain(singles.map(|ticket| Printable::Ticket(ticket.id))).collect());
+        let restored = self.order.was_restored().then_some(self.texts.ticket.restored);
+        let notes = restored.into_iter().chain([self.texts.season.one_card, &content.tickets.note]);
+        content.tickets.note = notes.collect::<Vec<_>>().join(" ");
+
+        content.cards = packages.iter().map(|(package, seats)| self.package_card(package, seats)).collect();
+        content.cards.extend(self.cards(is_single));
+        content.banner.title = join_distinct(content.cards.iter().map(|card| card.title.clone()));
+        for (_, value) in content.variables.iter_mut().filter(|(name, _)| *name == "event") {
+            *value = content.banner.title.as_str().into();
+        }
+        let first =
+            seats().next().and_then(|seat| self.state.next_card_ticket(&self.order, seat.id, self.state.now_ms()));
+        content.visit =
+            self.visit_sections(|ticket| is_single(ticket) || first.is_some_and(|first| first.id == ticket.id));
+        if content.refunds.is_some() {
+            let mut lines: Vec<String> = packages.iter().flat_map(|(package, _)| self.package_rules(package)).collect();
+            lines.extend(self.refund_section(is_single).into_iter().flat_map(|section| section.lines));
+            content.refunds = Some(Section { heading: self.texts.visit.cannot_come, lines, link: None });
+        }
+        content
+    }
+}

@@ -1,0 +1,101 @@
+//! The card of a season ticket: one page for all evenings.
+
+use booking::State;
+use booking::selling::orders::{Order, Ticket};
+use booking::selling::packages::SeasonSeat;
+use translations::fill;
+
+use super::PrintedTicket;
+use crate::format::Formatter;
+use crate::showtime_view::ShowtimeView;
+
+/// As many as fit below the code.
+const PRINTED_EVENINGS_MAX: usize = 11;
+
+impl Formatter {
+    /// A season ticket's own place, as on the venue's signs.
+    pub fn format_season_seat(self, order: &Order, views: &[ShowtimeView], seat: &SeasonSeat) -> String {
+        let own = order.tickets_of(seat.id).find_map(|ticket| {
+            let view = views.get(usize::from(ticket.part)).filter(|view| seat.is_at(&view.plan, ticket.place))?;
+            Some(self.format_place(view, ticket.place))
+        });
+        own.unwrap_or_else(|| seat.label.to_string())
+    }
+
+    /// A line for each showtime at which the season tickets have valid tickets, earliest first. It names the places
+    /// that are not their own.
+    pub fn format_evenings(
+        self,
+        state: &State,
+        order: &Order,
+        views: &[ShowtimeView],
+        seats: &[&SeasonSeat],
+    ) -> Vec<String> {
+        let seat_of = |ticket: &Ticket| seats.iter().find(|seat| Some(seat.id) == order.season_ticket_of(ticket));
+        let valid = order.tickets.iter().filter(|ticket| ticket.is_valid());
+        let mut all: Vec<_> =
+            valid.filter_map(|one| Some((views.get(usize::from(one.part))?, one, *seat_of(one)?))).collect();
+        all.sort_by_key(|(view, ..)| (view.showtime.details.starts_at_ms, view.showtime.id));
+        let line = |together: &[(&ShowtimeView, &Ticket, &SeasonSeat)]| {
+            let (view, _, seat) = together.first()?;
+            let (at_ms, zone) = (view.showtime.details.starts_at_ms, &view.showtime.details.zone);
+            let when = format!("{}, {}", self.format_short_date(at_ms, zone), Self::format_clock(at_ms, zone));
+            let venue = state.venue(view.plan.venue).filter(|venue| venue.id != seat.venue);
+            let has_others = together.iter().any(|(view, ticket, seat)| !seat.is_at(&view.plan, ticket.place));
+            let places =
+                has_others.then(|| self.format_places(view, together.iter().map(|(_, one, _)| one.place)).join("; "));
+            let notice = view.showtime.is_called_off().then(|| super::warning(self, view).to_owned());
+            let parts =
+                [when, view.title().to_owned()].into_iter().chain(venue.map(|venue| venue.details.name.to_string()));
+            Some(parts.chain(places).chain(notice).collect::<Vec<_>>().join(" · "))
+        };
+        all.chunk_by(|a, b| a.0.showtime.id == b.0.showtime.id).filter_map(line).collect()
+    }
+}
+
+impl PrintedTicket {
+    pub(super) fn card(
+        state: &State,
+        order: &Order,
+        views: &[ShowtimeView],
+        seat: &SeasonSeat,
+        page_url: &str,
+    ) -> Option<Self> {
+        let language = order.buyer.language.as_deref().unwrap_or("en");
+        let formatter = Formatter::for_language(Some(language));
+        let (texts, organization) = (formatter.texts, state.organization(order.organization)?);
+        let venue = &state.venue(seat.venue)?.details;
+        let mut evenings = formatter.format_evenings(state, order, views, &[seat]);
+        let count = evenings.len();
+        if count > PRINTED_EVENINGS_MAX + 1 {
+            evenings.truncate(PRINTED_EVENINGS_MAX);
+            evenings.push(fill(texts.card.more_dates, &[("n", &(count - PRINTED_EVENINGS_MAX).to_string())]));
+        }
+        let kind = if seat.ticket_type.1.is_empty() { &seat.tier.1 } else { &seat.ticket_type.1 };
+        let fields = [
+            (texts.ticket, organization.brand.in_language(texts.language, kind).to_owned()),
+            (texts.holder, order.buyer.name.to_string()),
+            (texts.booking_reference, order.booking_reference().to_string()),
+        ];
+        let fields = fields.into_iter().filter(|(_, value)| !value.is_empty());
+        Some(Self {
+            organizer: organization.name.to_string(),
+            heading: texts.card.heading,
+            title: state.package_name(seat.package).to_owned(),
+            date_time: texts.card.every_date.to_owned(),
+            venue: venue.name.to_string(),
+            address: crate::venue::address(venue, ", "),
+            warning: String::new(),
+            place: (
+                if seat.is_area { texts.area } else { texts.seat },
+                formatter.format_season_seat(order, views, seat),
+            ),
+            fields: fields.map(|(name, value)| (name.to_owned(), value)).collect(),
+            terms: vec![texts.card.terms.to_owned()],
+            notes: vec![(texts.card.dates, evenings.join("\n"))],
+            transliteration_note: texts.transliteration_note.replace("{}", page_url),
+            color: organization.brand.accent.map(Into::into),
+            language: language.to_owned(),
+        })
+    }
+}

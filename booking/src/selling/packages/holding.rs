@@ -1,0 +1,273 @@
+//! Holds a package: one ordinary hold for each date, all or none. They are extended, ordered and ended together, and
+//! callers know only the first.
+
+use std::borrow::Cow;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::seats::Date;
+use super::shares::with_own_types;
+use super::substitutes::Chosen;
+use super::{PackageDates, PackageSeats, ResolvedPrice, SeasonSeat, SeatOutlook};
+use crate::catalogue::prices::places::{PricedPlaces, Unit};
+use crate::catalogue::prices::terms::{self, PackageShare};
+use crate::catalogue::prices::{Prices, quotas};
+use crate::catalogue::{Showtime, showtimes};
+use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
+use crate::command::{Access, Actor, HoldPackage, Overrides, PlaceHold};
+use crate::finance::refunds::resale;
+use crate::identity::api_keys::Scope;
+use crate::ids::{HoldId, PackageId, SeasonTicketId, ShowtimeId};
+use crate::selling::best_available;
+use crate::selling::holds::{self, Hold};
+use crate::selling::inventory::{PlaceState, Transition};
+use crate::selling::orders::TicketPlace;
+use crate::selling::queues::allowances;
+use crate::state::{Context, State};
+use crate::{Added, limits};
+
+/// What ties the hold of one date to those of the others.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct PackageHold {
+    pub package: PackageId,
+    pub first: HoldId,
+    pub dates: u8,
+    /// Only the first hold has them.
+    pub seats: Box<[SeasonSeat]>,
+}
+
+impl PackageHold {
+    /// The holds of all dates, earliest first.
+    pub fn holds(&self) -> impl Iterator<Item = HoldId> + use<> {
+        let first = self.first;
+        (0..self.dates).map(move |nth| HoldId(first.0 ^ u128::from(nth)))
+    }
+}
+
+/// The date that keeps a package from being held.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct DateRefusal {
+    pub showtime: ShowtimeId,
+    /// In the home plan.
+    pub places: Vec<TicketPlace>,
+    pub fault: DateFault,
+}
+
+/// Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum DateFault {
+    Taken,
+    /// An area has only this many places.
+    TooFew(u32),
+    NoSubstitute,
+}
+
+fn refusal(showtime: ShowtimeId, places: Vec<TicketPlace>, fault: DateFault) -> Rejection {
+    Rejection::PackageDate(Box::new(DateRefusal { showtime, places, fault }))
+}
+
+/// Checks the places that were asked for by name, so that a refusal can say on which date they are gone.
+fn check_named_places(seats: &PackageSeats<'_>, wanted: &PlaceHold) -> Result<(), Rejection> {
+    let gone_on = |seat: &u32| {
+        seats.plan().seats.get(*seat as usize)?;
+        if let SeatOutlook::Unavailable(_, date) = seats.outlook(*seat) { Some(date) } else { None }
+    };
+    if let Some(date) = wanted.seats.iter().find_map(gone_on) {
+        let gone = wanted.seats.iter().filter(|seat| gone_on(seat) == Some(date));
+        return Err(refusal(date, gone.copied().map(TicketPlace::Seat).collect(), DateFault::Taken));
+    }
+    for area in wanted.areas.iter().map(|one| one.area) {
+        let quantity: u32 = wanted.areas.iter().filter(|one| one.area == area).map(|one| one.quantity).sum();
+        if let Some((free, date)) = seats.free_in_area(area).filter(|(free, _)| *free < quantity) {
+            return Err(refusal(date, vec![TicketPlace::Area(area)], DateFault::TooFew(free)));
+        }
+    }
+    Ok(())
+}
+
+/// Chooses places on the home plan as for an ordinary hold, and finds the price of each.
+fn choose<'p>(
+    dates: &PackageDates<'_>,
+    seats: &PackageSeats<'_>,
+    prices: &'p [ResolvedPrice<'p>],
+    actor: Actor,
+    (wanted, overrides): (&PlaceHold, Overrides),
+) -> Result<Vec<Chosen<'p>>, Rejection> {
+    let (state, organization) = (dates.state, dates.package.organization);
+    let max = if overrides.group { limits::SEASON_TICKETS_PER_HOLD_MAX } else { dates.max_places_per_order() };
+    let best = wanted.best.iter().map(|best| best.quantity);
+    let quantities = wanted.areas.iter().map(|area| area.quantity).chain(best).map(u64::from);
+    if wanted.seats.len() as u64 + quantities.sum::<u64>() > u64::from(max) {
+        return Err(Rejection::TooManyPlaces { max });
+    }
+    check_named_places(seats, wanted)?;
+
+    // Looking at every seat on every date takes long, and is rarely needed.
+    let picked = wanted.best.iter().flat_map(|best| best.pick.iter().copied());
+    let mut inventory = seats.inventory(wanted.seats.iter().copied().chain(picked));
+    let showtime = dates.as_showtime(seats.home, prices);
+    let needs_search = wanted
+        .best
+        .as_ref()
+        .is_some_and(|best| !best_available::is_pick_valid(&inventory, &showtime, best, &wanted.seats));
+    if needs_search || seats.has_orphan_rule() {
+        inventory = seats.inventory(0..seats.plan().seats.len() as u32);
+    }
+    let is_staff = state.works_for(actor, organization);
+    let places = holds::choose_places(state, &inventory, &showtime, wanted, is_staff, overrides.group)?;
+
+    let with_price = |unit: Unit| {
+        let type_id = &showtime.details.prices.ticket_type(unit.tier, unit.ticket_type)?.id;
+        let is_in_tier = |price: &ResolvedPrice<'_>| price.tier_at(seats.home).is_some_and(|(at, _)| at == unit.tier);
+        let price = prices.iter().find(|price| price.ticket_type.id == *type_id && is_in_tier(price))?;
+        Some(Chosen { place: unit.place, price })
+    };
+    let party: Vec<_> = places.units().map(with_price).collect::<Option<_>>().ok_or(Violation::PlaceWithoutPrice)?;
+    let is_companion = |one: &&Chosen<'_>| one.price.ticket_type.companion.is_some();
+    let spaces = party.iter().filter(|one| !is_companion(one) && seats.plan().is_wheelchair_space(one.place));
+    if party.iter().filter(is_companion).count() > spaces.count() && !state.may(actor, organization, Scope::Sell) {
+        return Err(Violation::CompanionWithoutSpace.into());
+    }
+    Ok(party)
+}
+
+/// The places of one date, with its prices if they need a ticket type of the package's own.
+struct PricedDate {
+    showtime: Showtime,
+    places: PricedPlaces,
+    own_prices: Option<Prices>,
+}
+
+fn price_date(
+    seats: &PackageSeats<'_>,
+    date: &Date<'_>,
+    all_prices: &[ResolvedPrice<'_>],
+    party: &[Chosen<'_>],
+    ids: &[SeasonSeat],
+) -> Result<PricedDate, Rejection> {
+    let (showtime, details) = (date.showtime, &date.showtime.details);
+    let places = seats.places_on(date, party).map_err(|none| refusal(showtime.id, none, DateFault::NoSubstitute))?;
+    let prices = with_own_types(&details.prices, all_prices);
+    let unit = |((place, chosen), seat): ((TicketPlace, &Chosen<'_>), &SeasonSeat)| {
+        let (tier, _) = showtime.tier_of(date.inventory.plan().category_of(place)?)?;
+        let (ticket_type, found) = chosen.price.entered.type_in(prices.tier(tier)?)?;
+        let amount = *chosen.price.shares.get(date.nth)?;
+        let mut unit = Unit::new(place, tier, ticket_type, found.price);
+        unit.terms.share = Some(PackageShare { season_ticket: seat.id, amount, single: found.price.max(amount) });
+        Some(unit)
+    };
+    let units: Option<Vec<Unit>> = places.into_iter().zip(party).zip(ids).map(unit).collect();
+    let mut units = units.ok_or(Violation::PlaceWithoutPrice)?;
+    terms::price(&mut units.iter_mut().map(|unit| (unit, &*prices)).collect::<Vec<_>>(), &[]);
+    let places = PricedPlaces::from_units(&units, showtime.prices_version, &prices, details.currency, details.plan);
+    let has_own_type = units.iter().any(|unit| details.prices.ticket_type(unit.tier, unit.ticket_type).is_none());
+    Ok(PricedDate { showtime: showtime.clone(), places, own_prices: has_own_type.then(|| Cow::into_owned(prices)) })
+}
+
+fn season_seat(seats: &PackageSeats<'_>, c: &HoldPackage, nth: u128, chosen: &Chosen<'_>) -> SeasonSeat {
+    let plan = seats.plan();
+    let (place, label) = match chosen.place {
+        TicketPlace::Seat(seat) => (plan.seats.get(seat as usize).map(|found| &found.id), plan.label(seat).into()),
+        TicketPlace::Area(area) => {
+            let found = plan.areas.get(usize::from(area));
+            (found.map(|found| &found.id), found.map(|found| found.name.clone()).unwrap_or_default())
+        }
+    };
+    let ResolvedPrice { tier, ticket_type, .. } = chosen.price;
+    SeasonSeat {
+        id: SeasonTicketId(c.wanted.id.0 ^ nth),
+        package: c.package,
+        venue: plan.venue,
+        place: place.cloned().unwrap_or_default(),
+        is_area: matches!(chosen.place, TicketPlace::Area(_)),
+        label,
+        attributes: plan.seat_at(chosen.place).map_or(0, |seat| seat.attributes),
+        tier: (tier.id.clone(), tier.name.clone()),
+        ticket_type: (ticket_type.id.clone(), ticket_type.name.clone()),
+    }
+}
+
+/// Checks the request and prices every date.
+fn prepare(
+    state: &State,
+    actor: Actor,
+    c: &HoldPackage,
+    now_ms: u64,
+) -> Result<(Vec<SeasonSeat>, Vec<PricedDate>), Rejection> {
+    let package = state.package(c.package).ok_or(Rejection::NotFound(Resource::Package))?;
+    let overrides = match c.wanted.access.as_deref() {
+        Some(Access::Staff { organization, overrides }) if *organization == package.organization => *overrides,
+        Some(Access::Staff { .. }) => return Err(Rejection::NotFound(Resource::Package)),
+        Some(Access::Queue(_)) | None => Overrides::default(),
+    };
+    let dates = PackageDates::new(state, package, now_ms);
+    dates.check_on_sale(overrides)?;
+    if c.wanted.voucher.is_some() {
+        return Err(Violation::PackageWithVoucher.into());
+    } else if c.wanted.replaces.is_some() || overrides.blocked.is_some() {
+        return Err(Violation::PackageHold.into());
+    }
+    let (prices, seats) = (dates.prices()?, PackageSeats::new(&dates).ok_or(Rejection::NotOnSale { from_ms: None })?);
+    if seats.plan().id != c.wanted.plan {
+        return Err(Rejection::PlanChanged);
+    }
+    for date in seats.dates.iter().filter(|date| holds::check_on_sale(state, date.showtime, now_ms).is_ok()) {
+        if !matches!(allowances::allowance(state, date.showtime, actor, None, now_ms), Ok(None)) {
+            return Err(Conflict::PackageQueued.into());
+        }
+    }
+    let party = choose(&dates, &seats, &prices, actor, (&c.wanted, overrides))?;
+    let ids: Vec<_> = (0..).zip(&party).map(|(nth, chosen)| season_seat(&seats, c, nth, chosen)).collect();
+    let mut evenings = Vec::with_capacity(seats.dates.len());
+    for date in &seats.dates {
+        let one = price_date(&seats, date, &prices, &party, &ids)?;
+        quotas::check(state, date.showtime, &[&one.places], None)?;
+        resale::check_prices(state, [(date.showtime.id, &one.places)])?;
+        evenings.push(one);
+    }
+    Ok((ids, evenings))
+}
+
+pub(crate) fn hold(state: &mut State, cx: &mut Context, actor: Actor, c: &HoldPackage) -> Result<Arc<Hold>, Rejection> {
+    for showtime in state.package(c.package).map(|package| package.details.showtimes.clone()).unwrap_or_default() {
+        holds::expire_due(state, cx, showtime);
+    }
+    let (mut seats, dates) = prepare(state, actor, c, cx.now_ms)?;
+    let link = PackageHold { package: c.package, first: c.wanted.id, dates: dates.len() as u8, seats: Box::default() };
+    if link.holds().any(|id| state.hold(id).is_some())
+        || seats.iter().any(|seat| state.season_ticket(seat.id).is_some())
+    {
+        return Err(Conflict::HoldIdTaken.into());
+    }
+    let first = dates.first().map(|date| date.showtime.clone()).ok_or(Rejection::NotOnSale { from_ms: None })?;
+    for (id, PricedDate { showtime, mut places, own_prices }) in link.holds().zip(dates) {
+        if let Some(prices) = own_prices {
+            places.prices = showtimes::store_other_prices(state, cx, showtime.id, prices).0;
+        }
+        let link = PackageHold { seats: std::mem::take(&mut seats).into(), ..link.clone() };
+        // All dates have the times of the first, so that they expire together.
+        let hold = Hold {
+            showtime: showtime.id,
+            idempotency_key: cx.idempotency_key.filter(|_| id == link.first),
+            counts_for_quota: Added(showtime.details.prices.has_quotas().then_some(())),
+            package: Added(Some(link.into())),
+            ..Hold::new(state, cx, id, &first, places)
+        };
+        let transition = Transition { from: PlaceState::Free, to: PlaceState::Held };
+        holds::move_places(state, cx, showtime.id, &hold.places, hold.serial, transition);
+        holds::insert(state, cx, hold);
+    }
+    holds::find(state, c.wanted.id, None).cloned()
+}
+
+impl State {
+    /// The holds of an order that is placed with these: each that is of a package stands for all its dates.
+    pub(crate) fn with_package_dates<'h>(&self, holds: &'h [HoldId]) -> Cow<'h, [HoldId]> {
+        let link = |id: &HoldId| self.hold(*id)?.package.as_deref();
+        if holds.iter().all(|id| link(id).is_none()) {
+            return holds.into();
+        }
+        holds.iter().flat_map(|id| link(id).map_or_else(|| vec![*id], |link| link.holds().collect())).collect()
+    }
+}

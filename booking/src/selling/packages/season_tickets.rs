@@ -1,0 +1,250 @@
+//! Season tickets: a customer's right to one seat in a package, and its card. The record follows its order, and stays
+//! in memory when that is archived. Changing an evening never changes the seat.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::catalogue::plans::Plan;
+use crate::command::rejection::{Conflict, Rejection, Resource};
+use crate::command::{ReplaceCard, SetSeasonTicket};
+use crate::finance::refunds::{self, RefundCause};
+use crate::ids::{CustomerId, OrderId, OrganizationId, PackageId, SeasonTicketId, VenueId};
+use crate::limits;
+use crate::selling::orders::{Order, OrderState, Ticket, TicketPlace};
+use crate::selling::wallets;
+use crate::state::{Context, State};
+use crate::store::chunks::ChunkMap;
+use crate::store::digest;
+use crate::store::table::Index;
+
+/// The place that a season ticket is for. It has ids and names instead of numbers, because plans and prices change.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct SeasonSeat {
+    pub id: SeasonTicketId,
+    pub package: PackageId,
+    pub venue: VenueId,
+    /// The id of the seat or the area.
+    pub place: Box<str>,
+    pub is_area: bool,
+    pub label: Box<str>,
+    /// Bits of [`attribute`](crate::catalogue::plans::attribute).
+    pub attributes: u8,
+    /// The id and the name.
+    pub tier: (Box<str>, Box<str>),
+    pub ticket_type: (Box<str>, Box<str>),
+}
+
+impl SeasonSeat {
+    /// Whether a place of some plan is this one.
+    pub fn is_at(&self, plan: &Plan, place: TicketPlace) -> bool {
+        let is_same = match place {
+            TicketPlace::Seat(number) => {
+                plan.seat_at(place).is_some_and(|seat| seat.id == self.place) || *plan.label(number) == *self.label
+            }
+            TicketPlace::Area(area) => plan.areas.get(usize::from(area)).is_some_and(|area| area.id == self.place),
+        };
+        is_same && plan.venue == self.venue && self.is_area == matches!(place, TicketPlace::Area(_))
+    }
+}
+
+/// Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum SeasonTicketState {
+    /// Its order is not paid yet.
+    Pending,
+    Active,
+    /// The seat can be sold to another subscriber. Tickets that were not refunded stay valid, and so does the card.
+    Ended,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct SeasonTicket {
+    pub seat: SeasonSeat,
+    pub organization: OrganizationId,
+    pub order: OrderId,
+    /// That of the order. It may be a record that has been merged into another.
+    pub customer: Option<CustomerId>,
+    pub state: SeasonTicketState,
+    /// How often the card was replaced. Only the newest admits.
+    pub card_generation: u16,
+    pub since_ms: u64,
+}
+
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct SeasonTicketIndex {
+    by_package: ChunkMap<(PackageId, SeasonTicketId), ()>,
+    by_organization: ChunkMap<(OrganizationId, SeasonTicketId), ()>,
+    by_customer: ChunkMap<(CustomerId, SeasonTicketId), ()>,
+    /// Those for a seat that have not ended, by the key of that seat.
+    claims: ChunkMap<(PackageId, u128, SeasonTicketId), ()>,
+}
+
+fn seat_key(venue: VenueId, place: &str) -> u128 {
+    digest::hash((venue, place))
+}
+
+impl Index<SeasonTicket> for SeasonTicketIndex {
+    type Entry = (SeasonTicketId, PackageId, OrganizationId, Option<CustomerId>, Option<u128>);
+
+    fn entry(id: SeasonTicketId, record: &Arc<SeasonTicket>) -> Self::Entry {
+        let seat = &record.seat;
+        let claim =
+            (!seat.is_area && record.state != SeasonTicketState::Ended).then(|| seat_key(seat.venue, &seat.place));
+        (id, seat.package, record.organization, record.customer, claim)
+    }
+
+    fn set(&mut self, &(id, package, organization, customer, claim): &Self::Entry, present: bool) {
+        self.by_package.set((package, id), (), present);
+        self.by_organization.set((organization, id), (), present);
+        if let Some(customer) = customer {
+            self.by_customer.set((customer, id), (), present);
+        }
+        if let Some(key) = claim {
+            self.claims.set((package, key, id), (), present);
+        }
+    }
+}
+
+/// The season tickets of an order for which the organization still has the price of an evening.
+fn with_evenings(order: &Order) -> BTreeSet<SeasonTicketId> {
+    order.tickets.iter().filter(|ticket| ticket.is_paid_for()).filter_map(|one| order.season_ticket_of(one)).collect()
+}
+
+/// Whether one of its evenings was refunded although it takes place. Nobody loses their seat to a cancelled season.
+fn was_given_up(state: &State, order: &Order, id: SeasonTicketId) -> bool {
+    let takes_place = |ticket: &Ticket| state.showtime_of(order, ticket).is_ok_and(|one| !one.is_called_off());
+    let refunded = order.refunds.iter().filter(|refund| *refund.cause != Some(RefundCause::Resale));
+    let refunded: BTreeSet<_> = refunded.flat_map(|refund| &refund.tickets).collect();
+    order.tickets_of(id).any(|ticket| refunded.contains(&ticket.id) && takes_place(ticket))
+}
+
+/// Brings the season tickets of an order into line with it.
+pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
+    if matches!(order.state, OrderState::Cancelled | OrderState::Failed) {
+        return remove_with(state, cx, order);
+    }
+    let running = with_evenings(order);
+    for seat in order.season_seats() {
+        let old = state.season_ticket(seat.id).cloned();
+        let was = old.as_ref().map(|old| old.state);
+        let now = if order.state == OrderState::Pending {
+            SeasonTicketState::Pending
+        } else if was == Some(SeasonTicketState::Ended)
+            || (!running.contains(&seat.id) && was_given_up(state, order, seat.id))
+        {
+            SeasonTicketState::Ended
+        } else {
+            SeasonTicketState::Active
+        };
+        if old.as_ref().is_none_or(|old| (old.state, old.customer) != (now, *order.customer)) {
+            let record = SeasonTicket {
+                seat: seat.clone(),
+                organization: order.organization,
+                order: order.id,
+                customer: *order.customer,
+                state: now,
+                card_generation: old.map_or(0, |old| old.card_generation),
+                since_ms: order.placed_at_ms,
+            };
+            state.packages.season_tickets.insert(&mut cx.journal, seat.id, Arc::new(record));
+        }
+        wallets::follow_card(state, cx, seat.id);
+    }
+}
+
+pub(crate) fn remove_with(state: &mut State, cx: &mut Context, order: &Order) {
+    for seat in order.season_seats() {
+        state.packages.season_tickets.remove(&mut cx.journal, seat.id);
+    }
+}
+
+/// Finds a season ticket that has been paid for. `organization` is `None` for a caller with the order's token.
+fn find(
+    state: &State,
+    id: SeasonTicketId,
+    organization: Option<OrganizationId>,
+) -> Result<Arc<SeasonTicket>, Rejection> {
+    let found = state.season_ticket(id).filter(|found| organization.is_none_or(|own| own == found.organization));
+    let found = found.ok_or(Rejection::NotFound(Resource::SeasonTicket))?;
+    if found.state == SeasonTicketState::Pending { Err(Conflict::SeasonTicketUnpaid.into()) } else { Ok(found.clone()) }
+}
+
+pub(crate) fn replace_card(state: &mut State, cx: &mut Context, c: &ReplaceCard) -> Result<(), Rejection> {
+    if find(state, c.id, c.organization)?.card_generation >= limits::CARDS_PER_SEASON_TICKET_MAX {
+        return Err(Conflict::TooManyCards.into());
+    }
+    state.packages.season_tickets.update(&mut cx.journal, c.id, |record| record.card_generation += 1);
+    wallets::follow_card(state, cx, c.id);
+    Ok(())
+}
+
+pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSeasonTicket) -> Result<(), Rejection> {
+    let record = find(state, c.id, Some(c.organization))?;
+    if !c.is_ended && record.state == SeasonTicketState::Ended {
+        let SeasonSeat { package, venue, place, .. } = &record.seat;
+        let showtimes = state.package(*package).into_iter().flat_map(|package| &package.details.showtimes);
+        let mut sharing = showtimes.flat_map(|showtime| state.packages_with(*showtime));
+        let order = refunds::find(state, record.order, None)?;
+        if !with_evenings(&order).contains(&c.id) {
+            return Err(Conflict::SeasonTicketRefunded.into());
+        } else if sharing.any(|other| state.is_claimed(other, *venue, place)) {
+            return Err(Conflict::SeasonSeatTaken.into());
+        }
+    }
+    let now = if c.is_ended { SeasonTicketState::Ended } else { SeasonTicketState::Active };
+    state.packages.season_tickets.update(&mut cx.journal, c.id, |record| record.state = now);
+    Ok(())
+}
+
+impl State {
+    pub fn season_ticket(&self, id: SeasonTicketId) -> Option<&Arc<SeasonTicket>> {
+        self.packages.season_tickets.get(&id)
+    }
+
+    fn season_tickets_under<'s, K: Ord + Copy>(
+        &'s self,
+        index: &'s ChunkMap<(K, SeasonTicketId), ()>,
+        key: K,
+        from: SeasonTicketId,
+    ) -> impl Iterator<Item = &'s Arc<SeasonTicket>> {
+        index.range((key, from)..=(key, SeasonTicketId(u128::MAX))).filter_map(|((_, id), ())| self.season_ticket(*id))
+    }
+
+    pub fn season_tickets_in(&self, package: PackageId) -> impl Iterator<Item = &Arc<SeasonTicket>> {
+        self.season_tickets_in_from(package, SeasonTicketId(0))
+    }
+
+    /// Oldest first, starting at `from`.
+    pub fn season_tickets_in_from(
+        &self,
+        package: PackageId,
+        from: SeasonTicketId,
+    ) -> impl Iterator<Item = &Arc<SeasonTicket>> {
+        self.season_tickets_under(&self.packages.season_tickets.index().by_package, package, from)
+    }
+
+    /// Oldest first, starting at `from`.
+    pub fn season_tickets_of(
+        &self,
+        organization: OrganizationId,
+        from: SeasonTicketId,
+    ) -> impl Iterator<Item = &Arc<SeasonTicket>> {
+        self.season_tickets_under(&self.packages.season_tickets.index().by_organization, organization, from)
+    }
+
+    /// With those of the records that were merged into the customer.
+    pub fn season_tickets_of_customer(&self, id: CustomerId) -> impl Iterator<Item = &Arc<SeasonTicket>> {
+        let index = &self.packages.season_tickets.index().by_customer;
+        let records = self.records_of_customer(id).into_iter();
+        records.flat_map(move |record| self.season_tickets_under(index, record.id, SeasonTicketId(0)))
+    }
+
+    /// Whether a season ticket in the package has the right to a seat.
+    pub(super) fn is_claimed(&self, package: PackageId, venue: VenueId, place: &str) -> bool {
+        let key = seat_key(venue, place);
+        let all = (package, key, SeasonTicketId(0))..=(package, key, SeasonTicketId(u128::MAX));
+        self.packages.season_tickets.index().claims.range(all).next().is_some()
+    }
+}

@@ -1,0 +1,70 @@
+//! Invariants of packages: their holds end together, a season ticket has one ticket for each date that it was sold
+//! with, and no two season tickets claim one seat on one date.
+
+use std::collections::BTreeSet;
+
+use itertools::Itertools as _;
+
+use crate::selling::holds::{Hold, HoldState};
+use crate::selling::orders::{Order, OrderState};
+use crate::selling::packages::{SeasonTicket, SeasonTicketState};
+use crate::state::State;
+use crate::store::table::Stored;
+
+fn is_torn(state: &State, hold: &Hold) -> bool {
+    let is_alike = |other: &Hold| (other.state, other.expires_at_ms) == (hold.state, hold.expires_at_ms);
+    let link = hold.package.as_ref().filter(|_| hold.state == HoldState::Active);
+    link.is_some_and(|link| {
+        state.package(link.package).is_none() || link.holds().any(|id| state.hold(id).is_none_or(|one| !is_alike(one)))
+    })
+}
+
+fn fault(state: &State, order: &Order) -> Option<&'static str> {
+    let is_over = matches!(order.state, OrderState::Cancelled | OrderState::Failed);
+    let agrees = |found: &SeasonTicket| {
+        (found.order, found.customer) == (order.id, *order.customer)
+            && (found.state == SeasonTicketState::Pending) == (order.state == OrderState::Pending)
+    };
+    let entries = order
+        .first_parts()
+        .iter()
+        .flat_map(|part| part.places.shares().map(|(_, share, _)| (share.season_ticket, part.showtime)));
+    let entries: Vec<_> = entries.collect();
+    if order
+        .season_seats()
+        .iter()
+        .any(|seat| state.season_ticket(seat.id).is_some_and(|found| agrees(found)) == is_over)
+    {
+        Some("its season tickets do not agree with it")
+    } else if order.exchange_order.is_none() && entries.iter().any(|(id, _)| order.season_seat(*id).is_none()) {
+        Some("a share names no season ticket of it")
+    } else {
+        let is_twice = order.exchange_order.is_none() && !entries.iter().all_unique();
+        is_twice.then_some("a season ticket has two tickets for one date")
+    }
+}
+
+pub(super) fn check(state: &State) -> Vec<String> {
+    let torn = Hold::scan(state).filter(|(_, hold)| is_torn(state, hold));
+    let mut broken: Vec<_> = torn.map(|(id, _)| format!("{id} differs from the other dates of its package")).collect();
+    broken.extend(Order::scan(state).filter_map(|(id, order)| Some(format!("{id}: {}", fault(state, order)?))));
+    let mut claims = BTreeSet::new();
+    for (id, record) in SeasonTicket::scan(state) {
+        if state.package(record.seat.package).is_none() {
+            broken.push(format!("{id} has no package"));
+        }
+        let order = state.order_in_memory(record.order).filter(|_| record.state != SeasonTicketState::Ended);
+        let Some(order) = order else { continue };
+        for evening in order.evenings(id) {
+            let Some(part) = order.part_of(evening.first) else { continue };
+            let plan = state.plan(part.places.plan).filter(|plan| plan.venue == record.seat.venue);
+            let is_own = plan
+                .and_then(|plan| plan.seat_at(evening.first.place))
+                .is_some_and(|seat| seat.id == record.seat.place);
+            if is_own && !claims.insert((part.showtime, &record.seat.place)) {
+                broken.push(format!("{id} and another season ticket claim {} at {}", record.seat.label, part.showtime));
+            }
+        }
+    }
+    broken
+}

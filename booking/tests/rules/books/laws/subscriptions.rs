@@ -1,0 +1,82 @@
+//! The house's package of all dates, and its sale.
+
+use booking::command::{Access, CreatePackage, HoldPackage, Overrides, PlaceHold};
+use booking::ids::{HoldId, OrderId, PackageId};
+use booking::selling::packages::{PackageDetails, PackagePrice};
+use booking::{Actor, Rejection};
+use seeded::Rng;
+
+use super::reference::Tariff;
+use super::story::{Booking, CUSTOMERS, Story, charged, random_kinds};
+use super::{ADULT, CHILD, DATES, House, SEATED, STANDING, TYPES, date_and_kind, showtime};
+use crate::books::CLERK;
+use crate::fixture::{self, SHOP};
+
+const PACKAGE: PackageId = PackageId(1);
+
+impl House {
+    pub(super) fn add_package(&mut self, tariff: &Tariff) {
+        let tiers = &self.state().showtime(showtime(0)).unwrap().details.prices.tiers;
+        let price = |kind @ (band, ticket_type): (usize, usize)| PackagePrice {
+            tier: tiers[band].id.clone(),
+            ticket_type: Some(TYPES[ticket_type].into()),
+            name: "".into(),
+            price: tariff.package_price(kind),
+        };
+        let prices = [(SEATED, ADULT), (SEATED, CHILD), (STANDING, ADULT), (STANDING, CHILD)].map(price).into();
+        let details = PackageDetails { prices, ..fixture::package_details((0..DATES).map(showtime).collect()) };
+        self.apply(CLERK, CreatePackage { id: PACKAGE, organization: SHOP, details }).unwrap();
+    }
+}
+
+impl Story {
+    /// Sells one or two season tickets, online or at the desk, and sometimes a single ticket with them.
+    pub(super) fn subscribe(&mut self, rng: &mut Rng) -> Result<OrderId, Rejection> {
+        let (customer, by, seats) = (rng.index(CUSTOMERS), rng.choose(&[Actor::Buyer, CLERK]), 1 + rng.index(2));
+        self.house.voucher = rng.one_in(4).then(|| self.some_voucher(rng)).flatten();
+        let wanted = self.house.wanted(0, &random_kinds(rng, seats, None), None);
+        // The ids of the other dates' holds differ from this one in their lowest bits.
+        let mut wanted = PlaceHold { id: HoldId(wanted.id.0 << 32), ..wanted };
+        if by == CLERK {
+            wanted = wanted.with_access(Access::Staff { organization: SHOP, overrides: Overrides::default() });
+        }
+        let mut holds = vec![wanted.id];
+        self.house.apply(by, HoldPackage { package: PACKAGE, wanted })?;
+        if rng.one_in(3) {
+            let single = self.house.wanted(rng.index(DATES), &random_kinds(rng, 1, None), None);
+            holds.push(self.house.hold(by, single)?);
+        }
+        let singles = holds.len() - 1;
+        let id = self.house.order(by, customer, holds, None)?;
+
+        let (order, evenings) = (self.house.office.latest(id), seats * (DATES - self.cancelled.len()));
+        let count = order.tickets.len();
+        self.require(2, count == evenings + singles, || format!("{count} tickets for {evenings} evenings"));
+        let mut total = if singles == 0 { 0 } else { self.tariff.with_tax(self.tariff.order_fee) };
+        for (nth, ticket) in order.tickets.iter().enumerate() {
+            let (date, kind) = date_and_kind(&order, ticket);
+            let price = self.first_tariff.package_price(kind);
+            let fair = if nth < evenings {
+                self.tariff.evening((date, kind), price)
+            } else {
+                self.tariff.ticket((date, kind))
+            };
+            self.compare(charged(&order, ticket.id), self.tariff.cost(&fair), 1, &fair);
+            total += self.tariff.cost(&fair) + self.tariff.order_fee_for(&fair);
+            self.tickets.insert(ticket.id, fair);
+            self.charges.insert(ticket.id, self.tariff.order_fee_for(&fair));
+        }
+        self.compare(self.house.paid(id), total, count, &"a subscription");
+        if self.cancelled.is_empty() && self.tariff.added_tax_rate == 0 && singles == 0 {
+            let first_date = order.tickets.iter().take(seats).map(|one| date_and_kind(&order, one).1);
+            let (paid, price) =
+                (self.house.paid(id), first_date.map(|kind| self.first_tariff.package_price(kind)).sum::<i64>());
+            self.require(2, paid == price, || format!("shares of {paid} for a package of {price}"));
+        }
+        if rng.one_in(3) {
+            self.house.office.invoice(id, "Firm").ok();
+        }
+        self.bookings.insert(id, Booking { customer, ..Booking::default() });
+        Ok(id)
+    }
+}
