@@ -208,6 +208,7 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/postings/{posting}/reversal",
     "/reservations",
     "/reservations/preview",
+    "/season-tickets/{season_ticket}",
     "/showtimes/{showtime}/briefing",
     "/showtimes/{showtime}/reseat",
     "/showtimes/{showtime}/scans",

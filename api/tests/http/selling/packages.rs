@@ -91,7 +91,7 @@ async fn buyers_see_a_package_on_sale_with_its_saving_and_the_seats_that_are_fre
     let last = Fixture { showtime: season.dates[2].clone(), ..fixture };
     sell(&node, &last, &["1-2"], "ben").await;
     let refusal = season.hold(&node, &["1-1", "1-2"]).await.problem(409, "seats-taken");
-    assert_eq!(json!([refusal["showtime"], refusal["seats"]]), json!([last.showtime, ["1-2"]]));
+    assert_eq!(json!([refusal["showtime"], refusal["seats"][0]["id"]]), json!([last.showtime, "1-2"]));
     let hold = season.hold(&node, &["1-3"]).await.expect(201);
     assert_eq!((&hold["total"]["amount"], hold["package"]["dates"].as_array().unwrap().len()), (&json!(9_000), 3));
     let seats = node.buyer("GET", &format!("{public}/seats"), NONE).await.expect(200);
@@ -116,7 +116,7 @@ async fn a_buyer_pays_once_and_gets_one_email_and_a_card_that_is_theirs_alone() 
 
     let mails = notices(node, "").await;
     let [(_, text)] = &mails[..] else { panic!("{mails:?}") };
-    let parts = ["Mondays", "1 January 2099", "1 March 2099", "€180.00", "a card for every date"];
+    let parts = ["Mondays", "1 Jan 2099", "1 Mar 2099", "€180.00", "a card for every date"];
     assert!(parts.iter().all(|part| text.contains(part)), "{text}");
     let own = &node.with_token(token, "GET", &list, NONE).await.expect(200)["items"][0];
     assert_eq!((own["evenings"].as_array().unwrap().len(), own["card"]["code"].is_string()), (3, true));
@@ -138,7 +138,7 @@ async fn a_card_admits_once_each_evening_unless_that_was_passed_on_or_the_card_r
     let (card, ticket) =
         (&own["card"]["code"], |nth: usize| format!("tickets/{}", own["evenings"][nth]["ticket"].as_str().unwrap()));
     assert_eq!(season.scan(&node, 0, card).await, "admitted");
-    assert_eq!(season.scan(&node, 0, &get(&node, &ticket(0)).await["code"]).await, "already_in");
+    assert_eq!(season.scan(&node, 0, &get(&node, &ticket(0)).await["code"]).await, "already_inside");
 
     let door_list = async || get(&node, &format!("showtimes/{}/door-list", season.dates[1])).await["tickets"][0].take();
     assert_eq!(door_list().await["card"], json!({"season_ticket": own["id"], "generation": 0}));
@@ -177,7 +177,7 @@ async fn a_card_follows_an_exchange_and_loses_a_cancelled_date() {
     let cancelled = format!("showtimes/{}", season.dates[1]);
     call(&node, "PATCH", &cancelled, &json!({"state": "cancelled"})).await.expect(200);
     let refunds = call(&node, "POST", &format!("{cancelled}/refunds"), &json!({})).await;
-    assert!((200..300).contains(&refunds.status), "{}", refunds.json());
+    assert!(refunds.status.is_success(), "{}", refunds.json());
     tick(&node).await;
     assert_eq!(get(&node, &format!("orders/{}", id(&order))).await["refunds"][0]["amount"]["amount"], 3_000);
     let evenings = get(&node, &format!("season-tickets/{}", id(&own))).await["evenings"].take();
@@ -197,7 +197,7 @@ async fn revenue_is_earned_evening_by_evening_and_vat_follows_each_share() {
     let package = id(&call(&node, "POST", "packages", &package_of(&dates, 11_300)).await.expect(201));
     let (order, _) = Season { package, dates }.sell(&node, &["1-1"]).await;
     let invoice = json!({"buyer": {"name": "Firm", "address": "Hill 1"}});
-    let settings = json!({"seller": {"name": "House", "address": "Hill 2", "tax_id": "DE1"}});
+    let settings = json!({"seller": {"name": "House", "address": "Hill 2", "tax_id": "DE1"}, "prefix": "R-", "footer": "", "due_days": 14, "tax_rounding": "per_ticket"});
     call(&node, "PUT", "invoice-settings", &settings).await.expect(200);
     let invoice = call(&node, "POST", &format!("orders/{}/invoices", id(&order)), &invoice).await.expect(201);
     assert!(["950", "350", "11300"].iter().all(|amount| invoice.to_string().contains(amount)), "{invoice}");
@@ -218,7 +218,8 @@ async fn revenue_is_earned_evening_by_evening_and_vat_follows_each_share() {
 async fn a_season_ticket_follows_a_merge_and_loses_its_name_by_erasure() {
     let (node, _, season) = start().await;
     let (order, own) = season.sell(&node, &["1-1"]).await;
-    let (ada, other) = (order["customer"].as_str().unwrap(), json!({"name": "A. Lovelace", "email": "al@example.org"}));
+    let (ada, other) =
+        (order["customer"].as_str().unwrap(), json!({"name": "A. Lovelace", "emails": ["al@example.org"]}));
     let kept = id(&call(&node, "POST", "customers", &other).await.expect(201));
     for (method, count) in [("PUT", 1), ("DELETE", 0)] {
         call(&node, method, &format!("customers/{kept}/merges/{ada}"), NONE).await.expect(200);

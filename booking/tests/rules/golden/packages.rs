@@ -4,7 +4,7 @@ use booking::catalogue::prices::terms::{PackageShare, Terms};
 use booking::command::{
     CreatePackage, DeletePackage, HoldPackage, ReplaceCard, SetSeasonTicket, UndoTransfer, UpdatePackage,
 };
-use booking::finance::lost_sales::OrderContents;
+use booking::finance::lost_sales::contents::OrderContents;
 use booking::ids::{CustomerId, PackageId, SeasonTicketId, TicketId};
 use booking::selling::orders::{Order, TicketPlace};
 use booking::selling::packages::{

@@ -476,6 +476,7 @@ impl Runner {
             | Reply::Customer(_)
             | Reply::ImportedCustomers(_)
             | Reply::Credit(_)
+            | Reply::Package(_)
             | Reply::Waitlist(_) => "done".to_owned(),
             Reply::Scanned(scanned) => format!("{:?}", scanned.verdict),
             Reply::Task(task) => format!("task {:?}", task.operation),

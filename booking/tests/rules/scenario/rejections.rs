@@ -41,6 +41,7 @@ impl Runner {
             | Rejection::RuleViolated(why)
             | Rejection::InvalidPlan(why)
             | Rejection::AnswerWrong { why, .. } => format!("under older rules: {why}"),
+            Rejection::PackageDate(refusal) => format!("package-date {:?}", refusal.fault),
             Rejection::SeatsFree => "seats-free".to_owned(),
             Rejection::TooManyForBuyer { max, has, .. } => format!("too-many-for-buyer, {max} at most, {has} already"),
         }

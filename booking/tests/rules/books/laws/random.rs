@@ -53,10 +53,10 @@ const LATER: [Action; 28] = [
 /// Each step has a seed of its own, so that leaving one out changes the others little.
 type Step = (Action, u64);
 
-fn steps(seed: u64) -> Vec<Step> {
+fn steps(rules: u32, seed: u64) -> Vec<Step> {
     let mut rng = Rng::new(seed, 1);
     // Half of the houses sell no subscriptions.
-    let sales = &SALES[..SALES.len() - usize::from(seed.is_multiple_of(2))];
+    let sales = &SALES[..SALES.len() - usize::from(seed.is_multiple_of(2) || rules < rules_version::PACKAGES)];
     let step = |nth| {
         let actions: &[Action] = if nth < 2 || rng.one_in(12) { sales } else { &LATER };
         (rng.choose(actions), rng.next_u64())
@@ -92,7 +92,7 @@ fn entries(story: &Story) -> usize {
 
 /// Leaves out steps for as long as `breach` finds one.
 fn shrink(rules: u32, seed: u64, breach: impl Fn(&Story) -> Option<String>) -> (Vec<Action>, String) {
-    let (mut steps, breach) = (steps(seed), |steps: &[Step]| breach(&tell(rules, seed, steps)));
+    let (mut steps, breach) = (steps(rules, seed), |steps: &[Step]| breach(&tell(rules, seed, steps)));
     let mut length = 0;
     while length != steps.len() {
         length = steps.len();
@@ -110,7 +110,7 @@ fn shrink(rules: u32, seed: u64, breach: impl Fn(&Story) -> Option<String>) -> (
 fn a_restore_changes_nothing_once_staff_have_done_what_the_pages_ask() {
     let mut tally = Tally::default();
     for seed in (0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES / 4)).chain(RARE_RESTORES) {
-        let (story, mut rng) = (tell(RULES_VERSION, seed, &steps(seed)), Rng::new(seed, 2));
+        let (story, mut rng) = (tell(RULES_VERSION, seed, &steps(RULES_VERSION, seed)), Rng::new(seed, 2));
         let moments = [rng.index(entries(&story)), rng.index(entries(&story))];
         if let Some((sources, _)) = restore(&story, moments, &Sources::ALL, &mut tally) {
             let breach = |story: &Story| Some(restore(story, 0..entries(story), &[sources], &mut Tally::default())?.1);
@@ -124,7 +124,7 @@ fn a_restore_changes_nothing_once_staff_have_done_what_the_pages_ask() {
 fn the_laws_of_prices_and_money_hold() {
     let mut met = BTreeSet::new();
     for seed in 0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES) {
-        let story = tell(RULES_VERSION, seed, &steps(seed));
+        let story = tell(RULES_VERSION, seed, &steps(RULES_VERSION, seed));
         if let Some(law) = story.broken.keys().next() {
             panic!(
                 "seed {seed} breaks law {law}: {:?}",
@@ -147,7 +147,7 @@ fn the_laws_of_prices_and_money_hold() {
 fn rules_10_break_each_law_within_a_few_steps() {
     let (rules, mut found) = (rules_version::TERMS - 1, BTreeMap::new());
     for seed in 0..STORIES / 10 {
-        for law in tell(rules, seed, &steps(seed)).broken.into_keys() {
+        for law in tell(rules, seed, &steps(rules, seed)).broken.into_keys() {
             found.entry(law).or_insert_with(|| shrink(rules, seed, |story| story.broken.get(&law).cloned()));
         }
     }
