@@ -15,7 +15,7 @@
   import { ago } from './days';
   import { accessName } from './door/access';
   import Find from './door/Find.svelte';
-  import { type Outcome, outcomeOf } from './door/outcome';
+  import { type Outcome, outcomeOf, verdictOf } from './door/outcome';
   import SeatLabel from './door/SeatLabel.svelte';
   import DoorChoice from './DoorChoice.svelte';
   import { forgetDoor, keepDoorPage } from './kept-door';
@@ -182,7 +182,7 @@
       if (scanned.ok && ticket) offline.passed(ticket.id, body.way ?? way);
       void count();
       const name = ticket?.holder?.name ?? scanned.buyer;
-      return { scanned, ...outcomeOf(scanned.verdict, body, { ticket: ticket?.id, label: ticket?.label, attributes: ticket?.seat?.attributes, generation: ticket?.generation, transferred: !!ticket?.holder, name, ticket_type_name: scanned.ticket_type_name ?? '', startsAt: isTimed ? ticket?.starts_at : undefined }) };
+      return { scanned, ...outcomeOf(verdictOf(scanned), body, { ticket: ticket?.id, label: ticket?.label, attributes: ticket?.seat?.attributes, generation: ticket?.generation, transferred: !!ticket?.holder, name, ticket_type_name: scanned.ticket_type_name ?? '', startsAt: isTimed ? ticket?.starts_at : undefined }) };
     } catch (error) {
       if (!offline.ready || !isAway(problemOf(error))) throw error;
       offline.away = true;
@@ -234,7 +234,7 @@
         {#if last.seat}<span class="seat" translate="no"><SeatLabel label={last.seat} /></span>{/if}
         {#if last.name}<span class:seat={last.offer} translate="no">{last.name}</span>{/if}
         {#if of?.since}<span><Filled text={tell('verdict.since')} time={time(of.since, one.zone)} />{of.gate ? `, ${of.gate}` : ''}</span>{/if}
-        {#if of?.verdict === 'wrong_showtime' && of.ticket}<span>{dayShort(of.ticket.starts_at, one.zone)}, <Exact text={time(of.ticket.starts_at, one.zone)} /></span>{/if}</div>
+        {#if of?.verdict === 'wrong_showtime' && of.ticket && !of.card}<span>{dayShort(of.ticket.starts_at, one.zone)}, <Exact text={time(of.ticket.starts_at, one.zone)} /></span>{/if}</div>
     {:else}<div><strong>{tell('door.ready')}</strong></div>{/if}
   </div>
   {#if last?.offer && !refused}{@const { label, scan: again } = last.offer}<button class="button wide offer" type="button" disabled={busy} onclick={() => pass(again)}>{tell(label)}</button>{/if}

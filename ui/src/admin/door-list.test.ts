@@ -17,9 +17,9 @@ function encode(bytes: Uint8Array): string {
   }
   return text;
 }
-async function code({ generation = 0, showtime = 5, key = 3, spoil = false } = {}): Promise<string> {
+async function code({ generation = 0, showtime = 5, key = 3, spoil = false, version = 1 } = {}): Promise<string> {
   const claim = new Uint8Array(37);
-  claim.set([1, 0, key]);
+  claim.set([version, 0, key]);
   [claim[18], claim[34], claim[36]] = [7, showtime, generation];
   const said = Uint8Array.from([...new TextEncoder().encode('USHER1:'), ...claim]);
   const signature = new Uint8Array(await crypto.subtle.sign('Ed25519', pair.privateKey, said));
@@ -30,7 +30,7 @@ beforeAll(async () => {
   pair = (await crypto.subtle.generateKey('Ed25519', true, ['sign', 'verify'])) as CryptoKeyPair;
   x = (await crypto.subtle.exportKey('jwk', pair.publicKey)).x as string;
 });
-function door(of: { generation?: number; inside?: boolean; came?: boolean; transferred?: boolean; showtime?: string } = {}, slots: { id: string; starts_at: string }[] = []): DoorList {
+function door(of: { card?: { season_ticket: string; generation: number }; generation?: number; inside?: boolean; came?: boolean; transferred?: boolean; showtime?: string } = {}, slots: { id: string; starts_at: string }[] = []): DoorList {
   const list = new DoorList(SHOWTIME);
   list.learn([{ ticket: TICKET, number: 'K7TM-4QXP-H3D', label: 'Stalls A-1', ticket_type_name: 'Child', generation: 0, inside: false, ...of }], [{ kid: '3', x, crv: 'Ed25519', kty: 'OKP', use: 'sig' }], '', slots);
   return list;
@@ -67,7 +67,7 @@ test('a typed ticket number admits once, also after a reprint, but not after a t
 });
 test('a slot admits from 15 minutes before its start until its end, and lets people back in later', async () => {
   const text = await code({ showtime: 6 });
-  const id = claimOf(text)?.showtime ?? '';
+  const id = `sht_${'0'.repeat(25)}6`;
   const timed = () => door({ showtime: id }, [{ id, starts_at: '2030-01-01T10:00:00Z' }]);
   const at = async (time: string, list = timed()) => (await list.judge(text, 'in', Date.parse(`2030-01-01T${time}Z`))).word;
   expect([await at('09:44'), await at('09:45'), await at('10:59'), await at('11:00')]).toEqual(['too_early', 'admitted', 'admitted', 'too_late']);
@@ -112,4 +112,27 @@ test('a browser that cannot check signatures also finds such a ticket', async ()
   const text = await code({ spoil: true, showtime: 6 });
   vi.spyOn(crypto.subtle, 'importKey').mockRejectedValueOnce(new Error('Unrecognized name'));
   expect((await (await doorWithImported(text)).judge(text, 'in')).word).toBe('admitted');
+});
+
+const CARD = { season_ticket: `stk_${'0'.repeat(25)}7`, generation: 1 };
+const card = (of: Parameters<typeof code>[0] = {}) => code({ version: 2, showtime: 9, generation: 1, ...of });
+test('a card and the ticket for that evening share one admission', async () => {
+  const list = door({ card: CARD });
+  expect(await list.judge(await card(), 'in')).toEqual({ word: 'admitted', ticket: TICKET, label: 'Stalls A-1' });
+  expect((await list.judge(await code(), 'in')).word).toBe('already_inside');
+  expect((await list.judge(await card(), 'out')).word).toBe('left');
+  expect((await list.judge(await code(), 'in')).word).toBe('admitted');
+  expect((await list.judge(await card(), 'in')).word).toBe('already_inside');
+});
+test('a card admits after its ticket was reprinted, and if it is newer than the list', async () => {
+  expect((await door({ card: CARD, generation: 4 }).judge(await card(), 'in')).word).toBe('admitted');
+  expect((await door({ card: CARD }).judge(await card({ generation: 2 }), 'in')).word).toBe('admitted');
+});
+test('an old or forged card, or one without a ticket tonight, admits nobody', async () => {
+  const list = door({ card: CARD });
+  expect(await list.judge(await card({ generation: 0 }), 'in')).toEqual({ word: 'card.old', ticket: TICKET, label: 'Stalls A-1' });
+  expect((await list.judge(await card({ spoil: true }), 'in')).word).toBe('forged');
+  expect((await list.judge(await card({ version: 3 }), 'in')).word).toBe('no.code');
+  expect(list.about(TICKET).inside).toBe(false);
+  expect(await door().judge(await card({ showtime: 5 }), 'in')).toEqual({ word: 'card.no_ticket' });
 });

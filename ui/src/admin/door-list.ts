@@ -11,11 +11,13 @@ const BASE32 = '0123456789abcdefghjkmnpqrstvwxyz';
 /** Bytes of version, key, ticket, showtime and generation; the signature is behind them. */
 const CLAIM = 37;
 const SIGNATURE = 64;
+const [TICKET_VERSION, CARD_VERSION] = [1, 2];
 
-export type Claim = { key: number; ticket: string; showtime: string; generation: number; signed: Uint8Array<ArrayBuffer>; signature: Uint8Array<ArrayBuffer> };
+type Subject = { ticket: string; showtime: string } | { seasonTicket: string };
+export type Claim = Subject & { key: number; generation: number; signed: Uint8Array<ArrayBuffer>; signature: Uint8Array<ArrayBuffer> };
 /** What the list says of a code; `label`: the seat. */
 export type Found = { word: Word; ticket?: string; label?: string };
-export type Word = 'admitted' | 'left' | 'already_inside' | 'not_inside' | 'wrong_showtime' | 'replaced' | 'forged' | 'not_listed' | 'no.code' | 'too_early' | 'too_late';
+export type Word = 'admitted' | 'left' | 'already_inside' | 'not_inside' | 'wrong_showtime' | 'replaced' | 'forged' | 'not_listed' | 'no.code' | 'too_early' | 'too_late' | 'card.old' | 'card.no_ticket';
 
 /** RFC 9285; nothing if it is not that. */
 export function base45(text: string): Uint8Array<ArrayBuffer> | undefined {
@@ -45,10 +47,11 @@ function id(prefix: string, bytes: Uint8Array): string {
 /** What a code claims; whether it is signed by the house is another matter. */
 export function claimOf(code: string): Claim | undefined {
   const bytes = code.startsWith(PREFIX) ? base45(code.slice(PREFIX.length)) : undefined;
-  if (bytes?.length !== CLAIM + SIGNATURE || bytes[0] !== 1) return undefined;
+  if (bytes?.length !== CLAIM + SIGNATURE || (bytes[0] !== TICKET_VERSION && bytes[0] !== CARD_VERSION)) return undefined;
   const number = (at: number) => ((bytes[at] as number) << 8) | (bytes[at + 1] as number);
   const signed = Uint8Array.from([...new TextEncoder().encode(PREFIX), ...bytes.subarray(0, CLAIM)]);
-  return { key: number(1), ticket: id('tkt', bytes.subarray(3, 19)), showtime: id('sht', bytes.subarray(19, 35)), generation: number(35), signed, signature: bytes.slice(CLAIM) };
+  const subject = bytes[0] === CARD_VERSION ? { seasonTicket: id('stk', bytes.subarray(3, 19)) } : { ticket: id('tkt', bytes.subarray(3, 19)), showtime: id('sht', bytes.subarray(19, 35)) };
+  return { ...subject, key: number(1), generation: number(35), signed, signature: bytes.slice(CLAIM) };
 }
 
 /** The valid tickets of a showtime as they were when they were read, and who went in and out at this door since. */
@@ -61,6 +64,8 @@ export class DoorList {
   private old = new Map<string, string>();
   /** Tickets by their printed numbers. */
   private numbers = new Map<string, string>();
+  /** Tickets by the season ticket whose card stands for them. */
+  private cards = new Map<string, string>();
   private organization = '';
 
   constructor(private readonly showtime: string) {}
@@ -71,6 +76,7 @@ export class DoorList {
     this.organization = organization;
     this.old = new Map(tickets.flatMap(({ ticket, old_code }) => (old_code ? [[old_code, ticket]] : [])));
     this.numbers = new Map(tickets.map(({ ticket, number }) => [number, ticket]));
+    this.cards = new Map(tickets.flatMap(({ ticket, card }) => (card ? [[card.season_ticket, ticket]] : [])));
     this.tickets = new Map(tickets.map((one) => [one.ticket, { ...one, came: one.came || one.inside || !!this.tickets.get(one.ticket)?.came }]));
     const raw = (x: string) => Uint8Array.from(atob(x.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0));
     this.keys = new Map(keys.map(({ kid, x }) => [Number(kid), raw(x)]));
@@ -103,6 +109,7 @@ export class DoorList {
     if (imported) return this.admit(imported, Infinity, way, now);
     if (!claim) return { word: 'no.code' };
     if (signature === 'invalid') return { word: 'forged' };
+    if ('seasonTicket' in claim) return this.admitCard(claim.seasonTicket, claim.generation, way, now);
     const { ticket, showtime, generation } = claim;
     if (showtime !== this.showtime && !this.slots.has(showtime)) return { word: 'wrong_showtime', ticket };
     return this.admit(ticket, generation, way, now);
@@ -112,6 +119,14 @@ export class DoorList {
   judgeNumber(number: string, way: Schemas['Way'], now?: number): Found {
     const ticket = this.numbers.get(number);
     return ticket ? this.admit(ticket, this.tickets.get(ticket)?.transferred ? 0 : Infinity, way, now) : { word: 'not_listed' };
+  }
+
+  /** A card uses the admission of tonight's ticket, but has a generation of its own, which a reprint of the ticket leaves alone. */
+  private admitCard(seasonTicket: string, generation: number, way: Schemas['Way'], now?: number): Found {
+    const of = this.tickets.get(this.cards.get(seasonTicket) ?? '');
+    if (!of?.card) return { word: 'card.no_ticket' };
+    if (generation < of.card.generation) return { word: 'card.old', ticket: of.ticket, label: of.label };
+    return this.admit(of.ticket, Infinity, way, now);
   }
 
   private admit(ticket: string, generation: number, way: Schemas['Way'], now?: number): Found {

@@ -16,6 +16,14 @@ export type Outcome = {
   offer?: { label: StaffKey; scan: Schemas['ScanBody'] };
 };
 
+/** A node answers for a card as for that evening's ticket, which would not tell staff what to say to the subscriber. */
+export function verdictOf({ verdict, card, ticket }: Pick<Schemas['Scanned'], 'verdict' | 'card' | 'ticket'>): string {
+  if (!card) return verdict;
+  if (verdict === 'replaced') return ticket ? 'card.passed_on' : 'card.old';
+  if (verdict === 'void') return 'card.void';
+  return verdict === 'wrong_showtime' ? 'card.no_ticket' : verdict;
+}
+
 export function outcomeOf(verdict: string, scan: Schemas['ScanBody'], known: ReturnType<DoorList['about']>): Outcome {
   const { ticket, generation, label: seat, ticket_type_name: type, name, attributes, startsAt } = known;
   const ok = verdict === 'admitted' || verdict === 'left';
