@@ -48,9 +48,10 @@ export const part = (of: Fields, fields: readonly Field[]): Partial<Fields> => O
 export const sent = (of: Fields, fields: readonly Field[]): Partial<Fields> => Object.fromEntries(fields.map((field) => [field, clean(field, of[field])]));
 
 export const EXCHANGES_MAX = 20;
+export const USUAL_EXCHANGES: NonNullable<Fields['exchanges']> = { until_minutes_before_start: 1440, any_event: false, max: 3, free: 0, fee: 0, lower_price: 'refund' };
 const isCount = (count: number, min: number, max: number): boolean => Number.isInteger(count) && count >= min && count <= max;
 
-function exchangeLacks(rule: Fields['exchanges']): Lack[] {
+export function exchangeLacks(rule: Fields['exchanges']): Lack[] {
   const { max = 1, free = 0 } = rule ?? {};
   if (!isCount(max, 1, EXCHANGES_MAX)) return [{ field: 'exchanges', why: 'max' }];
   return isCount(free, 0, max) ? [] : [{ field: 'exchanges', why: 'free' }];
