@@ -27,7 +27,7 @@
   import { dueAt } from './orders/due';
   import ExchangeStep from './orders/ExchangeStep.svelte';
   import { failureText } from './orders/failure';
-  import { currentPerformances, currentTickets, isOnResale, isSelectable, isTransferable, onlyValid, UNGROUPED_MAX } from './orders/groups';
+  import { currentPerformances, currentTickets, isOnResale, isSelectable, isTransferable, onlyValid, singlePerformances, singleTickets, subscriptionsOf, UNGROUPED_MAX, withSeasonTypes } from './orders/groups';
   import InvoiceEffect from './orders/InvoiceEffect.svelte';
   import MissingInvoice from './orders/MissingInvoice.svelte';
   import OrderedGift from './orders/OrderedGift.svelte';
@@ -51,6 +51,8 @@
   import Refusal from './Refusal.svelte';
   import Reseat from './Reseat.svelte';
   import { may } from './session.svelte';
+  import { saveCards } from './subscriptions/cards';
+  import SeasonTickets from './subscriptions/SeasonTickets.svelte';
   import { type StaffKey, tell } from './words';
 
   let { id }: { id: string } = $props();
@@ -80,9 +82,10 @@
 
   const valid = $derived(order?.tickets.filter((ticket) => ticket.state === 'valid') ?? []);
   const shows = $derived([...new Map(order?.items.map((item) => [item.showtime, item])).values()]);
+  const subscriptions = $derived(order ? subscriptionsOf(order) : []);
   const selectable = $derived(order?.tickets.filter(isSelectable) ?? []);
   const picked = $derived(selectable.filter((ticket) => chosen.includes(ticket.id)));
-  const toPrint = $derived((picked.length ? onlyValid(picked) : valid).filter((ticket) => showtimes[ticket.showtime]?.state !== 'cancelled'));
+  const toPrint = $derived((picked.length ? onlyValid(picked) : singleTickets(valid)).filter((ticket) => showtimes[ticket.showtime]?.state !== 'cancelled'));
   /** A lost sale that could only be refunded. */
   const isOnlyPayment = $derived(!!order && !order.items.length && !order.gift);
   const due = $derived(order && transferDue(order));
@@ -153,6 +156,7 @@
     chosen = [];
     for (const { showtime } of shows) if (!tiers[showtime]) void loadShowtime(showtime);
   }
+  const printCards = () => order && saveCards(order).catch((error: unknown) => (refused = problemOf(error)));
   const page: OrderPage = { ondone: ticketsChanged, onproblem: (now) => (refused = now), onstale: load };
   /** The order is read again, because somebody may have been admitted since the page was opened. */
   async function askToRefund(): Promise<void> {
@@ -195,7 +199,8 @@
   <Refusal {problem} retry={load} />
 {:else if order}
   <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {order.booking_reference}" state={order.state} back={list}>
-    {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each order ? currentPerformances(order) : [] as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
+    {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each subscriptions as { id: subscription, name }, i (subscription)}{i ? ' · ' : ''}<a href="/admin/subscription/{subscription}">{name}</a>{/each}{#each order ? singlePerformances(order) : [] as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i || subscriptions.length ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
+    {#if !picked.length && valid.some((ticket) => ticket.season_ticket) && may('sell')}<button class="button" type="button" onclick={printCards}>{word('order.print.cards', { n: order.season_tickets?.length ?? 0 })}</button>{/if}
     {#if toPrint.length && may('sell')}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: toPrint.length })}</button>{/if}
   </Head>
   {#if order.test || order.disputes}{#await import('./payments/OrderNotes.svelte') then { default: OrderNotes }}<OrderNotes {order} onchange={(now) => settled(now, '')} onpay={() => (asks = 'payment')} />{/await}{/if}
@@ -223,6 +228,7 @@
   {:else}
   <div class="record">
     <div class="stack">
+      {#if subscriptions.length}<SeasonTickets of={{ order: order.id }} onchange={load} />{/if}
       {#if order.tickets.length}
         <section class="card">
           <header>
@@ -234,7 +240,7 @@
               </div>
             {/if}
           </header>
-          <Tickets {order} bands={tiers} bind:chosen />
+          <Tickets {order} bands={withSeasonTypes(tiers, order)} bind:chosen />
           {#if selectable.length && may('sell')}
             <footer class="row">
               <span class="small dim">{chosen.length ? word('order.selected', { n: chosen.length }) : word('order.select')}</span>
@@ -256,7 +262,7 @@
           {:else}
             <h2>{tell('order.tickets')}</h2>
             <p class="dim">{isOnlyPayment ? word('order.lost') : tell('refund.none')}</p>
-            {#each order.items as { hold, places, areas = [] } (hold)}<p><Exact text={[...inWords(places.map(({ label }) => label)), ...areas.map(({ quantity, label }) => `${quantity} × ${label}`)].join(' · ')} /></p>{/each}
+            {#each order.items.filter((item) => !item.package) as { hold, places, areas = [] } (hold)}<p><Exact text={[...inWords(places.map(({ label }) => label)), ...areas.map(({ quantity, label }) => `${quantity} × ${label}`)].join(' · ')} /></p>{/each}
           {/if}
           {#if may('sell') && (order.state === 'pending' || isUnspentGift || giftRest)}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>{/if}
         </section>
@@ -279,7 +285,7 @@
       </div>
     </div>
     <aside class="stack">
-      <Balance {order} bands={tiers} />
+      <Balance {order} bands={withSeasonTypes(tiers, order)} />
       <section class="slip">
         <h2>{word('order.customer')}</h2>
         <p class="row contact">{#if order.buyer.email}<a href="mailto:{order.buyer.email}">{order.buyer.email}</a>{:else}{order.buyer.name || '–'}{/if}{#if order.buyer.phone}<span>{order.buyer.phone}</span>{/if}</p>

@@ -3,10 +3,11 @@
   import { tell } from './words';
 
   const STATES = ['free', 'held', 'sold', 'blocked', 'selected'] as const;
+  let { labels = {} }: { labels?: Partial<Record<(typeof STATES)[number], string>> } = $props();
 </script>
 
 <p class="legend" aria-hidden="true">
-  {#each STATES as state (state)}<span><i data-shape={state}></i>{tell(`count.${state}`)}</span>{/each}
+  {#each STATES as state (state)}<span><i data-shape={state}></i>{labels[state] ?? tell(`count.${state}`)}</span>{/each}
 </p>
 
 <style>

@@ -32,15 +32,15 @@ export class LiveHouse {
   /** `begin` names the section to begin with; else it is the first with seats. */
   constructor(showtime: string, begin?: (house: House) => number | undefined) {
     onMount(() => {
-      let feed: Feed | undefined;
+      let feed: { stop(): void } | undefined;
       let gone = false;
       (async () => {
-        this.of = await shown(showtime);
+        this.of = await this.read(showtime);
         const house = await houseOf(this.of);
         if (gone) return;
         this.section = begin?.(house) ?? house.sections.find((s) => s.seats.length)?.index ?? 0;
         this.house = house;
-        feed = this.#follow(showtime, house);
+        feed = this.follow(showtime, house);
       })().catch((error: unknown) => (this.problem = problemOf(error)));
       return () => {
         gone = true;
@@ -68,16 +68,22 @@ export class LiveHouse {
     this.map?.touch(seat);
   }
 
-  #follow(showtime: string, house: House): Feed {
+  protected read(showtime: string): Promise<Shown> {
+    return shown(showtime);
+  }
+
+  protected take(house: House, states: Uint8Array): void {
+    states.forEach((state, seat) => this.#set(house, seat, state));
+    house.known = true;
+    this.#recount(house);
+  }
+
+  protected follow(showtime: string, house: House): { stop(): void } {
     const set = (seat: number, state: number) => this.#set(house, seat, state);
     const feed = new Feed(showtime, {
       open: (failures) => new WebSocket(`${socketNode(failures)}/api/v1/live`, ['usher.live.v1+binary']) as unknown as Socket,
       snapshot: (index) => readSeats(showtime, house, index),
-      onSnapshot: (snapshot) => {
-        snapshot.states.forEach((state, seat) => set(seat, state));
-        house.known = true;
-        this.#recount(house);
-      },
+      onSnapshot: ({ states }) => this.take(house, states),
       onFrame: (frame) => {
         for (const packed of frame.seats) set(packed >>> 2, packed & 3);
         for (let k = 0; k < frame.areas.length; k += 2) house.areaFree[frame.areas[k] as number] = frame.areas[k + 1] as number;

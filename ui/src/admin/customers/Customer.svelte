@@ -7,6 +7,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
+  import SeasonTickets from '../subscriptions/SeasonTickets.svelte';
   import { tell } from '../words';
   import AccessNeeds from './AccessNeeds.svelte';
   import Account from './Account.svelte';
@@ -98,7 +99,7 @@
           <DuplicateActions {customer} other={twin} ondone={load} />
         </div>
       {/each}
-      <Visits {customer} />
+      <Visits {customer}><SeasonTickets of={{ customer: customer.id }} onchange={load} /></Visits>
     </div>
     <div class="stack details">
       <section class="slip">

@@ -1,5 +1,6 @@
 <!-- A customer's next visits, and the performances at which their usual seats can be booked. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { inWords } from '../../show/rows';
@@ -7,7 +8,8 @@
   import { localDay, type Profile, startOf } from './customer';
   import { word } from './words';
 
-  let { customer }: { customer: Profile } = $props();
+  /** `children` go between the two lists. */
+  let { customer, children }: { customer: Profile; children: Snippet } = $props();
   const [SHOWN, NAMED_MAX] = [4, 8];
   const shown = $state({ visits: SHOWN, offers: SHOWN });
   const usual = $derived(customer.usual_seats);
@@ -51,6 +53,7 @@
   </ul>
   {@render more('visits', customer.next_visits.length)}
 </section>
+{@render children()}
 {#if usual}
   <section class="card">
     <header>

@@ -1,7 +1,7 @@
 // The entries of a customer's History, from their profile and their orders.
 import type { Schemas } from '../../api/client';
 import { say, sayIf } from '../../i18n/words.svelte';
-import { currentPerformances } from '../orders/groups';
+import { singlePerformances, subscriptionsOf } from '../orders/groups';
 import { contactLine, customerName, type Profile } from './customer';
 import { word } from './words';
 
@@ -15,10 +15,15 @@ export type Entry = {
   record?: Schemas['CustomerRecord'];
 };
 
+const titlesOf = (order: Schemas['Order']): string[] => [
+  ...subscriptionsOf(order).map(({ name }) => name),
+  ...new Set(singlePerformances(order).map(({ title }) => title)),
+];
+
 const orderEntry = (order: Schemas['Order']): Entry => ({
   at: order.placed_at,
   text: word('cus.history.order'),
-  more: order.gift ? say('gift') : [...new Set(currentPerformances(order).map(({ title }) => title))].join(', '),
+  more: order.gift ? say('gift') : titlesOf(order).join(', '),
   link: { href: `/admin/order/${order.id}`, text: order.booking_reference },
   order,
 });

@@ -36,8 +36,8 @@
   const sum = $derived(sumOf(sale.others.map(({ hold }) => hold.total.amount)) + (sale.hold?.total.amount ?? sumOf(lines.map((line) => line.amount))));
   const total = $derived(sale.ready ? sale.total?.amount : sum);
   const receipt = $derived(sale.quote?.receipt ?? (sale.ready && sale.items.length === 1 ? sale.items[0]?.hold.receipt : undefined));
-  /** Several performances are listed with their own totals, unless a waiver covers them together. */
-  const isItemised = $derived(sale.ready && (!sale.others.length || !!sale.waived || !!sale.waiver));
+  /** Several performances are listed with their own totals, unless a waiver covers them together. A subscription's price includes its saving and fees. */
+  const isItemised = $derived(sale.ready && !sale.hasSubscription && (!sale.others.length || !!sale.waived || !!sale.waiver));
   const adjusted = $derived(sale.quote && !isItemised ? adjustments(sale.items, sale.quote) : undefined);
 </script>
 

@@ -11,9 +11,11 @@
   import { go, here } from '../../router.svelte';
   import Chosen from '../customers/Chosen.svelte';
   import { startOf } from '../days';
+  import { has } from '../fold';
   import Head from '../frame/Head.svelte';
   import { word as paying } from '../paying/words';
   import Refusal from '../Refusal.svelte';
+  import { isSoldAtDesk, readSubscriptions, type Subscription } from '../subscriptions/subscription';
   import { tell } from '../words';
   import { forCustomer } from './customer';
   import { nextDates } from './dates';
@@ -31,13 +33,17 @@
   let search: HTMLElement | undefined = $state();
   const customer = $derived(new URLSearchParams(here.query).get('customer'));
   const left = $derived(now() ? timeLeft(saleItems()) : undefined);
+  let subscriptions: Subscription[] = $state.raw([]);
+  const matching = $derived(subscriptions.filter(({ name }) => has(name, title)));
+  // The performances wait for this, so that no row moves from under the pointer. They are sold even if it fails.
+  const reading = readSubscriptions().then((all) => (subscriptions = all.filter(isSoldAtDesk)), () => undefined);
   /** The latest search, which Enter waits for. */
   let finding: () => ReturnType<typeof nextDates>;
 
   $effect(() => {
     const [count, wanted] = [most, { title, from: startOf(from) }];
     let [stale, answer]: [boolean, ReturnType<typeof nextDates>?] = [false];
-    finding = () => (answer ??= nextDates(count, wanted));
+    finding = () => (answer ??= Promise.all([nextDates(count, wanted), reading]).then(([dates]) => dates));
     const show = () => finding().then((dates) => stale || ([found, problem] = [dates, undefined]), (error: unknown) => stale || (problem = problemOf(error)));
     const timer = setTimeout(show, title ? TYPING_MS : 0);
     return () => {
@@ -52,7 +58,7 @@
 
   async function openFirst(event: Event): Promise<void> {
     event.preventDefault();
-    const first = (await finding().catch(() => undefined))?.dates[0];
+    const first = (await finding().catch(() => undefined))?.dates[0] ?? matching[0];
     if (first) go(`/admin/desk/${first.id}${forCustomer(customer)}`);
   }
 </script>
@@ -70,8 +76,11 @@
   <form class="above" role="search" onsubmit={openFirst}>
     <label class="field"><span>{word('desk.event')}</span><input type="search" autocomplete="off" bind:this={search} bind:value={title} /></label>
     <label class="field"><span>{tell('audit.from')}</span><input type="date" max="9999-12-31" bind:value={from} /></label>
-    <button class="button main" disabled={!found.dates.length}>{word('desk.first')}<kbd aria-hidden="true">↵</kbd></button>
+    <button class="button main" disabled={!found.dates.length && !matching.length}>{word('desk.first')}<kbd aria-hidden="true">↵</kbd></button>
   </form>
+  {#if matching.length}
+    <nav class="row subscriptions" aria-label={tell('nav.packages')}><strong>{tell('nav.packages')}</strong>{#each matching as one (one.id)}<a class="button" href="/admin/desk/{one.id}{forCustomer(customer)}">{one.name}</a>{/each}</nav>
+  {/if}
 {/if}
 {#if problem}<Refusal {problem} retry={() => location.reload()} />
 {:else if !found}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>
@@ -94,5 +103,6 @@
 
 <style>
   .sale { max-inline-size: 40rem; }
+  .subscriptions { margin-block-end: var(--gap); }
   .more { margin-block-start: var(--s4); }
 </style>

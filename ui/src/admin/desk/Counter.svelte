@@ -15,6 +15,9 @@
   import { word as printing } from '../printing/words';
   import type { Shown } from '../programme';
   import Reserve from '../reservations/Reserve.svelte';
+  import Dates from '../subscriptions/Dates.svelte';
+  import { includedDates, isSoldAtDesk, type Subscription } from '../subscriptions/subscription';
+  import { word as subscriptions } from '../subscriptions/words';
   import { tell } from '../words';
   import { sumOf } from './basket';
   import { forCustomer, openFor, setBuyer } from './customer';
@@ -31,12 +34,12 @@
   import ToCollect from './ToCollect.svelte';
   import { word } from './words';
 
-  let { live, house, shown }: { live: LiveHouse; house: House; shown: Shown } = $props();
+  let { live, house, shown, subscription }: { live: LiveHouse; house: House; shown: Shown; subscription?: Subscription | undefined } = $props();
   const { showtime, zone } = $derived(shown);
   const till = new OwnTill();
   // None of these change while the component exists.
   // svelte-ignore state_referenced_locally
-  const sale = new Sale({ house, showtime, title: shown.event.title, zone, version: () => live.version, till, onsold });
+  const sale = new Sale({ house, showtime, subscription, title: shown.event.title, zone, version: () => live.version, till, onsold });
 
   let grid: ReturnType<typeof Grid> | undefined = $state();
   let seats: ReturnType<typeof Seats> | undefined = $state();
@@ -127,16 +130,17 @@
 
 <svelte:window {onkeydown} />
 <Head title={tell('nav.desk')} window="{tell('nav.desk')}: {shown.event.title}">
-  {#snippet sub()}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/snippet}
+  {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: includedDates(subscription).length })}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
   <a class="button" href={otherDates}>{word('desk.other')}<kbd aria-hidden="true">D</kbd></a>
   <button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.add.hint')} onclick={addDate}>{word('desk.add')}<kbd aria-hidden="true">A</kbd></button>
-  <button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>
+  {#if !sale.hasSubscription}<button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}
 </Head>
 
 <div class="desk" style:--last-height="{lastHeight}px">
   <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
-    <Step number={1} at={step} title={word('desk.tickets')} />
-    {#if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
+    <Step number={1} at={step} title={subscription ? subscriptions('subs.tickets') : word('desk.tickets')} />
+    {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscriptions('subs.problem')}</strong><br />{subscription.problem}</p></div>
+    {:else if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
     {#if sale.hasOtherCurrency}<div class="note warn"><p>{word('desk.currency')}</p></div>{/if}
     <Grid bind:this={grid} {sale} {known} />
     {#each sale.overrides as override (override)}
@@ -145,13 +149,14 @@
         {word(`desk.override.${override}.more`, { when: `${dayShort(opens, zone)}, ${time(opens, zone)}`, limit: showtime.max_places_per_order ?? GROUP_MAX, most: GROUP_MAX })} {word('desk.override.log')}</span></label>
     {/each}
     <p class="keys"><span><kbd>←</kbd><kbd>→</kbd><kbd>↑</kbd><kbd>↓</kbd>{word('desk.key.move')}</span><span><kbd>0</kbd>–<kbd>9</kbd>{word('desk.key.count')}</span><span><kbd>↵</kbd>{word('desk.key.enter')}</span></p>
-    <label class="promo"><span>{word('desk.promo')}</span><input class="input" maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" readonly={sale.busy} bind:value={sale.voucher} oninput={() => sale.edit()} /></label>
+    {#if subscription}<p class="small dim">{word('desk.subscription.terms')}</p>
+    {:else}<label class="promo"><span>{word('desk.promo')}</span><input class="input" maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" readonly={sale.busy} bind:value={sale.voucher} oninput={() => sale.edit()} /></label>{/if}
     <!-- Enter in a cell submits the form, also while the button in the third column is another one. -->
     <button hidden aria-label={word('desk.find')}></button>
   </form>
   <div class="stack seats"><Seats bind:this={seats} {sale} {live} {step} /></div>
   <div class="pay"><Pay bind:this={pay} {sale} {step} onover={startOver} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
-  <div class="stack collect"><ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} /></div>
+  <div class="stack collect">{#if subscription}<Dates dates={includedDates(subscription)} />{:else}<ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} />{/if}</div>
   <div class="last" bind:offsetHeight={lastHeight}>
     <RecordNotices onback={focusGrid} />
     <div class="row" aria-live="polite">

@@ -52,7 +52,7 @@
 
 <div class="table-scroll">
   <table bind:this={table}>
-    {#if columns[0]}<thead><tr><td></td>{#each columns as name (name)}<th scope="col">{name}</th>{/each}</tr></thead>{/if}
+    {#if columns.some(Boolean)}<thead><tr><td></td>{#each columns as name (name)}<th scope="col">{name || word('desk.type.standard')}</th>{/each}</tr></thead>{/if}
     <tbody>
       {#each sale.offers as offer, row (offer.key)}
         {@const counts = sale.counts(offer)}

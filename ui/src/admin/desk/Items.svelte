@@ -16,7 +16,9 @@
 <ul class="plain" aria-label={word('desk.items')}>
   {#each sorted as item (item.hold.id)}
     {@const { hold, showtime, title, zone } = item}
-    {@const when = `${dayShort(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}`}
+    {@const when = hold.package
+      ? word('desk.subscription.dates', { n: hold.package.dates.length })
+      : `${dayShort(showtime.starts_at, zone)}, ${time(showtime.starts_at, zone)}`}
     <li data-item={showtime.id}>
       <div>
         <a href="/admin/desk/{showtime.id}"><strong>{title}</strong>, <Exact text={when} /></a>

@@ -7,6 +7,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { singleTickets, withSeasonSeatsOnce } from '../orders/groups';
   import InvoiceEffect from '../orders/InvoiceEffect.svelte';
   import IssueInvoice from '../orders/IssueInvoice.svelte';
   import { refundsDue } from '../orders/owed';
@@ -18,6 +19,7 @@
   import { printLastReceipt } from '../receipts/print';
   import { word as receipts } from '../receipts/words';
   import Refusal from '../Refusal.svelte';
+  import { saveCards } from '../subscriptions/cards';
   import { tell } from '../words';
   import { placesIn } from './places';
   import type { Sold } from './sale.svelte';
@@ -33,7 +35,13 @@
   const [due] = $derived(refundsDue(order));
   const total = $derived(money({ ...order.total, amount: order.payments[0]?.kind === 'comp' ? 0 : order.total.amount + (order.rounding?.amount ?? 0) }));
 
-  export const print = () => work.busy || work.do(() => printTickets(order));
+  const [cards, singles] = $derived([order.season_tickets?.length ?? 0, singleTickets(order.tickets)]);
+  const count = $derived([cards && word('desk.count.season', { n: cards }), singles.length && word('desk.count', { n: singles.length })].filter(Boolean).join(', '));
+
+  export const print = () => work.busy || work.do(async () => {
+    if (cards) await saveCards(order);
+    await printTickets(order, singles.map(({ id }) => id));
+  });
   export const undo = () => stands && (asks = 'undo');
   onMount(() => void (printer().afterSale && !sold.isRecalled && print()));
 
@@ -56,10 +64,10 @@
   <span class="sign" class:ok={stands} aria-hidden="true">{stands ? '✓' : '×'}</span>
   <span><a href="/admin/order/{order.id}"><Filled text={word(stands ? 'desk.last' : 'desk.undone')} time={time(order.placed_at, zone)} /></a>:
     <strong data-reference><Exact text={order.booking_reference} /></strong>,
-    <strong>{word('desk.count', { n: order.tickets.length })}, <Exact text={total} /></strong>, <Exact text={placesIn(order.items, 1)} />{#if stands && sold.change}, <strong><Filled text={word('desk.change')} amount={money({ ...order.total, amount: sold.change })} /></strong>{/if}</span>
+    <strong>{count}, <Exact text={total} /></strong>, <Exact text={placesIn(withSeasonSeatsOnce(order), 1)} />{#if stands && sold.change}, <strong><Filled text={word('desk.change')} amount={money({ ...order.total, amount: sold.change })} /></strong>{/if}</span>
 </p>
 {#if stands}
-  <button class="button" type="button" onclick={print}>{word(printer().afterSale ? 'desk.print.again' : 'desk.print')}<kbd aria-hidden="true">P</kbd></button>
+  <button class="button" type="button" onclick={print}>{cards && !singles.length ? word('desk.print.cards', { n: cards }) : word(printer().afterSale ? 'desk.print.again' : 'desk.print')}<kbd aria-hidden="true">P</kbd></button>
   <button class="button" type="button" onclick={undo}>{word('desk.undo')}<kbd aria-hidden="true">U</kbd></button>
   {#if invoice}{@const issued = invoice}<button class="button" type="button" onclick={() => work.do(() => savePdf(issued))}>{orders('billing.invoice', { number: invoice.number })} (PDF)</button>
   {:else if order.unpaid?.amount && !sold.isRecalled}<button class="button" type="button" onclick={() => (asks = 'invoice')}>{orders('billing.issue')}</button>{/if}
@@ -74,7 +82,7 @@
 {:else if asks === 'payout' && due}<PayOut {order} refund={due} ondone={(now) => { close(); order = now; }} onno={close} />
 {:else if asks === 'undo'}
   <Confirm title={word('desk.undo.sure')} does={tell('cancel')} grave busy={work.busy} onyes={cancel} onno={close}>
-    <p><Filled text={word(order.unpaid ? 'desk.undo.unpaid' : 'desk.undo.more')} places={placesIn(order.items)} amount={total} /></p>
+    <p><Filled text={word(order.unpaid ? 'desk.undo.unpaid' : 'desk.undo.more')} places={placesIn(withSeasonSeatsOnce(order))} amount={total} /></p>
     {#if order.unpaid}<InvoiceEffect amount={order.total} unpaid={order.unpaid} />{/if}
   </Confirm>
 {/if}

@@ -13,6 +13,7 @@
   import Tenders from '../paying/Tenders.svelte';
   import { printer } from '../printing/printer.svelte';
   import Refusal from '../Refusal.svelte';
+  import Substitutes from '../subscriptions/Substitutes.svelte';
   import { sumOf } from './basket';
   import Bill from './Bill.svelte';
   import { unaccompanied } from './companions';
@@ -34,6 +35,7 @@
   let naming = $state(false);
   const { hold, payment, ready } = $derived(sale);
   const tickets = $derived(sumOf(sale.items.map((item) => ticketsIn(item.hold))));
+  const kind = $derived(sale.items.every((item) => item.hold.package) ? '.season' : printer().afterSale ? '.print' : '');
   const leftOut = $derived(countLeftOut(sale.items));
   const loneCompanions = $derived(hold ? unaccompanied(sale.offers, hold) : 0);
   const canFind = $derived(!sale.hasOtherCurrency && (sale.tickets > 0 || (!!sale.held && !sale.reservation)));
@@ -43,7 +45,7 @@
   function explained(problem: Problem): Problem {
     const override = lifting(problem);
     if (problem.reason === 'quota-exceeded') return { ...problem, detail: word('desk.quota') };
-    if (override && !ready && !sale.allowed.includes(override)) return { ...problem, detail: word('desk.override.tick', { option: word(`desk.override.${override}`) }) };
+    if (override && sale.overrides.includes(override) && !ready && !sale.allowed.includes(override)) return { ...problem, detail: word('desk.override.tick', { option: word(`desk.override.${override}`) }) };
     if (override === 'group') return { ...problem, detail: word('desk.limit', { max: problem.max ?? GROUP_MAX }) };
     return isOverLimit ? { ...problem, detail: '' } : problem;
   }
@@ -73,6 +75,7 @@
   <Step number={3} at={step} title={word('desk.pay')} />
   {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
   {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
+  {#each ready ? sale.items : [] as { hold: { id, package: held } } (id)}{#if held}<Substitutes {held} />{/if}{/each}
   {#if loneCompanions}<div class="note warn" role="alert"><p><strong>{word('desk.companion', { n: loneCompanions })}</strong><br />{word('desk.companion.more')}</p></div>{/if}
   {#if sale.expired}
     {@const { title, showtime: { starts_at }, zone } = sale.expired}
@@ -89,7 +92,7 @@
   {#if ready && payment.cash && sale.desk.till.current && !sale.desk.till.current.till}<p class="note warn small" data-no-till>{word('desk.no_till')}</p>{/if}
   {#if ready}<Waiver {sale} {tickets} />{/if}
   {#if ready && sale.isAllReserved && sale.waiver}<button class="button" type="button" onclick={onreserve}>{word('desk.reserve.save')}</button>{/if}
-  {#if naming || sale.needsName || sale.buyer.customer || hasDetails(sale.buyer)}
+  {#if naming || (sale.needsName && (ready || !sale.hasSubscription)) || sale.buyer.customer || hasDetails(sale.buyer)}
     <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={sale.buyer.name} onfocus={() => (naming = true)} onpick={(customer) => { setBuyer(sale, recognised(sale.buyer, customer)); scrollTo(0, 0); void focus(); }} />
     <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => sale.buyer.phone, (text) => setContact(sale.buyer, 'phone', text)} onfocus={() => (naming = true)} /></label>
     <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => sale.buyer.email, (text) => setContact(sale.buyer, 'email', text)} onfocus={() => (naming = true)} /></label>
@@ -101,7 +104,7 @@
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
   <div class="next">
     {#if ready}
-      <button class="button main big wide" aria-disabled={sale.busy || !sale.total || !!payment.missing}>{word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${printer().afterSale ? '.print' : ''}`, { n: tickets })}<kbd aria-hidden="true">↵</kbd></button>
+      <button class="button main big wide" aria-disabled={sale.busy || !sale.total || !!payment.missing}>{word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${kind}`, { n: tickets })}<kbd aria-hidden="true">↵</kbd></button>
       {#if isOverLimit}<button class="button wide" type="button" disabled={sale.busy} onclick={() => sale.sell(true)}>{word('desk.beyond')}</button>{/if}
     {:else}
       <button class="button main big wide" form="tickets" aria-disabled={sale.busy || !canFind}>{word(sale.reservation ? 'desk.reserve.save' : sale.held ? 'desk.update' : sale.desk.house.count ? 'desk.find' : 'desk.continue')}<kbd aria-hidden="true">↵</kbd></button>

@@ -74,7 +74,7 @@
   {#if hold}<Held {hold} />
   {:else if sale.mine.size}
     <strong><Exact text={named(sale.mine)} /></strong>{#if toFind > 0}<span class="dim">{word('desk.more', { n: toFind })}</span>{/if}
-  {:else}<span class="dim">{word(house.count ? 'desk.seats.hint' : sale.desk.showtime.timed_entry ? 'desk.slots.hint' : 'desk.seats.none')}</span>{/if}
+  {:else}<span class="dim">{word(house.count ? (sale.desk.subscription ? 'desk.subscription.seats' : 'desk.seats.hint') : sale.desk.showtime.timed_entry ? 'desk.slots.hint' : 'desk.seats.none')}</span>{/if}
 </div>
 {#if sale.desk.showtime.timed_entry}<Slots current={sale.desk.showtime} free={live.version ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}
 {#if house.count}
@@ -93,7 +93,7 @@
   </details>
   <p class="vh" role="status">{said}</p>
 {/if}
-<HouseSeats bind:this={houseSeats} {sale} />
+{#if !sale.desk.subscription}<HouseSeats bind:this={houseSeats} {sale} />{/if}
 
 <style>
   .got { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s1) var(--s3); min-block-size: 2rem; }

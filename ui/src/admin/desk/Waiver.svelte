@@ -12,7 +12,7 @@
   });
 </script>
 
-{#if !isFree}
+{#if !isFree && !sale.hasSubscription}
   <details bind:open={isOpen}>
     <summary>{word('desk.waiver')}</summary>
     {#if isOpen}

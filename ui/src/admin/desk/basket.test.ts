@@ -49,3 +49,11 @@ test('ticket types are matched by name', () => {
 test('the fee per order is counted once', () => {
   expect([estimate([{ type: type('adult'), quantity: 2 }, { type: type('child'), quantity: 1 }]), estimate([{ type: type('adult'), quantity: 0 }])]).toEqual([3_100, 0]);
 });
+
+test('a subscription’s own ticket type beside an unnamed one has its own column, and the page finds their seats', () => {
+  const price = { amount: 9000, currency: 'EUR' };
+  const types = [{ id: undefined, name: 'Stalls' }, { id: 'young', name: 'Under 26' }].map((type) => ({ ...type, description: '', total: price, further: price }));
+  const offers = [{ key: 'tall', tier: 'all', name: 'Stalls', free: 9, types }];
+  expect(columnsOf(offers)).toEqual(['', 'Under 26']);
+  expect(asked(offers, { tall: [1, 1] }, [], () => ['a1', 'a2'])).toEqual({ places: ['a1', { id: 'a2', ticket_type: 'young' }], areas: [] });
+});

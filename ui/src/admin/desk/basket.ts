@@ -59,7 +59,9 @@ export function withHeld(offers: readonly Offer[], typed: Typed, chosen: readonl
 /** The names of the grid's columns. A price with only one ticket type has no name for it, and goes in the first column. */
 export function columnsOf(offers: readonly Offer[]): string[] {
   const names = [...new Set(offers.flatMap((offer) => offer.types.flatMap((type) => (type.id ? [type.name] : []))))];
-  return names.length ? names : [''];
+  // A subscription may add its own types to such a price, which then needs the first column to itself.
+  const isMixed = offers.some(({ types }) => types.length > 1 && types.some(({ id }) => !id));
+  return names.length && !isMixed ? names : ['', ...names];
 }
 
 /** The same numbers for another offer: ticket types are matched by name, or else become its first. */
@@ -95,8 +97,10 @@ export function asked(offers: readonly Offer[], typed: Typed, chosen: readonly C
   const areas = rows.flatMap(({ offer: { area, types }, counts }) =>
     types.flatMap(({ id }, n) => (area && counts[n] ? [{ area, quantity: counts[n], ...(id ? { ticket_type: id } : {}) }] : [])));
   const places = rows.flatMap((row) => row.places);
-  const [most, ...others] = rows.filter((row) => row.open.length).sort((a, b) => b.open.length - a.open.length);
-  for (const { offer, open } of others) {
+  const unplaced = rows.filter((row) => row.open.length).sort((a, b) => b.open.length - a.open.length);
+  // The server counts best seats by the ids of their types, so a type without one cannot be mixed with others.
+  const most = unplaced.find(({ open }) => new Set(open.map(({ id }) => !id)).size === 1);
+  for (const { offer, open } of unplaced.filter((row) => row !== most)) {
     const found = pick(offer, open.length, Math.min(open.length, spaces(offer)));
     open.sort((a, b) => Number(!!a.companion) - Number(!!b.companion));
     if (found.length < open.length) return undefined;

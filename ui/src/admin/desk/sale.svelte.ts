@@ -12,6 +12,8 @@ import { Once } from '../paying/once';
 import { Payment } from '../paying/payment.svelte';
 import type { OwnTill } from '../paying/till.svelte';
 import { usesOtherRegister } from '../session.svelte';
+import { withSeasonSeats } from '../subscriptions/as-performance';
+import { pathOf, type Subscription } from '../subscriptions/subscription';
 import { asked, type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from './basket';
 import { isSpaceAt, spacesFor } from './companions';
 import { type Alternative, bestOf, chosenAt, withNeighbours } from './finding';
@@ -23,7 +25,8 @@ import { agreedTerms, readTogether } from './together';
 
 type Hold = Schemas['Hold'];
 export type Sold = { order: Schemas['Order']; change?: number | undefined; isRecalled?: boolean };
-type Desk = { house: House; showtime: Schemas['Showtime']; title: string; zone: string; version: () => number; till: OwnTill; onsold: (sold: Sold) => void };
+/** With a `subscription`, `showtime` is that subscription in the shape of a performance. */
+type Desk = { house: House; showtime: Schemas['Showtime']; subscription?: Subscription | undefined; title: string; zone: string; version: () => number; till: OwnTill; onsold: (sold: Sold) => void };
 
 const WAYS = ['cash', 'card', 'gift', 'invoice', 'free'] as const;
 const TICK_MS = 250;
@@ -106,6 +109,10 @@ export class Sale {
   get items(): SaleItem[] {
     return [...this.others, ...(this.held ? [this.#item(this.held)] : [])];
   }
+  /** A subscription cannot be reserved or have free places, and neither can a sale that includes one. */
+  get hasSubscription(): boolean {
+    return this.items.some(({ hold }) => hold.package) || (!!this.desk.subscription && !this.ready);
+  }
   /** Whether all that is asked for is held, so that it can be paid for. */
   get ready(): boolean {
     return this.held ? !this.#edited : !this.tickets && this.others.length > 0;
@@ -133,7 +140,7 @@ export class Sale {
     const hadOne = this.items.some(({ reservation }) => reservation?.waiver);
     // The tick says that all fees are waived, so it must reach a performance that was added to a reservation.
     const lacksTerms = this.terms.waivesFees && this.items.some(({ reservation }) => !reservation?.waiver?.fees);
-    if (!wholeSale.terms && !lacksTerms) return undefined;
+    if (this.hasSubscription || (!wholeSale.terms && !lacksTerms)) return undefined;
     return this.waived ?? (hadOne ? { free_places: 0, fees: false } : undefined);
   }
   get isAllReserved(): boolean {
@@ -144,7 +151,7 @@ export class Sale {
     const most = sumOf(this.items.map(({ hold }) => ticketsIn(hold)));
     const { freePlaces, waivesFees } = this.terms;
     const free = Math.max(0, Math.min(most, Math.floor(freePlaces ?? 0)));
-    return most && (free || waivesFees) ? { free_places: free, fees: waivesFees } : undefined;
+    return most && !this.hasSubscription && (free || waivesFees) ? { free_places: free, fees: waivesFees } : undefined;
   }
   /** Whether any place that is asked for or held comes from the block. */
   get usesBlock(): boolean {
@@ -169,11 +176,12 @@ export class Sale {
   }
   /** The overrides to offer. */
   get overrides(): Override[] {
-    return [...new Set([...(this.#addsNoPlaces ? [] : needed(this.desk.showtime, this.tickets, now())), ...this.#learnt])];
+    const all = [...new Set([...(this.#addsNoPlaces ? [] : needed(this.desk.showtime, this.tickets, now())), ...this.#learnt])];
+    return all.filter((one) => one !== 'after_sale' || !this.desk.subscription);
   }
-  /** Somebody has to be asked for the money later. */
+  /** Somebody has to be asked for the money later, or will own a season ticket. */
   get needsName(): boolean {
-    return this.payment.way === 'free' || !!this.waived?.free_places || this.payment.tenders.some(({ method }) => method === 'invoice');
+    return this.hasSubscription || this.payment.way === 'free' || !!this.waived?.free_places || this.payment.tenders.some(({ method }) => method === 'invoice');
   }
   /** Held seats that are no longer asked for. The clerk can choose them again. */
   get spare(): number[] {
@@ -256,6 +264,7 @@ export class Sale {
       await this.#releasing;
       const send = async (withSpaces: boolean) => {
         const body = this.#body(withSpaces);
+        if (this.desk.subscription) return this.#holdSubscription(this.desk.subscription, body);
         return given(held
           ? client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: held.id } }, body })
           : client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: this.desk.showtime.id } }, body }));
@@ -278,6 +287,15 @@ export class Sale {
     }
     this.busy = false;
     if (this.#gone) this.#leave();
+  }
+
+  /** The server cannot change a subscription's hold, so it is released and placed again. */
+  async #holdSubscription(subscription: Subscription, body: Schemas['HoldBody']): Promise<Hold> {
+    if (this.held) {
+      await given(client.DELETE('/api/v1/holds/{hold}', { params: { path: { hold: this.held.id } } }));
+      this.#forgetHold();
+    }
+    return withSeasonSeats(await given(client.POST('/api/v1/packages/{package}/holds', { ...pathOf(subscription.id), body })), subscription);
   }
 
   /** How many more wheelchair spaces the companions of an offer need besides these seats, as far as there are any. */
@@ -323,6 +341,7 @@ export class Sale {
 
   /** Holds what is asked for, so that the whole sale can be reserved. A complimentary sale becomes one of free places. */
   async prepareToReserve(): Promise<boolean> {
+    if (this.hasSubscription) return false;
     await this.find();
     if (this.busy || !this.ready) return false;
     if (this.payment.way === 'free') {

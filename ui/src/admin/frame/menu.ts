@@ -16,6 +16,7 @@ const ENTRIES: Entry[] = [
   { name: 'programme', group: 'season', address: 'programme', label: 'nav.season', key: 'p' },
   { name: 'orders', group: 'season', address: 'orders', label: 'nav.orders', key: 'b' },
   { name: 'customers', group: 'season', address: 'customers', label: 'nav.customers', key: 'u' },
+  { name: 'subscriptions', group: 'season', address: 'subscriptions', label: 'nav.packages', key: 'a' },
   { name: 'vouchers', group: 'season', address: 'vouchers', label: 'nav.vouchers', key: 'v' },
   { name: 'till', group: 'money', address: 'till', label: 'nav.till', key: 'c' },
   { name: 'reports', group: 'money', address: 'sales', label: 'nav.reports', key: 'r' },

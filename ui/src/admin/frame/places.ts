@@ -9,6 +9,7 @@ export type EntryName =
   | 'programme'
   | 'orders'
   | 'customers'
+  | 'subscriptions'
   | 'vouchers'
   | 'till'
   | 'reports'
@@ -53,6 +54,16 @@ export const places: Record<string, Place> = {
     under: ['customers'],
     for: ['manage'],
     load: () => import('../customers/import/Import.svelte'),
+  },
+  subscriptions: {
+    under: ['subscriptions'],
+    for: ['manage'],
+    load: () => import('../subscriptions/Subscriptions.svelte'),
+  },
+  subscription: {
+    under: ['subscriptions', 'orders'],
+    for: ['orders'],
+    load: () => import('../subscriptions/Subscription.svelte'),
   },
   vouchers: { under: ['vouchers'], for: ['manage'], load: () => import('../vouchers/Vouchers.svelte') },
   till: { under: ['till', 'accounting', 'orders'], for: ['orders'], load: () => import('../till/Till.svelte') },

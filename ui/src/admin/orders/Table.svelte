@@ -7,7 +7,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { placesIn } from '../desk/places';
   import { tell } from '../words';
-  import { currentPerformances, currentTickets, placesOf } from './groups';
+  import { singlePerformances, subscriptionsOf, withSeasonSeatsOnce } from './groups';
   import { awaitsTransfer } from './owed';
   import State from './State.svelte';
   import { word } from './words';
@@ -25,8 +25,8 @@
       {#each orders as order (order.id)}
         <tr data-order={order.id}><td class="num when"><a href="/admin/order/{order.id}">{date(order.placed_at, zone, { dateStyle: 'short', timeStyle: 'short' })}</a><br /><span class="small dim"><Exact text={order.booking_reference} /></span></td>
           <td>{#if order.buyer.name}{order.buyer.name}{:else if order.payments[0]?.method === 'box_office'}<span class="dim">{tell('orders.desk')}</span>{/if}{#if order.buyer.email}<br /><span class="small dim">{order.buyer.email}</span>{/if}</td>
-          <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each currentPerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{playedOn(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
-          <td class="whole"><Exact text={placesIn(order.exchanges?.length ? [placesOf(currentTickets(order))] : order.items)} /></td>
+          <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each subscriptionsOf(order) as { id, name } (id)}<div>{name}<br /><span class="small dim">{word('order.subscription')}</span></div>{/each}{#each singlePerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{playedOn(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
+          <td class="whole"><Exact text={placesIn(withSeasonSeatsOnce(order))} /></td>
           <td><State {order} />
             {#if awaitsTransfer(order)}
               {@const [by, until] = [order.transfer?.pay_by, order.payments[0]?.pays_until]}

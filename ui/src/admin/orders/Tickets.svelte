@@ -1,11 +1,14 @@
-<!-- An order's tickets with their type and admission. Those of a large order are folded into groups. -->
+<!-- An order's tickets with their type and admission. Those of a large order are folded into groups, and a subscription has one line for each performance. -->
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
   import type { Schemas } from '../../api/client';
+  import { now } from '../../api/now.svelte';
   import { date, money, time } from '../../i18n/format';
   import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { placesIn } from '../desk/places';
+  import { OVER_MS } from '../programme';
   import { may } from '../session.svelte';
   import {
     type Bands,
@@ -18,6 +21,7 @@
     isSelectable,
     namesOf,
     onlyValid,
+    placesOf,
     priceOf,
     type Ticket,
     UNGROUPED_MAX,
@@ -31,6 +35,19 @@
   const exchanged = $derived(order.tickets.filter((ticket) => ticket.exchanged));
   const shown = $derived([...currentTickets(order), ...(showsExchanged ? exchanged : [])]);
   const performances = $derived(groupBy(shown, ({ showtime }) => showtime));
+  const isSeason = $derived(!!order.season_tickets?.length && shown.length > UNGROUPED_MAX);
+  const EVENINGS_SHOWN = 8;
+  let showsAllEvenings = $state(false);
+  const evenings = $derived.by(() => {
+    const all = performances.toSorted(([a], [b]) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
+    const past = all.filter(([first]) => Date.parse(first.starts_at) < now() - OVER_MS).length;
+    const first = Math.max(0, Math.min(past, all.length - EVENINGS_SHOWN));
+    // A ticked ticket must never be out of sight when it is refunded.
+    const isTicked = (tickets: Group) => tickets.some(({ id }) => chosen.includes(id));
+    return all.filter(
+      (tickets, n) => showsAllEvenings || (n >= first && n < first + EVENINGS_SHOWN) || isTicked(tickets),
+    );
+  });
 
   const itemOf = (ticket: Ticket) => order.items.find(({ showtime }) => showtime === ticket.showtime);
   function performanceOf(ticket: Ticket): string {
@@ -146,20 +163,60 @@
   {/each}
 {/snippet}
 
+{#snippet evening(tickets: Group)}
+  {@const [{ showtime }] = tickets}
+  {@const valid = onlyValid(tickets)}
+  {@const admitted = valid.filter(({ inside_since, left_at }) => inside_since ?? left_at).length}
+  {@const amount = tickets.reduce((total, ticket) => total + priceOf(order, ticket), 0)}
+  <tr data-evening={showtime}>
+    {@render tick(tickets, performanceOf(tickets[0]))}
+    <th scope="row" colspan="3" style:--depth={0}>
+      <button
+        type="button"
+        aria-expanded={unfolded.has(showtime)}
+        onclick={() => unfolded.delete(showtime) || unfolded.add(showtime)}
+      >
+        <span aria-hidden="true">{unfolded.has(showtime) ? '▾' : '▸'}</span>
+        {performanceOf(tickets[0])}
+      </button>
+      <span class="small dim holder"><Exact text={placesIn([placesOf(tickets)], 2)} /></span>
+    </th>
+    <td>
+      {#if valid.length}<span class:dim={!admitted}>
+          {word('order.admitted.of', { admitted, n: valid.length })}
+        </span>{/if}
+      {#if valid.length < tickets.length}<span class="tag">
+          {word('order.void.count', { n: tickets.length - valid.length })}
+        </span>{/if}
+      {#if valid.some(({ holder }) => holder)}<span class="tag">{word('order.passed_on')}</span>{/if}
+    </td>
+    <td class="n"><Exact text={money({ ...order.total, amount })} /></td>
+  </tr>
+  {#if unfolded.has(showtime)}
+    {#if tickets.length > UNGROUPED_MAX}{@render folded(byBandAndType(tickets), 1)}{:else}{@render singles(
+        tickets,
+        1,
+      )}{/if}
+  {/if}
+{/snippet}
+
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="table-scroll" role="group" aria-labelledby="order-tickets" tabindex="0">
   <table class="list-table">
     <thead>
       <tr>
         {@render tick(order.tickets, word('order.select_all'))}
-        <th scope="col">{word('order.seats')}</th>
-        <th scope="col">{word('order.band')}</th>
-        <th scope="col">{word('order.type')}</th>
+        <th scope="col">{word(isSeason ? 'order.evening' : 'order.seats')}</th>
+        <th scope="col"><span class:vh={isSeason && !unfolded.size}>{word('order.band')}</span></th>
+        <th scope="col"><span class:vh={isSeason && !unfolded.size}>{word('order.type')}</span></th>
         <th scope="col">{word('order.admission')}</th>
         <th scope="col" class="n">{word('order.price')}</th>
       </tr>
     </thead>
-    {#each performances as tickets (tickets[0].showtime)}
+    {#if isSeason}<tbody>
+        {#each evenings as tickets (tickets[0].showtime)}{@render evening(tickets)}{/each}
+      </tbody>{/if}
+    {#each isSeason ? [] : performances as tickets (tickets[0].showtime)}
       <tbody>
         {#if performances.length > 1}
           <tr class="performance">
@@ -176,6 +233,9 @@
     {/each}
   </table>
 </div>
+{#if isSeason && performances.length > EVENINGS_SHOWN}<label class="check exchanged">
+    <input type="checkbox" bind:checked={showsAllEvenings} />{word('order.evenings.all', { n: performances.length })}
+  </label>{/if}
 {#if exchanged.length}<label class="check exchanged">
     <input type="checkbox" bind:checked={showsExchanged} />{word('order.exchanged.show', { n: exchanged.length })}
   </label>{/if}
@@ -216,7 +276,8 @@
     cursor: pointer;
   }
   @media (max-width: 40em) {
-    tr:not(.performance) > :is(:last-child, :nth-last-child(4)) {
+    tr:not(.performance, [data-evening]) > :nth-last-child(4),
+    tr:not(.performance) > :last-child {
       display: none;
     }
     th[scope='row'] {

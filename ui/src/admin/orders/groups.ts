@@ -46,13 +46,43 @@ export function currentPerformances(order: Schemas['Order']): Schemas['OrderItem
 }
 
 /** Tickets in the shape of a hold's places. */
-export const placesOf = (tickets: Ticket[]) => ({
+export const placesOf = (tickets: Pick<Ticket, 'place' | 'label'>[]) => ({
   places: tickets.filter(({ place }) => place),
   areas: tickets.filter(({ place }) => !place).map(({ label }) => ({ label, quantity: 1 })),
 });
 
+export const singleTickets = (tickets: Ticket[]): Ticket[] => tickets.filter(({ season_ticket }) => !season_ticket);
+
+/** The performances that an order is for, besides those of its subscriptions. */
+export function singlePerformances(order: Schemas['Order']): Schemas['OrderItem'][] {
+  const singles = new Set(singleTickets(currentTickets(order)).map(({ showtime }) => showtime));
+  return currentPerformances(order).filter((item) =>
+    order.season_tickets?.length && order.tickets.length ? singles.has(item.showtime) : !item.package,
+  );
+}
+
+export const subscriptionsOf = ({ season_tickets = [] }: Schemas['Order']): { id: string; name: string }[] =>
+  groupBy(season_tickets, (seat) => seat.package).map(([seat]) => ({ id: seat.package, name: seat.package_name }));
+
+/** An order's current places in the shape of holds, with the seat of a season ticket only once. */
+export const withSeasonSeatsOnce = (order: Schemas['Order']) => [
+  placesOf(order.season_tickets ?? []),
+  ...(order.exchanges?.length
+    ? [placesOf(singleTickets(currentTickets(order)))]
+    : order.items.filter((item) => !item.package)),
+];
+
 export const typesFor = (bands: Bands, { showtime, tier, place_tier }: Ticket): Schemas['TicketType'][] =>
   bands[showtime]?.find(({ id }) => id === (place_tier ?? tier))?.ticket_types ?? [];
+
+/** Adds the ticket types that only the order's subscriptions have, so that their tickets can be named. */
+export function withSeasonTypes(bands: Bands, { season_tickets = [], total }: Schemas['Order']): Bands {
+  const own = season_tickets.flatMap(({ ticket_type: id, ticket_type_name: name }) =>
+    id ? { id, name, price: { ...total, amount: 0 } } : [],
+  );
+  const added = (band: Schemas['PriceTier']) => ({ ...band, ticket_types: [...(band.ticket_types ?? []), ...own] });
+  return Object.fromEntries(Object.entries(bands).map(([showtime, all]) => [showtime, all.map(added)]));
+}
 
 export function namesOf(
   bands: Bands,
@@ -76,5 +106,9 @@ export function lineOf({ items, tickets }: Schemas['Order'], ticket: Ticket): Sc
   return undefined;
 }
 
-/** Before discounts and fees. */
-export const priceOf = (order: Schemas['Order'], ticket: Ticket): number => lineOf(order, ticket)?.price.amount ?? 0;
+/** Before discounts and fees, or for a season ticket its share of the subscription's price. */
+export function priceOf(order: Schemas['Order'], ticket: Ticket): number {
+  const line = lineOf(order, ticket);
+  if (!line) return 0;
+  return line.price.amount - (ticket.season_ticket ? (line.discount?.amount ?? 0) - line.fees.amount : 0);
+}

@@ -1,0 +1,36 @@
+<!-- Loads what the form for a subscription needs: the subscription, unless it is new, and the performances to choose from. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { now } from '../../api/now.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Head from '../frame/Head.svelte';
+  import { every, type Listed } from '../programme';
+  import Refusal from '../Refusal.svelte';
+  import { tell } from '../words';
+  import Editor from './Editor.svelte';
+  import { readSubscription, type Subscription } from './subscription';
+
+  let { id }: { id: string | undefined } = $props();
+  const work = new Work();
+  let loaded: { saved: Subscription | undefined; programme: Listed[] } | undefined = $state.raw();
+
+  const load = () =>
+    work.do(async () => {
+      const saved = id ? await readSubscription(id) : undefined;
+      const first = Math.min(now(), ...(saved?.dates ?? []).map(({ starts_at }) => Date.parse(starts_at)));
+      const isOffered = ({ starts_at, state, timed_entry }: Listed) =>
+        Date.parse(starts_at) > now() && !timed_entry && state !== 'cancelled' && state !== 'postponed';
+      const all = await every({ from: new Date(first).toISOString() });
+      loaded = { saved, programme: all.filter((one) => isOffered(one) || saved?.showtimes.includes(one.id)) };
+    });
+  onMount(load);
+</script>
+
+{#if loaded}<Editor {...loaded} />
+{:else if work.problem}
+  <Head title={tell('nav.packages')} />
+  <Refusal problem={work.problem} retry={load} />
+{:else}<div class="skeleton" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>{/if}

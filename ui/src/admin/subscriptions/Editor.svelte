@@ -1,0 +1,223 @@
+<!-- The form for a subscription. The server previews its savings and shares while it is filled in. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given } from '../../api/client';
+  import { type Problem, problemOf } from '../../api/problem';
+  import { say } from '../../i18n/words.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { go } from '../../router.svelte';
+  import ExchangeRule from '../event/ExchangeRule.svelte';
+  import { exchangeLacks, USUAL_EXCHANGES } from '../event/fields';
+  import Head from '../frame/Head.svelte';
+  import { Once } from '../paying/once';
+  import type { Listed } from '../programme';
+  import Refusal from '../Refusal.svelte';
+  import { tell } from '../words';
+  import ChooseDates from './ChooseDates.svelte';
+  import Dates from './Dates.svelte';
+  import { bodyOf, DATES_MAX, DATES_MIN, formOf, type Gap, gapsOf, patchOf, rowsOf } from './form';
+  import Prices from './Prices.svelte';
+  import Shares from './Shares.svelte';
+  import { changeSubscription, type Subscription } from './subscription';
+  import { word } from './words';
+
+  let { saved, programme }: { saved: Subscription | undefined; programme: Listed[] } = $props();
+  const TYPING_MS = 300;
+  const SECTIONS: Record<Gap, string> = {
+    name: 'details',
+    few: 'dates',
+    many: 'dates',
+    prices: 'prices',
+    amount: 'prices',
+    type: 'prices',
+    weights: 'shares',
+    period: 'period',
+    exchanges: 'changes',
+  };
+  const work = new Work();
+  const once = new Once();
+  let form = $state(
+    untrack(() => formOf(saved, programme.find(({ id }) => saved?.showtimes.includes(id))?.zone ?? 'UTC')),
+  );
+  let preview: Subscription | undefined = $state.raw();
+  let refused: Problem | undefined = $state.raw();
+
+  const dates = $derived(programme.filter(({ id }) => form.showtimes.includes(id)));
+  const zone = $derived((dates[0] ?? programme[0])?.zone ?? 'UTC');
+  const currency = $derived(
+    (
+      dates.flatMap(({ price_tiers }) => price_tiers).map((band) => band.price ?? band.ticket_types?.[0]?.price)[0] ??
+      saved?.prices[0]?.price
+    )?.currency,
+  );
+  const rows = $derived(rowsOf(dates, form.ownTypes, saved?.prices));
+  const wrongCount = $derived(exchangeLacks(form.exchanges)[0]?.why);
+  const gaps = $derived([...gapsOf(form, rows, currency ?? 'EUR'), ...(wrongCount ? ['exchanges' as const] : [])]);
+  const body = $derived(bodyOf($state.snapshot(form), rows, currency ?? 'EUR', zone));
+  const before = untrack(() => body);
+  const back = $derived(
+    saved
+      ? { href: `/admin/subscription/${saved.id}`, name: saved.name }
+      : { href: '/admin/subscriptions', name: tell('nav.packages') },
+  );
+
+  /** As text, so that typing in fields which change no figure asks for nothing. */
+  const priced = $derived(
+    gaps.some((gap) => !['name', 'period', 'exchanges'].includes(gap))
+      ? ''
+      : JSON.stringify({ name: '-', showtimes: body.showtimes, prices: body.prices, weights: body.weights }),
+  );
+  $effect(() => {
+    if (!priced) return void (preview = refused = undefined);
+    let isStale = false;
+    const timer = setTimeout(async () => {
+      try {
+        const answer = await given(client.POST('/api/v1/packages/preview', { body: JSON.parse(priced) }));
+        if (!isStale) [preview, refused] = [answer, undefined];
+      } catch (error) {
+        if (!isStale) [preview, refused] = [undefined, problemOf(error)];
+      }
+    }, TYPING_MS);
+    return () => {
+      isStale = true;
+      clearTimeout(timer);
+    };
+  });
+
+  function goTo(gap: Gap): void {
+    const section = document.getElementById(`subs-${SECTIONS[gap]}`);
+    (section?.querySelector<HTMLElement>('[aria-invalid=true]') ?? section?.querySelector('input'))?.focus();
+  }
+  async function save(event: Event): Promise<void> {
+    event.preventDefault();
+    if (gaps[0]) return goTo(gaps[0]);
+    if (work.busy) return;
+    await work.do(async () => {
+      const { id } = saved
+        ? await changeSubscription(saved.id, patchOf(before, body))
+        : await once.send((headers) => given(client.POST('/api/v1/packages', { headers, body })));
+      go(`/admin/subscription/${id}`, !saved);
+    });
+  }
+</script>
+
+<Head title={word(saved ? 'subs.edit' : 'subs.new')} {back} />
+<form class="cols" novalidate onsubmit={save}>
+  <div class="stack">
+    <section class="slip stack" id="subs-details">
+      <label class="field">
+        <span>{word('subs.name')}</span><input required maxlength="200" autocomplete="off" bind:value={form.name} />
+      </label>
+      <label class="field">
+        <span>{word('subs.description')} <span class="dim">{say('optional')}</span></span>
+        <textarea rows="3" maxlength="2000" bind:value={form.description}></textarea>
+      </label>
+    </section>
+    {#if saved?.season_tickets}
+      <p class="note">{word('subs.fixed')}</p>
+      <Dates dates={saved.dates} />
+    {:else}<ChooseDates dates={programme} bind:chosen={form.showtimes} />{/if}
+    <Prices bind:form {rows} {dates} currency={currency ?? 'EUR'} {preview} />
+    {#if dates.length >= DATES_MIN && dates.length <= DATES_MAX}<Shares
+        bind:weights={form.weights}
+        {dates}
+        {preview}
+      />{/if}
+    <section class="card" id="subs-period">
+      <header>
+        <h2>{word('subs.period')}</h2>
+        <span class="dim">{zone.replaceAll('_', ' ')}</span>
+      </header>
+      <div class="in fields">
+        <label class="field">
+          <span>{word('subs.opens')}</span>
+          <input type="datetime-local" max="9999-12-31T23:59" bind:value={form.from} />
+          <span class="hint">{word('subs.opens.hint')}</span>
+        </label>
+        <label class="field">
+          <span>{word('subs.ends')}</span>
+          <input
+            type="datetime-local"
+            max="9999-12-31T23:59"
+            aria-invalid={gaps.includes('period')}
+            bind:value={form.until}
+          />
+          <span class="hint">{word('subs.ends.hint')}</span>
+        </label>
+      </div>
+    </section>
+    <section class="card" id="subs-changes">
+      <header><h2>{word('subs.changes')}</h2></header>
+      <div class="in stack">
+        <div>
+          <label class="check">
+            <input
+              type="checkbox"
+              bind:checked={
+                () => !!form.exchanges,
+                (isOn) => (form.exchanges = isOn ? { ...USUAL_EXCHANGES, any_event: true } : null)
+              }
+            />{word('subs.exchanges')}
+          </label>
+          <div class="small dim">{word('subs.exchanges.hint')}</div>
+        </div>
+        {#if form.exchanges}
+          <ExchangeRule
+            bind:rule={form.exchanges}
+            {currency}
+            {wrongCount}
+            labels={{ max: word('subs.exchanges.max'), free: word('subs.exchanges.free') }}
+            keepsDifference
+          />
+        {/if}
+        <div>
+          <label class="check"><input type="checkbox" bind:checked={form.resale} />{word('subs.resale')}</label>
+          <div class="small dim">{word('subs.resale.hint')}</div>
+        </div>
+      </div>
+    </section>
+  </div>
+  <aside class="slip stack">
+    {#if gaps.length}
+      <h2>{word('subs.gaps')}</h2>
+      <ul class="plain">
+        {#each gaps as gap (gap)}
+          <li>
+            <button class="button quiet" type="button" onclick={() => goTo(gap)}>
+              {word(`subs.gap.${gap}`, { min: DATES_MIN, max: DATES_MAX })}
+            </button>
+          </li>
+        {/each}
+      </ul>
+    {/if}
+    {#if work.problem ?? refused}<Refusal problem={(work.problem ?? refused) as Problem} />
+    {:else if preview?.problem}<div class="note warn" role="status">
+        <p><strong>{word('subs.problem')}</strong><br />{preview.problem}</p>
+      </div>{/if}
+    <p class="dim">{word(saved ? 'subs.save.hint' : 'subs.create.hint')}</p>
+    <button class="button main" aria-disabled={work.busy || gaps.length > 0}>
+      {saved ? say('save') : word('subs.create')}
+    </button>
+  </aside>
+</form>
+
+<style>
+  @media (max-width: 73.75em) {
+    form.cols {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+  @media (width > 73.75em) {
+    aside {
+      position: sticky;
+      inset-block-start: 4.5rem;
+    }
+  }
+  aside > h2:first-child {
+    margin: 0;
+  }
+  li .button {
+    padding-inline: 0;
+    text-align: start;
+  }
+</style>
