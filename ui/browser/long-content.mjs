@@ -120,6 +120,28 @@ async function addSales(call, showtime) {
   return { closedTill, till, order, gift };
 }
 
+async function addSubscription(call, { showtime, later }) {
+  const { id: subscription } = await call('POST', '/packages', {
+    name: 'Premierenabonnement Großes Haus, Donnerstag',
+    showtimes: [showtime, later],
+    prices: BANDS.flatMap((_, index) => [
+      { tier: `band${index}`, price: euros(218) },
+      { tier: `band${index}`, ticket_type: 'young', name: 'Jugendliche bis 26 Jahre', price: euros(109) },
+    ]),
+    exchanges: { until_minutes_before_start: 60, max: 3, free: 1, fee: 250 },
+    state: 'on_sale',
+  });
+  const hold = await call('POST', `/packages/${subscription}/holds`, {
+    best_available: { quantity: 7, tier: 'band1' },
+  });
+  const { id: seasonOrder } = await call('POST', '/orders', {
+    holds: [hold.id],
+    buyer: CUSTOMER,
+    payment: { method: 'box_office', tenders: [{ method: 'card' }] },
+  });
+  return { subscription, seasonOrder };
+}
+
 async function importStatement(house) {
   const credit = [
     inHours(0).slice(0, 10),
@@ -160,6 +182,7 @@ export async function longContent(demo, roles) {
   await invite('publikumsdienst', 'scanner');
   const programme = await addProgramme(call);
   const sales = await addSales(call, programme.showtime);
+  const season = await addSubscription(call, programme);
   await importStatement(house);
   const { customer } = await call('GET', `/orders/${sales.order}`);
   const phone = '+43 660 1234567';
@@ -169,5 +192,5 @@ export async function longContent(demo, roles) {
     access_needs: 'Rollstuhlplatz mit Begleitperson, bitte den Seiteneingang aufschließen',
   });
   await call('POST', '/customers', { name: 'Maximiliane Oberhuber-Schwarz', phone });
-  return { members, ids: { ...programme, ...sales, customer } };
+  return { members, ids: { ...programme, ...sales, ...season, customer } };
 }

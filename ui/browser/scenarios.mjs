@@ -70,6 +70,7 @@ const FILES = {
   'house-seats.mjs': 'houseSeats',
   'widget.mjs': 'widget',
   'contention.mjs': 'contention',
+  'staff-subscriptions.mjs': 'staffSubscriptions',
 };
 
 const TYPES = 'the types are those of the interface';

@@ -12,7 +12,7 @@ const SIZES = {
   desktop: { width: 1440, height: 900, density: 'compact' },
   tablet: { width: 1024, height: 768, density: 'comfortable' },
 };
-const ENTRIES = { owner: 11, staff: 11, box_office: 6, accountant: 3, scanner: 1 };
+const ENTRIES = { owner: 12, staff: 12, box_office: 6, accountant: 3, scanner: 1 };
 const FOR_OPERATORS = ['services', 'health', 'cluster'];
 
 /** Read from the source, so that a new page is checked without being listed here. */
@@ -29,6 +29,8 @@ function allAddresses({
   order,
   gift,
   customer,
+  subscription,
+  seasonOrder,
 }) {
   const source = readFileSync(new URL('../src/admin/frame/places.ts', import.meta.url), 'utf8');
   const pages = [...source.matchAll(/^ {2}'?([\w/-]*)'?: \{\s+under/gm)].map(([, page]) => page);
@@ -49,12 +51,15 @@ function allAddresses({
     'plan-move': plan,
     order,
     customer,
+    subscription,
   };
   return [
     ...pages.map((page) => (ids[page] ? `${page}/${ids[page]}` : page)),
     ...['programme?view=calendar', 'orders?view=unpaid', 'programme?view=events', 'orders?view=payouts'],
     ...[`door/${showtime}`, `vouchers/${voucher}`, `gifts/${gift}`, `till/${till}`, `till/${closedTill}`],
     ...[`venues/${venue}`, `month/${new Date().toISOString().slice(0, 7)}`, 'apps/new', 'webhooks/new'],
+    ...['subscriptions/new', `subscriptions/${subscription}`, `subscription/${subscription}?view=list`],
+    ...[`desk/${subscription}`, `order/${seasonOrder}`],
   ];
 }
 
@@ -130,7 +135,7 @@ async function checkLayout(demo, member, locale, addresses) {
 
 async function checkRole(demo, member, role, addresses) {
   const { page, watcher, open } = await enter(demo, member, 'en-GB');
-  const withoutId = (address) => address.replace(/\/(new|[a-z]+_\w+)$/, '');
+  const withoutId = (address) => address.replace(/\/(new|[a-z]+_\w+)(\?.*)?$/, '');
   const [flaws, denied, linkedFrom] = [[], new Set(), new Map()];
   for (const address of addresses) {
     if (!(await open(address))) {
