@@ -17,6 +17,7 @@ const FILES = {
   'stripe.mjs': 'stripeAccounts',
   'transfer.mjs': 'transfer',
   'exchanges.mjs': 'exchanges',
+  'subscribing.mjs': 'subscribing',
   'gifts.mjs': 'gifts',
   'legal.mjs': 'legal',
   'waitlist.mjs': 'waitlist',

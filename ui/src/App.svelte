@@ -6,7 +6,7 @@
   import { allKept } from './api/kept';
   import { say } from './i18n/words.svelte';
   import Browse from './pages/Browse.svelte';
-  import { brand, home, houseName, inLanguage, ofHouse, phone, sellerLine, wear } from './parts/brand.svelte';
+  import { brand, home, houseName, inLanguage, ofHouse, phone, sellerLine, subscriptionsLink, wear } from './parts/brand.svelte';
   import Choices from './parts/Choices.svelte';
   import { followPages } from './parts/focus.svelte';
   import Logo from './parts/Logo.svelte';
@@ -27,6 +27,8 @@
     entry: () => import('./pages/waitlist/Entry.svelte'),
     unsubscribe: () => import('./pages/unsubscribe/Unsubscribe.svelte'),
     gift: () => import('./pages/gift/Shop.svelte'),
+    subscriptions: () => import('./pages/Subscriptions.svelte'),
+    subscription: () => import('./pages/Subscriptions.svelte'),
     withdraw: () => import('./pages/Withdraw.svelte'),
     find: () => import('./pages/Find.svelte'),
     figures: () => import('./pages/figures/Figures.svelte'),
@@ -48,15 +50,15 @@
   let main: HTMLElement | undefined = $state();
 
   /** Pages about a thing say themselves whose it is. */
-  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift', 'withdraw'];
+  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift', 'subscription', 'withdraw'];
   /** Pages that are as wide as the window. */
-  const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry'];
+  const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'subscription'];
   const whole = $derived(WHOLE.includes(route.page));
   /** The seating plan has the window for itself: its page has a head of its own. */
   const alone = $derived(route.page === 'seats');
   $effect(() => {
     const query = new URLSearchParams(here.query);
-    if (!ABOUT_A_THING.includes(route.page)) void wear(query.get(route.page === 'browse' ? 'organization' : 'of') ?? undefined);
+    if (!ABOUT_A_THING.includes(route.page)) void wear(query.get(route.page === 'browse' || route.page === 'subscriptions' ? 'organization' : 'of') ?? undefined);
   });
   const isBasket = $derived(route.page === 'basket' || route.page === 'checkout');
   /** Looked up again on each page. Visitors with nothing to come back to never load the link. */
@@ -82,6 +84,7 @@
     <nav aria-label={say('nav')}>
       <a href="/">{say('nav.programme')}</a>
       {#each headOnPaper() === 'half' ? [] : links.slice(0, HEADER_LINKS) as { label, url }, n (n)}<a class="own" href={url}>{inLanguage(label)}</a>{/each}
+      {#if brand()?.sells_packages}<a class="roomy" href={subscriptionsLink()}>{say('nav.subscriptions')}</a>{/if}
       {#if brand()?.sells_gifts}<a class="roomy" href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       <a href="/find"><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M3 6h18v3.5a2.5 2.5 0 0 0 0 5V18H3v-3.5a2.5 2.5 0 0 0 0-5zM14.5 9v0m0 3v0m0 3v0" /></svg>{say('nav.find')}</a>
       {#if hasBasket}{#await import('./basket/HeaderLink.svelte') then { default: HeaderLink }}<HeaderLink isCurrent={isBasket} />{:catch}{/await}{/if}
@@ -116,6 +119,7 @@
     {#if brand()?.email || phone()}<p class="reach contact">{say('reach', { house: houseName() })} {#if phone()}<a href={phone()?.href} translate="no">{phone()?.text}</a>{/if} {#if brand()?.email}<a href="mailto:{brand()?.email}">{brand()?.email}</a>{/if}</p>{/if}
     {#if links.length}<div class="links reach">{#each links as { label, url }, n (n)}<a href={url}><strong>{inLanguage(label)}</strong></a>{/each}</div>{/if}
     <div class="links">
+      {#if brand()?.sells_packages}<a href={subscriptionsLink()}>{say('nav.subscriptions')}</a>{/if}
       {#if brand()?.sells_gifts}<a href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       <a href="/help{ofHouse()}">{say('nav.help')}</a>
       <a href="/accessibility{ofHouse()}">{say('nav.accessibility')}</a>

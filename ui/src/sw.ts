@@ -20,7 +20,8 @@ function nameOf(request: Request): string | undefined {
   if (request.method !== 'GET' || url.origin !== worker.location.origin) return undefined;
   if (request.mode === 'navigate') return /^\/[ot]\//.test(url.pathname) ? '/kept/page' : /^\/admin\/door(\/|$)/.test(url.pathname) ? '/kept/door' : url.pathname;
   if (/^\/(assets\/|images\/|theme\.js|favicon\.svg)/.test(url.pathname)) return url.pathname;
-  if (/^\/api\/v1\/(orders|tickets|showtimes|events|venues|organizations)\/[^/]+$/.test(url.pathname)) {
+  if (url.pathname === '/api/v1/season-tickets' && url.searchParams.has('order')) return url.pathname + url.search;
+  if (/^\/api\/v1\/(orders|tickets|season-tickets|showtimes|events|venues|organizations)\/[^/]+$/.test(url.pathname)) {
     return url.pathname + (request.headers.get('accept')?.includes('svg') ? '?svg' : '');
   }
   return undefined;

@@ -16,6 +16,7 @@ export type Problem = {
   max?: number;
   has?: number;
   event?: string;
+  showtime?: string;
   question?: string;
   ticket?: number | null;
   from?: string;

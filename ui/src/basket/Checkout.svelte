@@ -77,6 +77,7 @@
   );
   const questions = $derived(questionsOf(lines));
   const fields = $derived(questions.flatMap((event) => event.fields));
+  const singles = $derived(lines.filter(({ season }) => !season));
   const count = $derived(lines.reduce((sum, line) => sum + line.tickets.length, 0));
 
   async function refresh(): Promise<void> {
@@ -220,7 +221,7 @@
   {/if}
   <div class="panel">
     {#if paying && options?.takes_gifts}<paying.Credit {quote} {options} {organization} />{/if}
-    {#if receipt?.total.amount !== 0 || quote.promo || lines.some(({ hold }) => hold.voucher)}
+    {#if (singles.length && receipt?.total.amount !== 0) || quote.promo || lines.some(({ hold }) => hold.voucher)}
       <PromoCode
         bind:this={promoCode}
         {quote}
@@ -259,7 +260,8 @@
         <p><strong>{say('pay.test')}</strong></p>
       </div>{/if}
     {#if method && receipt && due}
-      <SaleTerms {organization} sold={lines.map(({ show }) => show)} currency={due.currency}>
+      {#each lines as { hold, season } (hold.id)}{#if season}<season.Terms {hold} offer={season.offer} />{/if}{/each}
+      <SaleTerms {organization} sold={singles.map(({ show }) => show)} currency={due.currency}>
         <button
           class="button main wide pay"
           form="order"

@@ -15,7 +15,7 @@
 {#if lines.length}
   <div class="note warn small" data-lapsed>
     <span>
-      {tell('lapsed.notice', { shows: lines.map(({ show, when }) => `${show.event.title}, ${when}`).join('; ') })}
+      {tell('lapsed.notice', { shows: lines.map(({ title, when }) => `${title}, ${when}`).join('; ') })}
     </span>
     <button class="button quiet small" type="button" onclick={showFirst}>{tell('lapsed.show')}</button>
   </div>

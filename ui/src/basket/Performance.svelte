@@ -1,4 +1,4 @@
-<!-- One performance in the basket: its tickets with their types, or what can be done once its seats are released. -->
+<!-- One performance or subscription in the basket: its tickets with their types, or what can be done once its seats are released. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { date, money, time } from '../i18n/format';
@@ -11,6 +11,7 @@
   import Poster from '../parts/Poster.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import WaitlistLink from '../parts/WaitlistLink.svelte';
+  import { seatsLink } from '../router.svelte';
   import { leftText, readQuotas } from '../seats/quotas';
   import { byNumber, inWords, rowsOf, seatNotes } from '../show/rows';
   import type { BasketContents, Line } from './contents.svelte';
@@ -21,21 +22,23 @@
   const id = $props.id();
   /** A longer name has a line of its own, so that the type and the cross stay together. */
   const SHORT_MAX = 5;
-  const { hold } = $derived(line);
+  const { hold, title, season } = $derived(line);
   const tickets = $derived([...line.tickets].sort((a, b) => byNumber(a.label, b.label)));
   const { showtime, event, venue } = $derived(line.show);
   const zone = $derived(showtime.zone ?? 'UTC');
   const image = $derived(event.images?.[0]);
   const [light, dark, ink] = $derived(paperColours(image));
   const rows = $derived(rowsOf(hold.places.map((place) => place.label)));
-  const orderFees = $derived(tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, hold.total.amount));
+  const orderFees = $derived(
+    season ? 0 : tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, hold.total.amount),
+  );
   const kind = $derived(hold.places.length ? '' : '.tickets');
   let asking: { ticket: HeldTicket | undefined } | undefined = $state.raw();
   let element: HTMLElement | undefined = $state();
 
   let quotas: Map<string, number> | undefined = $state.raw();
   const hasQuotas = $derived(
-    showtime.prices.some((tier) => tier.ticket_types.some(({ left }) => typeof left === 'number')),
+    !season && showtime.prices.some((tier) => tier.ticket_types.some(({ left }) => typeof left === 'number')),
   );
   // Each change of the basket, even a refused one, may leave other counts.
   $effect(() => {
@@ -95,18 +98,19 @@
 {/snippet}
 
 {#snippet refusal()}
-  {#if line.problem}
+  {#if season && line.problem?.showtime}<season.Refusal problem={line.problem} offer={season.offer} />
+  {:else if line.problem}
     <ProblemBox problem={line.problem} />
     {#if line.problem.code === 'queue-required'}<p>
         <a class="button main" href="/q/{showtime.id}">{say('queue.join')}</a>
       </p>
-    {:else if !line.isActive && line.problem.status === 409}<WaitlistLink {showtime} />{/if}
+    {:else if !line.isActive && !season && line.problem.status === 409}<WaitlistLink {showtime} />{/if}
   {/if}
 {/snippet}
 
-<article bind:this={element} aria-label={event.title} data-hold={hold.id}>
+<article bind:this={element} aria-label={title} data-hold={hold.id}>
   {#if line.isRemoved && !line.problem}
-    <div class="note">{@render undo(tell('removed.show', { title: event.title }), () => contents.holdAgain(line))}</div>
+    <div class="note">{@render undo(tell('removed.show', { title }), () => contents.holdAgain(line))}</div>
   {:else}
     <div class="torn across">
       <div
@@ -121,61 +125,65 @@
             eager
           />{/if}
         <div>
-          <h2 tabindex="-1">{event.title}</h2>
+          <h2 tabindex="-1">{title}</h2>
           <p class="small">
             <strong>
-              {date(showtime.starts_at, zone, { weekday: 'short', day: 'numeric', month: 'long' })}, <Exact
-                text={time(showtime.starts_at, zone)}
-              />
+              {#if season}{season.dates}{:else}{date(showtime.starts_at, zone, {
+                  weekday: 'short',
+                  day: 'numeric',
+                  month: 'long',
+                })}, <Exact text={time(showtime.starts_at, zone)} />{/if}
             </strong>
-            {#if venue}<br />{venue.name}{/if}
-            {#each inWords(hold.places.map((place) => place.label)) as text (text)}<br /><Exact {text} />{/each}
+            {#if season}<br />{season.venues}{:else if venue}<br />{venue.name}{/if}
+            {#each inWords((season?.seats ?? hold.places).map((place) => place.label)) as text (text)}<br /><Exact
+                {text}
+              />{/each}
           </p>
         </div>
       </div>
       <div class="stub">
         {#if line.isActive}
-          <ul class="plain">
-            {#each tickets as ticket (ticket.key)}
-              {@const price = priceOf(ticket)}
-              <li data-ticket={ticket.key}>
-                <strong class:whole={shortName(ticket).length > SHORT_MAX}><Exact text={shortName(ticket)} /></strong>
-                {#if ticket.ticket_types}
-                  <!-- The price comes first, so that a long name cannot push it out of sight. -->
-                  <select
-                    class="input"
-                    aria-label={tell('type.of', { seat: fullName(ticket) })}
-                    value={ticket.ticket_type}
-                    onchange={(changed) => setType(changed.currentTarget, ticket.key)}
+          {#if season}<season.Held {hold} />{:else}<ul class="plain">
+              {#each tickets as ticket (ticket.key)}
+                {@const price = priceOf(ticket)}
+                <li data-ticket={ticket.key}>
+                  <strong class:whole={shortName(ticket).length > SHORT_MAX}><Exact text={shortName(ticket)} /></strong>
+                  {#if ticket.ticket_types}
+                    <!-- The price comes first, so that a long name cannot push it out of sight. -->
+                    <select
+                      class="input"
+                      aria-label={tell('type.of', { seat: fullName(ticket) })}
+                      value={ticket.ticket_type}
+                      onchange={(changed) => setType(changed.currentTarget, ticket.key)}
+                    >
+                      {#each ticket.ticket_types as type (type.id)}
+                        {@const left = type.id === ticket.ticket_type ? undefined : quotas?.get(type.id)}
+                        <option value={type.id} disabled={left === 0}>
+                          {money(type.id === ticket.ticket_type ? price : type.price, true)} · {left === undefined
+                            ? inLanguage(type.name)
+                            : `${inLanguage(type.name)} (${leftText(left)})`}
+                        </option>
+                      {/each}
+                    </select>
+                  {:else}
+                    <span class="type">
+                      {typeName(ticket) ? `${inLanguage(typeName(ticket) ?? '')} · ` : ''}<Exact
+                        text={money(price, true)}
+                      />
+                    </span>
+                  {/if}
+                  <button
+                    class="round"
+                    type="button"
+                    aria-label={tell('remove.ticket', { seat: fullName(ticket) })}
+                    onclick={() => askOrRemove(ticket)}
                   >
-                    {#each ticket.ticket_types as type (type.id)}
-                      {@const left = type.id === ticket.ticket_type ? undefined : quotas?.get(type.id)}
-                      <option value={type.id} disabled={left === 0}>
-                        {money(type.id === ticket.ticket_type ? price : type.price, true)} · {left === undefined
-                          ? inLanguage(type.name)
-                          : `${inLanguage(type.name)} (${leftText(left)})`}
-                      </option>
-                    {/each}
-                  </select>
-                {:else}
-                  <span class="type">
-                    {typeName(ticket) ? `${inLanguage(typeName(ticket) ?? '')} · ` : ''}<Exact
-                      text={money(price, true)}
-                    />
-                  </span>
-                {/if}
-                <button
-                  class="round"
-                  type="button"
-                  aria-label={tell('remove.ticket', { seat: fullName(ticket) })}
-                  onclick={() => askOrRemove(ticket)}
-                >
-                  <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
-                </button>
-                {#if seatNotes(ticket)}<p class="small">{seatNotes(ticket)}</p>{/if}
-              </li>
-            {/each}
-          </ul>
+                    <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
+                  </button>
+                  {#if seatNotes(ticket)}<p class="small">{seatNotes(ticket)}</p>{/if}
+                </li>
+              {/each}
+            </ul>{/if}
           {#if line.removedTicket}
             {@render undo(tell('removed.ticket', { seat: withNotes(line.removedTicket) }), () =>
               contents.restoreTicket(line),
@@ -188,13 +196,13 @@
             </p>{/if}
           {@render refusal()}
           <div class="row">
-            <a class="button quiet small" href="/s/{showtime.id}">
+            <a class="button quiet small" href={seatsLink(line.item.showtime)}>
               {tell(hold.places.length ? 'change.seats' : 'change.tickets')}
             </a>
             <button
               class="button quiet small"
               type="button"
-              aria-label={tell('remove.show', { title: event.title })}
+              aria-label={tell('remove.show', { title })}
               onclick={() => askOrRemove()}
             >
               {tell('remove.all')}
@@ -218,11 +226,11 @@
                 {tell('lapsed.similar')}
               </button>
             {/if}
-            <a class="button quiet small" href="/s/{showtime.id}">{say('choose.again')}</a>
+            <a class="button quiet small" href={seatsLink(line.item.showtime)}>{say('choose.again')}</a>
             <button
               class="button quiet small"
               type="button"
-              aria-label={tell('remove.show', { title: event.title })}
+              aria-label={tell('remove.show', { title })}
               onclick={() => contents.dismiss(line)}
             >
               {tell('remove.all')}

@@ -10,6 +10,8 @@ const sum = (amounts: number[]) => amounts.reduce((all, amount) => all + amount,
 
 /** The part of a hold's total that an order pays only once, however many performances it has. */
 export function orderFee({ hold, showtime }: Priced): number {
+  // A subscription's price includes all its fees.
+  if (hold.package) return 0;
   const tiers = listed(showtime);
   const fees = [...hold.places, ...(hold.areas ?? [])].map(({ tier, ticket_type }) => {
     const type = tiers.find(({ id }) => id === tier)?.types.find(({ id }) => id === (ticket_type ?? undefined));

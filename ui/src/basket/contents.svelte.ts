@@ -1,5 +1,5 @@
 //! What the basket page shows and changes: each hold with its performance, as the cluster last confirmed it.
-import { client, drawn, given, type Schemas } from '../api/client';
+import { drawn, type Schemas } from '../api/client';
 import { Skew } from '../api/clock';
 import { allKept, holdToken, isOffer, ofHold, queueTicket } from '../api/kept';
 import { type Problem, problemOf } from '../api/problem';
@@ -7,6 +7,7 @@ import { device } from '../api/storage';
 import { dayShort, time } from '../i18n/format';
 import { alike, lacking } from '../seats/alike';
 import { readShow, type Show } from '../show/show';
+import type { HeldSeason } from '../subscriptions/held';
 import {
   type BasketItem,
   changeHold,
@@ -16,6 +17,7 @@ import {
   isWorthShowing,
   loadHold,
   releaseHold,
+  requestHold,
   saveItem,
 } from './store.svelte';
 import { type HeldTicket, requestFor, ticketsOf } from './tickets';
@@ -24,7 +26,7 @@ import { isWorthRenewing, type TimedHold } from './timed';
 /** The hold for which the others last got fresh time. */
 const RENEWED_FOR = 'usher.renewed';
 
-/** One performance in the basket. */
+/** One performance in the basket, or a subscription, whose `show` is its first date. */
 export class Line {
   item: BasketItem;
   hold: Hold;
@@ -38,12 +40,20 @@ export class Line {
   /** The last attempt to hold the seats again that got no answer. Repeating it must not compete with itself. */
   unanswered = { body: '', key: '' };
 
-  constructor(item: BasketItem, hold: Hold, show: Show) {
+  constructor(
+    item: BasketItem,
+    hold: Hold,
+    show: Show,
+    readonly season?: HeldSeason,
+  ) {
     this.item = $state.raw(item);
     this.hold = $state.raw(hold);
     this.show = $state.raw(show);
   }
 
+  get title(): string {
+    return this.season?.offer.name ?? this.show.event.title;
+  }
   get tickets(): HeldTicket[] {
     return ticketsOf(this.hold);
   }
@@ -58,6 +68,7 @@ export class Line {
     return isOffer(this.hold.id);
   }
   get when(): string {
+    if (this.season) return this.season.dates;
     const { startsAt, zone } = this.item;
     return `${dayShort(startsAt, zone)}, ${time(startsAt, zone)}`;
   }
@@ -67,9 +78,9 @@ export class Line {
   }
 }
 
-const describe = ({ showtime, event }: Show) => ({
-  showtime: showtime.id,
-  title: event.title,
+const describe = ({ showtime, event }: Show, season?: HeldSeason) => ({
+  showtime: season?.offer.id ?? showtime.id,
+  title: season?.offer.name ?? event.title,
   startsAt: showtime.starts_at,
   zone: showtime.zone ?? 'UTC',
   organization: event.organization,
@@ -116,7 +127,7 @@ export class BasketContents {
       const released = this.lines.filter((line) => line.hold.state === 'released' && !loaded.includes(line));
       const lines = [...loaded.filter((line) => !!line), ...released];
       const isReplaced = (line: Line) =>
-        !line.isActive && lines.some((other) => other.isActive && other.hold.showtime === line.hold.showtime);
+        !line.isActive && lines.some((other) => other.isActive && other.item.showtime === line.item.showtime);
       for (const line of lines.filter(isReplaced)) dropItem(line.item);
       this.lines = lines
         .filter((line) => !isReplaced(line))
@@ -138,10 +149,13 @@ export class BasketContents {
       return known;
     }
     if (!isWorthShowing(Date.parse(hold.expires_at)) && !this.linked.includes(hold.id)) return void dropItem(item);
-    const show = await readShow(hold.showtime);
-    const described = { ...item, ...describe(show) };
+    const [show, season] = await Promise.all([
+      readShow(hold.showtime),
+      hold.package ? import('../subscriptions/held').then(({ loadHeld }) => loadHeld(hold)) : undefined,
+    ]);
+    const described = { ...item, ...describe(show, season) };
     saveItem(described, hold);
-    return new Line(described, hold, show);
+    return new Line(described, hold, show, season);
   }
 
   /** Makes a change and says whether it worked. A refusal is shown on the line. */
@@ -216,15 +230,15 @@ export class BasketContents {
   holdAgain(line: Line, similar = false): Promise<boolean> {
     return this.change(line, async () => {
       if (line.isActive) return;
-      const { showtime, voucher } = line.hold;
-      const same = requestFor(line.tickets);
-      const best = similar ? alike(line.hold.places) : undefined;
+      const [{ showtime }, { voucher }, { season }] = [line.item, line.hold, line];
+      const same = season?.places ?? requestFor(line.tickets);
+      const best = similar ? alike(season?.seats ?? line.hold.places) : undefined;
       const body = { ...(best ? { best_available: best, areas: same.areas } : same), ...(voucher ? { voucher } : {}) };
       if (line.unanswered.body !== JSON.stringify(body)) line.unanswered = { body: JSON.stringify(body), key: drawn() };
       try {
         const hold = await placeHold(showtime, body as Schemas['HoldBody'], line.unanswered.key);
         dropItem(line.item);
-        line.item = { ...describe(line.show), hold: hold.id, token: hold.token ?? '' };
+        line.item = { ...describe(line.show, season), hold: hold.id, token: hold.token ?? '' };
         saveItem(line.item, hold);
         [line.hold, line.isRemoved, line.removedTicket] = [hold, false, undefined];
         line.unanswered = { body: '', key: '' };
@@ -272,13 +286,7 @@ export class BasketContents {
 
 function placeHold(showtime: string, body: Schemas['HoldBody'], key: string): Promise<Hold> {
   const ask = (proof = {}) =>
-    given(
-      client.POST('/api/v1/showtimes/{showtime}/holds', {
-        params: { path: { showtime } },
-        headers: { 'Idempotency-Key': key, ...queueTicket(showtime), ...proof },
-        body,
-      }),
-    );
+    requestHold(showtime, body, { 'Idempotency-Key': key, ...queueTicket(showtime), ...proof });
   return ask().catch(async (error: unknown) => {
     if (problemOf(error).code !== 'proof-required') throw error;
     return (await import('../pages/queue/proof')).withProof(error, ask);

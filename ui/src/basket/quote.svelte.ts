@@ -14,8 +14,8 @@ const PROMO = 'usher.promo';
 const isFinal = ({ status }: Problem) => status >= 400 && status < 500 && status !== 429;
 
 export const summaryRows = (lines: Line[]): SummaryRow[] =>
-  lines.map(({ tickets, show, when, hold }) => ({
-    text: `${tickets.length} × ${show.event.title}`,
+  lines.map(({ tickets, title, show, when, hold }) => ({
+    text: `${tickets.length} × ${title}`,
     when,
     hold,
     showtime: show.showtime,

@@ -1,4 +1,4 @@
-//! The basket: this browser's holds that are not ordered yet, one for each performance, and its unpaid orders. It is
+//! The basket: this browser's holds that are not ordered yet, one for each performance or subscription, and its unpaid orders. It is
 //! kept in browser storage, so it survives a reload and is the same in every tab. The cluster's answer always wins.
 import { client, given, type Schemas } from '../api/client';
 import { cluster } from '../api/clock';
@@ -53,7 +53,7 @@ export function saveItem(item: BasketItem, hold: Hold): void {
     keep({
       ...allKept().find((other) => other.hold === item.hold),
       ...item,
-      showtime: hold.showtime,
+      showtime: hold.package?.id ?? hold.showtime,
       expiresAt: Date.parse(hold.expires_at),
       extensionsLeft: hold.extensions_left,
       hasSeats: hold.places.length > 0,
@@ -120,6 +120,12 @@ export const wantedPlaces = (hold: Hold) => ({
     ticket_type: ticket_type ?? null,
   })),
 });
+
+/** Asks for a hold. `id` is that of a performance or of a subscription. */
+export const requestHold = (id: string, body: Schemas['HoldBody'], headers: Record<string, string>): Promise<Hold> =>
+  id.startsWith('pkg_')
+    ? given(client.POST('/api/v1/packages/{package}/holds', { params: { path: { package: id } }, headers, body }))
+    : given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: id } }, headers, body }));
 
 /** Replaces the hold's places in one step. Places that stay are never released, and a refusal changes nothing. */
 export async function changeHold(item: BasketItem, body: Schemas['HoldBody']): Promise<Hold> {

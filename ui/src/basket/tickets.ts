@@ -40,6 +40,7 @@ export const priceOf = ({ price, discount, fees, tax }: Schemas['PricedTicket'])
 
 /** The name of each ticket's type, which is empty where there is no choice. */
 export const peopleIn = (hold: Schemas['Hold']): string[] =>
+  hold.package?.seats.map(({ ticket_type_name }) => ticket_type_name) ??
   ticketsOf(hold).map(
     ({ ticket_type, ticket_types }) => ticket_types?.find(({ id }) => id === ticket_type)?.name ?? '',
   );

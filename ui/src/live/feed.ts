@@ -41,12 +41,12 @@ export class Feed {
   private least = 0;
   /** Whether the server left frames out. */
   private gap = false;
-  private failures = 0;
-  private stopped = false;
+  protected failures = 0;
+  protected stopped = false;
   private socket: Socket | undefined;
   private timers = new Map<string, ReturnType<typeof setTimeout>>();
 
-  constructor(private readonly showtime: string, private readonly watched: Watched) {}
+  constructor(private readonly showtime: string, protected readonly watched: Watched) {}
 
   start(): void {
     this.connect();
@@ -63,10 +63,10 @@ export class Feed {
   }
 
   /** What is answered after the end is told to nobody, and nothing is tried again. */
-  private tell(status: Status): void {
+  protected tell(status: Status): void {
     if (!this.stopped) this.watched.onStatus(status);
   }
-  private later(name: string, ms: number, what: () => void): void {
+  protected later(name: string, ms: number, what: () => void): void {
     clearTimeout(this.timers.get(name));
     if (!this.stopped) this.timers.set(name, setTimeout(what, ms));
   }
@@ -91,8 +91,7 @@ export class Feed {
     socket.binaryType = 'arraybuffer';
     this.later('silence', SILENCE_MS, () => socket.close());
     this.gap = false;
-    const from = () => (this.index < 0 || this.loading ? {} : { from_index: this.index });
-    socket.onopen = () => socket.send(JSON.stringify({ subscribe: { showtime: this.showtime, ...from() } }));
+    socket.onopen = () => this.subscribe(socket);
     socket.onmessage = ({ data }: { data: string | ArrayBuffer }) => {
       this.later('silence', SILENCE_MS, () => socket.close());
       this.hear(data);
@@ -100,7 +99,12 @@ export class Feed {
     socket.onclose = () => this.lost(socket);
   }
 
-  private lost(socket: Socket): void {
+  protected subscribe(socket: Socket): void {
+    const from = this.index < 0 || this.loading ? {} : { from_index: this.index };
+    socket.send(JSON.stringify({ subscribe: { showtime: this.showtime, ...from } }));
+  }
+
+  protected lost(socket: Socket): void {
     if (this.socket !== socket) return;
     this.socket = undefined;
     clearTimeout(this.timers.get('silence'));
@@ -119,7 +123,7 @@ export class Feed {
     this.watched.snapshot(0).then((s) => this.begin(s)).catch(() => this.tell('stale')).finally(() => this.later('poll', POLL_MS, () => this.poll()));
   }
 
-  private hear(data: string | ArrayBuffer): void {
+  protected hear(data: string | ArrayBuffer): void {
     if (typeof data !== 'string') {
       try {
         this.take(readFrame(data));
@@ -150,7 +154,7 @@ export class Feed {
   }
 
   /** All there is comes by the socket from now on: nobody asks any more. */
-  private listens(): void {
+  protected listens(): void {
     this.failures = Math.min(this.failures, FAILURES_BEFORE_POLLING - 1);
     this.tell('live');
   }
@@ -178,7 +182,7 @@ export class Feed {
       });
   }
 
-  private begin(snapshot: Snapshot): void {
+  protected begin(snapshot: Snapshot): void {
     if (this.stopped || (snapshot.epoch === this.epoch && snapshot.index < this.index)) return;
     this.index = snapshot.index;
     this.epoch = snapshot.epoch;

@@ -51,7 +51,7 @@
   const elsewhere = $derived(contents.lines.filter((line) => line.seller !== seller && line.isActive));
   const otherSellers = $derived([...new Set(elsewhere.map((line) => line.seller))]);
   const titles = (of: string) =>
-    list([...new Set(elsewhere.filter((line) => line.seller === of).map((line) => line.show.event.title))]);
+    list([...new Set(elsewhere.filter((line) => line.seller === of).map((line) => line.title))]);
 
   $effect(() => {
     // Reading a performance dresses the page as its organization, so this runs again after each load.

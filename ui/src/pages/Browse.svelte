@@ -1,6 +1,6 @@
 <!-- What is on: words, filters and order in the address, so that it can be shared and reloaded; events by their posters. -->
 <script lang="ts">
-  import { client, given, type Schemas } from '../api/client';
+  import { client, given, meta, type Schemas } from '../api/client';
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
   import { date, dayAndTime, dayKey, dayShort, money, time } from '../i18n/format';
@@ -97,6 +97,14 @@
   const dateQuery = ({ next_showtime: next }: Schemas['FoundEvent']) => (next && get('from') ? `?date=${dayKey(next.starts_at, next.zone)}` : '');
   const shortage = ({ tickets }: Schemas['FoundEvent']) => tickets && tickets.status !== 'available' && say(tickets.status === 'few' ? 'state.last' : 'state.soldout');
   const categoryName = (name: string) => sayIf(`category.${name}`) ?? name.charAt(0).toUpperCase() + name.slice(1);
+
+  /** A programme of several organizations has no profile that says so, and asks once its events are shown. */
+  let anyHasSubscriptions = $state(false);
+  const isShared = $derived(!!result && !get('organization') && !meta('house').length);
+  $effect(() => {
+    if (isShared) given(client.GET('/api/v1/packages')).then(({ items }) => (anyHasSubscriptions = items.length > 0), () => undefined);
+  });
+  const offersSubscriptions = $derived(isShared ? anyHasSubscriptions : brand()?.sells_packages);
 </script>
 
 <Title text={say('nav.programme')} />
@@ -170,6 +178,7 @@
         {#if result.next_cursor}<p class="more"><button class="button" type="button" disabled={busy} onclick={more}>{say('more')}</button></p>{/if}
       {/if}
     </section>
+    {#if offersSubscriptions && !filtered}{#await import('../subscriptions/Teaser.svelte') then { default: Teaser }}<Teaser organization={brand()?.id} />{:catch}{/await}{/if}
   {:else}
     <div class="skeleton" aria-hidden="true"><div></div><div></div><div></div></div>
   {/if}

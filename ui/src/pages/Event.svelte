@@ -9,7 +9,7 @@
   import { date, day, dayKey, languageName, money, time, yourTime } from '../i18n/format';
   import { language, say } from '../i18n/words.svelte';
   import { addressLine } from '../parts/address';
-  import { inLanguage, wear } from '../parts/brand.svelte';
+  import { brand, inLanguage, wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import Month from '../parts/Month.svelte';
@@ -166,6 +166,7 @@
         {/each}
       {/if}
       {#if coming.length}<p class="small dim whole">{say('prices.whole')} {#if coming.some((s) => yourTime(s.starts_at, zone(s)))}{say('times.local')}{/if}</p>{/if}
+      {#if brand()?.sells_packages}{#await import('../subscriptions/PartOf.svelte') then { default: PartOf }}<PartOf event={id} />{:catch}{/await}{/if}
     </section>
 
     <div class="prose">

@@ -12,9 +12,10 @@
   import { printOn } from '../parts/paper.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
-  import { go, here } from '../router.svelte';
+  import { go, here, seatsLink } from '../router.svelte';
   import { forgetsSites } from './keep-offline';
   import { headingOf } from './order/heading';
+  import { packagesIn } from './order/items';
   import Notices from './order/Notices.svelte';
   import OneTicket from './order/OneTicket.svelte';
   import { OpenOrder } from './order/open-order.svelte';
@@ -45,7 +46,14 @@
   const changing = $derived(
     open.showtimes[open.valid.find(({ showtime }) => showtime === query.get('change'))?.showtime ?? ''],
   );
+  const packages = $derived([...packagesIn(order ?? {})]);
   const canChange = $derived(!ticketId && !open.isExchangePending && !open.keptAt && (options || !open.optionsProblem));
+  const ordered = $derived([
+    ...packages.map(([, name]) => name),
+    ...performances
+      .filter(({ id }) => open.items.some((item) => item.showtime === id && !item.package))
+      .map((one) => open.titleOf(one)),
+  ]);
   const hasChoice = $derived(performances.some((showtime) => open.allows('choice', showtime)));
   const headline = $derived(order && changes?.headline(order, hasChoice));
   const heading = $derived(headingOf(open, headline?.title));
@@ -111,7 +119,15 @@
   {@const event = open.events[changing.event]}
   {#await import('./exchange/Exchange.svelte') then { default: Exchange }}
     {#if event && options}
-      <Exchange {order} showtime={changing} {event} token={open.token} {options} finish={showExchanged} />
+      <Exchange
+        {order}
+        showtime={changing}
+        {event}
+        token={open.token}
+        {options}
+        seasonTickets={open.seasonTickets}
+        finish={showExchanged}
+      />
     {/if}
   {:catch}
     <div class="wrap">
@@ -136,7 +152,7 @@
           </p>
         {:else if !open.tickets.length}
           <p class="say">
-            {#each performances as showtime, n (showtime.id)}{#if n}<br />{/if}{open.titleOf(showtime)}{/each}
+            {#each ordered as text, n (n)}{#if n}<br />{/if}{text}{/each}
           </p>
         {/if}
         <p class="say" data-reference><Filled text={say('order.reference')} reference={order.booking_reference} /></p>
@@ -147,7 +163,7 @@
     <Notices {open} {zone} onrefunded={showRefunded} />
     {#if ticketId}<OneTicket {open} showtime={first} bind:isTransferred />
     {:else if order}
-      {@render progress(order, open.hasSeveral ? home() : `/s/${first.id}`)}
+      {@render progress(order, packages[0] ? seatsLink(packages[0][0]) : open.hasSeveral ? home() : `/s/${first.id}`)}
       <WholeOrder {open} {order} {zone} onrefunded={showRefunded} />
     {/if}
   </div>

@@ -1,4 +1,5 @@
-<!-- The seat page: loads a performance, its plan and what the buyer already has of it, and keeps them up to date. -->
+<!-- The seat page: loads a performance or a subscription, its plan and what the buyer already has of it, and keeps them
+     up to date. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import '../seats/seats.css';
@@ -20,6 +21,7 @@
   import { House } from '../seats/house';
   import type SeatMap from '../seats/SeatMap.svelte';
   import { tiersOf } from '../seats/tiers';
+  import type { SeasonSale } from '../subscriptions/sale.svelte';
   import { eventLink } from './event/address';
   import type List from './seats/List.svelte';
   import { LiveSeats } from './seats/live-seats.svelte';
@@ -30,7 +32,9 @@
 
   let { id }: { id: string } = $props();
 
-  let event: Schemas['Event'] | undefined = $state.raw();
+  const isSeason = untrack(() => id.startsWith('pkg_'));
+  let season: SeasonSale | undefined = $state.raw();
+  let event: Pick<Schemas['Event'], 'title' | 'organization' | 'images'> | undefined = $state.raw();
   let venue = $state('');
   let selection: Selection | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
@@ -57,13 +61,18 @@
       gone: () => void load(),
     },
   );
-  $effect(() => (problem || paused ? undefined : untrack(() => live.follow())));
+  $effect(() => {
+    const makeFeed = season?.makeFeed;
+    return problem || paused || (isSeason && !makeFeed) ? undefined : untrack(() => live.follow(makeFeed));
+  });
 
   async function load(): Promise<void> {
     problem = undefined;
     try {
+      const sale = isSeason ? await (await import('../subscriptions/sale.svelte')).loadSale(id) : undefined;
+      if (isSeason && !sale) return go(`/subscriptions/${id}`, true);
       const [showtime, own] = await Promise.all([
-        given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } })),
+        sale?.showtime ?? given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime: id } } })),
         loadOwnHolds(id),
         learnNeedFromBasket(id),
       ]);
@@ -72,13 +81,14 @@
         return go(`/q/${id}`, true);
       const [geometry, of] = await Promise.all([
         given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } })),
-        given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } })),
+        sale?.event ?? given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } })),
         loadSeatWords(),
       ]);
       event = of;
       void wear(of.organization);
-      const house = new House(geometry, tiersOf(showtime), showtime);
-      const made = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas));
+      const house = new House(geometry, sale?.tiers ?? tiersOf(showtime), showtime);
+      sale?.attach(house);
+      const made = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas), sale);
       const saved = savedSelection(id);
       made.voucher = own.hold?.voucher ?? (own.hold && saved.hadVoucher ? '' : saved.voucher) ?? '';
       // Before the saved seats, which the code may have opened. If it is refused now, "Add to basket" will say so.
@@ -86,7 +96,7 @@
       made.setHold(own.hold);
       made.unpaid = own.unpaid;
       made.restore(saved);
-      selection = made;
+      [selection, season] = [made, sale];
       live.attach(house);
       void live.known.then(() => made.dropTaken());
       // For scenarios and benchmarks.
@@ -134,7 +144,7 @@
 
 <Title
   text={event && selection
-    ? `${event.title}, ${day(selection.showtime.starts_at, selection.showtime.zone ?? 'UTC')}`
+    ? `${event.title}, ${season?.dates ?? day(selection.showtime.starts_at, selection.showtime.zone ?? 'UTC')}`
     : ''}
 />
 {#if problem}
@@ -146,7 +156,7 @@
 {:else if event && selection}
   {@const { starts_at: start, queue } = selection.showtime}
   {@const zone = selection.showtime.zone ?? 'UTC'}
-  {@const back = eventLink(selection.showtime)}
+  {@const back = season ? `/subscriptions/${id}` : eventLink(selection.showtime)}
   {@const local = yourTime(start, zone)}
   {@const turnLeft = queue ? (queued(id).until ?? 0) - Date.now() : 0}
   <Picker {selection} {event} bind:paused bind:map bind:list>
@@ -155,8 +165,9 @@
       <div>
         <h1>{event?.title}</h1>
         <p>
-          {dayShort(start, zone)}, <Exact text={time(start, zone)} />
-          {#if local}({say('your.time', { time: local })}){/if}
+          {#if season}{season.dates}{:else}
+            {dayShort(start, zone)}, <Exact text={time(start, zone)} />
+            {#if local}({say('your.time', { time: local })}){/if}{/if}
           {#if venue}<span class="venue">· {venue}</span>{/if}
         </p>
         {#if turnLeft > 0}

@@ -1,6 +1,7 @@
 //! Puts pages aside for the service worker: an order with its tickets' codes, and the door's. Nothing else of the visitor's is
 //! ever kept.
 import { jsonResponse } from '../api/fetching';
+import { ticketPath } from '../api/pictures';
 import { shelfOfAnswers } from '../api/storage';
 
 const CACHE = 'usher-orders-1';
@@ -61,5 +62,5 @@ export async function keepOffline(answers: Map<string, unknown>, codes: Map<stri
 /** Drops a ticket that is somebody else's by now. */
 export async function dropTicket(ticket: string): Promise<void> {
   const cache = await shelf();
-  for (const kind of ['', '?svg']) await cache?.delete(`/api/v1/tickets/${ticket}${kind}`);
+  for (const kind of ['', '?svg']) await cache?.delete(ticketPath(ticket) + kind);
 }

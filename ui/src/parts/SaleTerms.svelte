@@ -61,7 +61,7 @@
 
 <p class="small" data-refund-rule>
   {#if events}
-    <strong>{tell('sale.refund')}</strong>
+    {#if events.length}<strong>{tell('sale.refund')}</strong>{/if}
     {#each groups as { rule, titles }, n (n)}
       {groups.length > 1 || lateForRefunds.length ? `${list(titles)}: ` : ''}{`${refundText(rule)} `}
     {/each}

@@ -28,6 +28,7 @@ export function phone(): { text: string; href: string } | undefined {
 }
 /** This organization's own programme. */
 export const home = (): string => (worn.id && worn.id !== house ? `/?organization=${worn.id}` : '/');
+export const subscriptionsLink = (): string => `/subscriptions${home().slice(1)}`;
 /** What an address of a text needs behind it, so that it is this organization's. */
 export const ofHouse = (): string => (worn.id && worn.id !== house ? `?of=${worn.id}` : '');
 

@@ -20,10 +20,24 @@ export function areaLine(house: House, area: number, quantity: number, type?: Ti
 }
 
 /** Seats and areas by their ids, as a hold names them. */
-export type Named = { places: { id: string; ticket_type?: string | null }[]; areas?: { area: string; quantity: number; ticket_type?: string | null }[] };
+export type Named = { places: { id: string; ticket_type?: string | null }[]; areas?: { area: string; quantity: number; ticket_type?: string | null }[]; package?: { seats: { place?: string | null; area?: string | null; ticket_type?: string | null }[] } | null };
+
+/** A subscription's hold lists the places of its first date, which may be substitutes. These are the season's own. */
+export function ownPlaces(hold: Named): Named {
+  if (!hold.package) return hold;
+  const named: Required<Omit<Named, 'package'>> = { places: [], areas: [] };
+  for (const { place, area, ticket_type = null } of hold.package.seats) {
+    const same = named.areas.find((one) => one.area === area && one.ticket_type === ticket_type);
+    if (same) same.quantity += 1;
+    else if (area) named.areas.push({ area, quantity: 1, ticket_type });
+    else named.places.push({ id: place ?? '', ticket_type });
+  }
+  return named;
+}
 
 /** What a hold of this house has in it. */
-export function linesOf(house: House, hold: Named): Line[] {
+export function linesOf(house: House, held: Named): Line[] {
+  const hold = ownPlaces(held);
   const seats = hold.places.flatMap((place) => {
     const line = seatLine(house, house.ids.indexOf(place.id));
     return line ? { ...line, type: line.tier.types.find((type) => type.id === (place.ticket_type ?? undefined)) ?? line.type } : [];

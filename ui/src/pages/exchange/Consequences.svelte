@@ -30,6 +30,7 @@
   </p>
 {/if}
 {#if mayBeLast}<p class="small">{tell('change.last', { n: exchangesMax })}</p>{/if}
+{#if booking.isLastOfSeason}<p class="small">{tell('change.last.season')}</p>{/if}
 
 <style>
   p {

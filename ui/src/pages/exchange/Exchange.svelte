@@ -8,6 +8,7 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { seatNotes } from '../../show/rows';
+  import { packageOf } from '../order/items';
   import Back from './Back.svelte';
   import { announce, type Booking } from './booking';
   import Dates from './Dates.svelte';
@@ -24,20 +25,31 @@
   type Props = Pick<Booking, 'order' | 'showtime' | 'event' | 'finish'> & {
     token: string;
     options: Record<string, Schemas['TicketOptions']>;
+    seasonTickets: Schemas['SeasonTicket'][];
   };
-  let { order, showtime, event, finish, token, options }: Props = $props();
+  let { order, showtime, event, finish, token, options, seasonTickets }: Props = $props();
 
   const draft = untrack(() => new Draft(order.id, token));
   let isRestored = $state(false);
   let showsTickets = $state(false);
   const [to, view] = $derived([queryValue('to'), queryValue('view')]);
   const zone = $derived(showtime.zone ?? 'UTC');
-  const valid = $derived(order.tickets.filter((one) => one.showtime === showtime.id && one.state === 'valid'));
+  /** A subscription's tickets and single ones for the same date have different rules, and are changed separately. */
+  const valid = $derived.by(() => {
+    const all = order.tickets.filter((one) => one.showtime === showtime.id && one.state === 'valid');
+    const wanted = all.filter((one) => packageOf(order, one) === queryValue('season'));
+    return wanted.length ? wanted : all;
+  });
   const tickets = $derived(
     valid.filter(({ id }) => options[id]?.exchange && (valid.length === 1 || !draft.unticked.includes(id))),
   );
   const terms = $derived([...tickets, ...valid].map(({ id }) => options[id]?.exchange).find(Boolean));
-  const exchangesMax = $derived(valid.some(({ id }) => options[id]?.choice) ? Infinity : (event.exchanges?.max ?? 1));
+  const hasChoice = $derived(valid.some(({ id }) => options[id]?.choice));
+  const seasons = $derived(seasonTickets.filter(({ id }) => tickets.some((one) => one.season_ticket === id)));
+  const exchangesMax = $derived(hasChoice || seasons.length ? Infinity : (event.exchanges?.max ?? 1));
+  const isLastOfSeason = $derived(
+    !hasChoice && seasons.some(({ exchanges }) => exchanges && exchanges.used + 1 >= exchanges.max),
+  );
   const booking = $derived(
     terms && tickets.length
       ? {
@@ -49,15 +61,17 @@
           options,
           terms,
           exchangesMax,
+          isLastOfSeason,
           draft,
           finish,
         }
       : undefined,
   );
   const hasTypes = $derived(
-    showtime.prices.some(
-      (prices) => prices.ticket_types.length > 1 && tickets.some(({ tier }) => tier === prices.tier),
-    ),
+    !seasons.length &&
+      showtime.prices.some(
+        (prices) => prices.ticket_types.length > 1 && tickets.some(({ tier }) => tier === prices.tier),
+      ),
   );
   const refusalOf = (ticket = '') =>
     sayIf(`problem.change.${options[ticket]?.exchange_refused}`) ?? tell('problem.change.not-exchangeable');

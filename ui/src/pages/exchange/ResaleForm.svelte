@@ -18,10 +18,12 @@
     nameOf: (ticket: Schemas['Ticket']) => string;
     /** The text of the order's button for refunds. */
     refundLabel: string;
+    /** The terms, if they are not those for single tickets. */
+    how?: string;
     onchanged: () => Promise<void>;
     onclose: () => void;
   };
-  let { order, tickets, options, headers, nameOf, refundLabel, onchanged, onclose }: Props = $props();
+  let { order, tickets, options, headers, nameOf, refundLabel, how, onchanged, onclose }: Props = $props();
   let chosenIds: string[] = $state([]);
   let heading: HTMLElement | undefined = $state();
   const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
@@ -40,7 +42,7 @@
 
 <fieldset class="note stack no-print" aria-labelledby="resale-title">
   <h2 id="resale-title" tabindex="-1" bind:this={heading}>{tell('resale.which')}</h2>
-  <p class="small">{tell('resale.how')}</p>
+  <p class="small">{how ?? tell('resale.how')}</p>
   {#if refunds.length}
     <p class="note warn small">
       {tell(refunds.some(({ keep_fees }) => keep_fees) ? 'resale.or_refund' : 'resale.or_full_refund', {

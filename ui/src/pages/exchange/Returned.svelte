@@ -12,11 +12,12 @@
 
   type Props = {
     order: Schemas['Order'];
+    tickets: Schemas['Ticket'][];
     headers: Record<string, string>;
     nameOf: (ticket: Schemas['Ticket']) => string;
     onchanged: () => Promise<void>;
   };
-  let { order, headers, nameOf, onchanged }: Props = $props();
+  let { order, tickets, headers, nameOf, onchanged }: Props = $props();
   const work = new Work();
   let takenBack = $state('');
   const taken = $derived(order.tickets.find(({ id, state }) => id === takenBack && state === 'valid'));
@@ -31,11 +32,11 @@
   }
 </script>
 
-{#if order.tickets.some(({ resale }) => resale)}
+{#if tickets.some(({ resale }) => resale)}
   <section class="note no-print">
     <h2 id="returned" tabindex="-1">{tell('resale.list')}</h2>
     <ul class="plain stack">
-      {#each order.tickets as ticket (ticket.id)}
+      {#each tickets as ticket (ticket.id)}
         {@const resale = STATES.find((one) => one === ticket.resale)}
         {#if resale}
           {@const isUnsold = resale === 'offered' && Date.parse(ticket.starts_at) < now()}

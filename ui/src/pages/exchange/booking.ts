@@ -11,8 +11,11 @@ export type Booking = {
   spaces: number;
   options: Record<string, Schemas['TicketOptions']>;
   terms: Schemas['ExchangeOption'];
-  /** How often the order may be exchanged in all. Infinite during a choice, whose exchanges do not count. */
+  /** How often the order may be exchanged in all. Infinite during a choice, whose exchanges do not count, and for
+   * season tickets, which count their own. */
   exchangesMax: number;
+  /** Whether this uses up a season ticket's exchanges. */
+  isLastOfSeason: boolean;
   draft: Draft;
   /** Leads back to the order, at this URL. */
   finish: (order: Schemas['Order'], link: string) => void;

@@ -1,17 +1,24 @@
 // The steps of an exchange are in the query of the order's URL, so that Back and reload work.
 import { here, rename } from '../../router.svelte';
 
-/** `change` is the performance of the old tickets, and `to` that of the new ones. */
-export type Step = { change: string; event?: string; to?: string; date?: string; view?: 'seats' | 'types' };
+/** `change` is the performance of the old tickets, `season` their subscription, and `to` the new performance. */
+export type Step = {
+  change: string;
+  season?: string;
+  event?: string;
+  to?: string;
+  date?: string;
+  view?: 'seats' | 'types';
+};
 
 export const orderLink = (): string => here.path + here.hash;
 export const queryValue = (name: keyof Step | 'exchange'): string | undefined =>
   new URLSearchParams(here.query).get(name) ?? undefined;
 
-/** The day from which dates were shown goes along, so that the later steps lead back to it. */
+/** The subscription and the day from which dates were shown go along, so that the later steps lead back to them. */
 export function stepLink(step: Step): string {
-  const date = queryValue('change') === step.change && queryValue('date');
-  return `${here.path}?${new URLSearchParams({ ...(date ? { date } : {}), ...step })}${here.hash}`;
+  const [date, season] = queryValue('change') === step.change ? [queryValue('date'), queryValue('season')] : [];
+  return `${here.path}?${new URLSearchParams({ ...(date ? { date } : {}), ...(season ? { season } : {}), ...step })}${here.hash}`;
 }
 
 export function keepDay(day: string): void {

@@ -2,7 +2,7 @@
 import { client, given, type Schemas } from '../../api/client';
 import { isOnResale } from '../order/items';
 import { hasJustFailed, justIssued } from './outcome';
-import { tell } from './words';
+import { explained, tell } from './words';
 
 export { default as Choice } from './Choice.svelte';
 export { default as History } from './History.svelte';
@@ -10,7 +10,7 @@ export { stepLink } from './links';
 export { default as Payment } from './Payment.svelte';
 export { default as ResaleForm } from './ResaleForm.svelte';
 export { default as Returned } from './Returned.svelte';
-export { justIssued, tell };
+export { explained, justIssued, tell };
 
 /** What the buyer may do with each valid ticket, by its id. */
 export async function readOptions(
@@ -32,5 +32,8 @@ export function headline(order: Schemas['Order'], hasChoice: boolean): { title: 
   if (order.tickets.every(({ state }) => state !== 'valid'))
     return order.tickets.some(isOnResale) ? { title: tell('resale.title') } : undefined;
   if (hasJustFailed(order)) return { title: tell('change.failed') };
-  return n ? { title: tell('change.done'), more: tell('change.done.more') } : undefined;
+  const isSeason = order.tickets.some(({ id, season_ticket }) => season_ticket && justIssued(order).includes(id));
+  return n
+    ? { title: tell('change.done'), more: tell(isSeason ? 'change.done.season' : 'change.done.more') }
+    : undefined;
 }

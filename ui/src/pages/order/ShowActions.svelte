@@ -19,13 +19,13 @@
   let form: 'refund' | 'resale' | undefined = $state();
   let opener: HTMLElement | undefined;
   const { changes, paying, options, headers, placeOf: nameOf } = $derived(open);
-  const valid = $derived(open.valid.filter((ticket) => ticket.showtime === showtime.id));
+  const valid = $derived(open.valid.filter((ticket) => ticket.showtime === showtime.id && !open.isInSeason(ticket)));
   const usable = $derived(valid.filter((ticket) => open.isUsable(ticket)));
   const outside = $derived(usable.filter(({ inside_since }) => !inside_since));
   const returnable = $derived(valid.filter((ticket) => open.isReturnable(ticket)));
   const refundLabel = $derived(paying && order.unpaid ? paying.tell('unpaid.return') : say('return'));
   const hasUsedUpExchanges = $derived(
-    !open.allows('exchange', showtime) &&
+    !open.allows('exchange', showtime, valid) &&
       valid.some(({ id }) => options?.[id]?.exchange_refused === 'too-many-exchanges'),
   );
 
@@ -42,9 +42,9 @@
     await onrefunded(refunded);
     form = undefined;
   }
-  function showPassed(ticket: string, changed?: Order): void {
+  async function showPassed(ticket: string, changed?: Order): Promise<void> {
     open.dropCode(ticket);
-    if (changed) void open.show(changed);
+    if (changed) await open.show(changed);
   }
 </script>
 
@@ -78,12 +78,12 @@
       {say('calendar')}
     </button>
   {/if}
-  {#if changes && open.allows('exchange', showtime) && !open.allows('choice', showtime)}
+  {#if changes && open.allows('exchange', showtime, valid) && !open.allows('choice', showtime)}
     <a class="button small" href="/o/{order.id}?change={showtime.id}{open.token && `#${open.token}`}">
       {changes.tell(showtime.timed_entry ? 'change.open.slot' : 'change.open')}
     </a>
   {/if}
-  {#if changes && open.allows('resale', showtime)}{@render opens('resale', changes.tell('resale.open'))}{/if}
+  {#if changes && open.allows('resale', showtime, valid)}{@render opens('resale', changes.tell('resale.open'))}{/if}
   {#if returnable.length}{@render opens('refund', refundLabel)}{/if}
 </div>
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
@@ -122,7 +122,16 @@
       hasTransferred={usable.some(({ holder }) => holder)}
       {headers}
       onpassed={showPassed}
-    />
+    >
+      {#each outside.filter(({ holder }) => holder) as ticket (ticket.id)}
+        {#await import('../pass/TakeBack.svelte') then { default: TakeBack }}
+          <div class="row small">
+            <span>{nameOf(ticket)}: {say('ticket.passed', { name: ticket.holder?.name ?? '' })}</span>
+            <TakeBack {ticket} about={nameOf(ticket)} {headers} onchanged={() => open.load()} />
+          </div>
+        {/await}
+      {/each}
+    </PassOn>
   {/await}
 {/if}
 

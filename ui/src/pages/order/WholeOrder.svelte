@@ -1,4 +1,4 @@
-<!-- An order's cards, one for each show, and below them what concerns the order as a whole. -->
+<!-- An order's cards, one for each show and subscription, and below them what concerns the order as a whole. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { meta, type Schemas } from '../../api/client';
@@ -10,6 +10,7 @@
   import { orderLink } from '../tickets/bookings';
   import { tell } from '../tickets/words';
   import Bill from './Bill.svelte';
+  import { packagesIn } from './items';
   import type { OpenOrder } from './open-order.svelte';
   import Refunds from './Refunds.svelte';
   import ShowActions from './ShowActions.svelte';
@@ -26,7 +27,7 @@
   const justIssued = $derived(changes?.justIssued(order) ?? []);
   const isNew = ({ id }: Schemas['Ticket']) => Number(justIssued.includes(id));
   const cards = $derived.by(() => {
-    const tickets = [...open.tickets].sort((a, b) => isNew(b) - isNew(a));
+    const tickets = [...open.singles].sort((a, b) => isNew(b) - isNew(a));
     const all = open.performances.flatMap((showtime) => {
       const own = tickets.filter((ticket) => ticket.showtime === showtime.id);
       const rank = own.some(isNew) ? 0 : own.some((ticket) => open.isUsable(ticket)) ? 1 : 2;
@@ -34,6 +35,7 @@
     });
     return all.sort((a, b) => a.rank - b.rank || a.startsAt - b.startsAt);
   });
+  const packages = $derived(open.seasonTickets.length ? [...packagesIn(order).keys()] : []);
   const isAhead = $derived(open.performances.some(({ starts_at }) => now() < Date.parse(starts_at)));
   let isCopied = $state(false);
 
@@ -79,10 +81,17 @@
     onchanged={() => open.load()}
   />
 {/if}
-{#if changes}<changes.Returned {order} {headers} nameOf={open.nameOf} onchanged={() => open.load()} />{/if}
+{#if changes}<changes.Returned
+    {order}
+    tickets={order.tickets.filter((one) => !open.isInSeason(one))}
+    {headers}
+    nameOf={open.nameOf}
+    onchanged={() => open.load()}
+  />{/if}
 {#if isLarge}{@render invoice()}{/if}
-{#if cards.length}
+{#if cards.length || packages.length}
   <div class="cards" bind:this={list}>
+    {#each packages as id (id)}{#if open.season}<open.season.Season {open} {order} {id} {onrefunded} />{/if}{/each}
     {#each cards as { showtime, tickets } (showtime.id)}
       <ShowCard {open} {showtime} {tickets}>
         {#snippet about()}
@@ -95,7 +104,8 @@
     {/each}
   </div>
 {/if}
-{#if open.optionsProblem && !keptAt}<ProblemBox problem={open.optionsProblem} retry={() => open.load()} />{/if}
+{#if open.seasonProblem && !keptAt}<ProblemBox problem={open.seasonProblem} retry={() => open.load()} />
+{:else if open.optionsProblem && !keptAt}<ProblemBox problem={open.optionsProblem} retry={() => open.load()} />{/if}
 <Visit {open} />
 {#if token}
   <div class="link no-print">
@@ -121,7 +131,7 @@
 {#if !isLarge}{@render invoice()}{/if}
 {#if changes && order.exchanges?.length}<changes.History {order} {zone} />{/if}
 <Refunds {open} {order} {zone} />
-<Bill {open} {order} isFolded={isLarge} />
+<Bill {open} {order} isFolded={isLarge || !!order.season_tickets?.length} />
 
 <style>
   .cards {

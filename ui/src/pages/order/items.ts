@@ -28,4 +28,15 @@ export function pricesOf({
   );
 }
 
+/** The id of the subscription that a ticket belongs to, if any. */
+export const packageOf = (
+  order: Pick<Schemas['Order'], 'season_tickets'>,
+  ticket: Schemas['Ticket'],
+): string | undefined =>
+  order.season_tickets?.find(({ season_ticket }) => season_ticket === ticket.season_ticket)?.package;
+
+/** The names of an order's subscriptions, by their ids. */
+export const packagesIn = (order: Pick<Schemas['Order'], 'season_tickets'>): Map<string, string> =>
+  new Map(order.season_tickets?.map((one) => [one.package, one.package_name]));
+
 export const isOnResale = ({ resale }: Schemas['Ticket']): boolean => resale === 'offered' || resale === 'wanted_back';

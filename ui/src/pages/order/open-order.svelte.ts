@@ -10,7 +10,7 @@ import { brandOf, inLanguage } from '../../parts/brand.svelte';
 import { inWords } from '../../show/rows';
 import { dropTicket } from '../keep-offline';
 import { forgetReceived, keepReceived } from '../tickets/received';
-import { currentItems } from './items';
+import { currentItems, packagesIn } from './items';
 import { putAside } from './put-aside';
 
 type Order = Schemas['Order'];
@@ -33,7 +33,7 @@ export class OpenOrder {
   events: Record<string, Schemas['Event']> = $state({});
   venues: Record<string, Schemas['Venue']> = $state({});
   house: Schemas['Brand'] | undefined = $state.raw();
-  /** Each ticket's code as SVG. */
+  /** Each ticket's code and each season ticket's card as SVG. */
   codes: Record<string, string> = $state({});
   problem: Problem | undefined = $state.raw();
   /** When the order was stored, if it comes from the service worker. */
@@ -44,6 +44,10 @@ export class OpenOrder {
   paying: typeof import('../../paying/order') | undefined = $state.raw();
   /** The parts for exchanges, resale and the choice after a cancellation, if the order needs them. */
   changes: typeof import('../exchange/order') | undefined = $state.raw();
+  /** The parts for season tickets, if the order has any. */
+  season: typeof import('../../subscriptions/order') | undefined = $state.raw();
+  seasonTickets: Schemas['SeasonTicket'][] = $state.raw([]);
+  seasonProblem: Problem | undefined = $state.raw();
   options: Record<string, Schemas['TicketOptions']> | undefined = $state.raw();
   optionsProblem: Problem | undefined = $state.raw();
   /** For each performance that has moved or is postponed, what the buyer can have back instead. */
@@ -59,6 +63,8 @@ export class OpenOrder {
   });
   readonly valid = $derived(this.tickets.filter(({ state }) => state === 'valid'));
   readonly usable = $derived(this.tickets.filter((ticket) => this.isUsable(ticket)));
+  /** The tickets that are not shown as the dates of a season ticket. If those cannot be loaded, that is all of them. */
+  readonly singles = $derived(this.tickets.filter((ticket) => !this.isInSeason(ticket)));
   /** In the order of the tickets. */
   readonly performances: Showtime[] = $derived.by(() => {
     const ids = (this.ticketId ? this.tickets : this.items).map(({ showtime }) => showtime);
@@ -85,9 +91,22 @@ export class OpenOrder {
       this.isExchangePending ||
       !!order?.tickets.some(({ resale }) => resale === 'wanted_back') ||
       !!order?.refunds.some(({ state, to_pay_out }) => (state === 'pending' && !to_pay_out) || state === 'sent') ||
-      this.valid.some(({ id, holder }) => !this.codes[id] && (this.lone ?? !holder)) ||
+      this.valid.some((one) => this.needsCode(one) && !this.codes[one.id] && (this.lone ?? !one.holder)) ||
+      this.seasonTickets.some(({ id, card }) => card.code && !this.codes[id]) ||
       lostReason(this.problem) === 'lost-sale'
     );
+  }
+
+  isInSeason({ season_ticket }: Ticket): boolean {
+    return !!season_ticket && !this.ticketId && (this.seasonTickets.length > 0 || !this.seasonProblem);
+  }
+
+  /** A season ticket's dates need no codes of their own, unless one is asked for or the card does not work then. */
+  private needsCode(ticket: Ticket): boolean {
+    if (this.lone || !ticket.season_ticket) return true;
+    if (this.ticketId) return ticket.showtime === this.tickets[0]?.showtime;
+    const evening = this.seasonTickets.flatMap(({ evenings }) => evenings).find((one) => one.ticket === ticket.id);
+    return evening ? evening.status === 'upcoming' && !evening.card_admits : !this.isInSeason(ticket);
   }
 
   /** Tickets for a cancelled performance stay valid until they are refunded or exchanged, but let nobody in. */
@@ -95,15 +114,16 @@ export class OpenOrder {
     return state === 'valid' && this.showtimes[showtime]?.state !== 'cancelled';
   }
 
-  allows(what: 'exchange' | 'resale' | 'choice', { id }: Showtime): boolean {
-    return !this.isExchangePending && this.valid.some((one) => one.showtime === id && this.options?.[one.id]?.[what]);
+  allows(what: 'exchange' | 'resale' | 'choice', { id }: Showtime, tickets = this.valid): boolean {
+    return !this.isExchangePending && tickets.some((one) => one.showtime === id && this.options?.[one.id]?.[what]);
   }
 
   /** Whether the buyer may give a ticket back, by its event's rule or because its date has changed. */
-  isReturnable({ id, event, showtime }: Ticket): boolean {
+  isReturnable({ id, event, showtime, season_ticket }: Ticket): boolean {
     // After an exchange the strictest rule of the chain applies, which only the server knows.
     if (this.order?.exchanges?.length) return !!this.options?.[id]?.refund;
     if (this.instead[showtime]) return true;
+    if (season_ticket) return false;
     const [rule, starts] = [this.events[event]?.refunds, this.showtimes[showtime]?.starts_at];
     return !!rule && !!starts && now() < Date.parse(starts) - (rule.until_minutes_before_start ?? 0) * 60_000;
   }
@@ -127,7 +147,9 @@ export class OpenOrder {
 
   typeName(showtime: string, tier: string, type: string | null | undefined): string {
     const types = this.showtimes[showtime]?.price_tiers.find(({ id }) => id === tier)?.ticket_types;
-    return inLanguage(types?.find(({ id }) => id === type)?.name ?? '', this.house);
+    // A subscription may have a type that its performances do not.
+    const own = type ? this.order?.season_tickets?.find(({ ticket_type }) => ticket_type === type) : undefined;
+    return inLanguage(types?.find(({ id }) => id === type)?.name ?? own?.ticket_type_name ?? '', this.house);
   }
 
   readonly typeOf = ({ showtime, tier, ticket_type }: Ticket): string => this.typeName(showtime, tier, ticket_type);
@@ -161,6 +183,7 @@ export class OpenOrder {
         if (!order.tickets.length) throw error;
         return undefined;
       });
+    await this.loadSeason(order);
     this.order = order;
     for (const { id, state } of order.tickets) if (state !== 'valid' && this.codes[id]) this.dropCode(id);
     noteCredit(order.id, !!order.credit?.length);
@@ -207,8 +230,11 @@ export class OpenOrder {
     this.problem = undefined;
     // The page is shown with its first performance, and "My tickets" may be opened from then on.
     this.remember(data);
-    for (const { showtime } of this.ticketId ? [...this.items, ...this.tickets] : this.items)
-      await this.loadPerformance(showtime);
+    const shown = (this.ticketId ? [...this.items, ...this.tickets] : this.items).map(({ showtime }) => showtime);
+    // A season has too many dates to ask for one after another, and its card must not wait for them.
+    if (data.season_tickets?.length)
+      await Promise.all([this.loadCards(), ...shown.map((id) => this.loadPerformance(id))]);
+    else for (const id of shown) await this.loadPerformance(id);
     await Promise.all([this.loadCodes(data.tickets), this.loadOptions(data), this.loadHouse(data.organization)]);
     await this.loadInstead(data);
     if (!this.keptAt && data.tickets.length) void putAside(this, data.tickets);
@@ -250,15 +276,50 @@ export class OpenOrder {
     return found;
   }
 
+  private async loadSeason({ id: order, season_tickets, tickets }: Order): Promise<void> {
+    if (this.ticketId || !season_tickets?.length || !tickets.length) return;
+    try {
+      const [season, { items }] = await Promise.all([
+        import('../../subscriptions/order'),
+        given(client.GET('/api/v1/season-tickets', { params: { query: { order } }, headers: this.headers })),
+      ]);
+      for (const { id, card } of this.seasonTickets)
+        if (items.find((one) => one.id === id)?.card.code !== card.code) this.dropCode(id);
+      [this.season, this.seasonTickets, this.seasonProblem] = [season, items, undefined];
+    } catch (error) {
+      this.seasonProblem = problemOf(error);
+    }
+  }
+
+  private async loadCards(): Promise<void> {
+    const missing = this.seasonTickets.filter(({ id, card }) => card.code && !this.codes[id]);
+    await Promise.allSettled(missing.map(async ({ id }) => (this.codes[id] = await codeOf(id, this.headers))));
+  }
+
   private async loadHouse(organization: string): Promise<void> {
     this.house = await brandOf(organization);
   }
 
   /** Lists the order under "My tickets" in this browser. */
-  private remember({ id: order, items, organization, credit }: Order): void {
-    const { token } = this;
+  private remember(whole: Order): void {
+    const [{ token }, { id: order, items, organization, credit }] = [this, whole];
     if (!token) return;
-    for (const { hold, showtime, title, starts_at: startsAt, zone } of items) {
+    // One entry for a whole subscription, because its dates would push other orders out of the list.
+    for (const [showtime, title] of packagesIn(whole)) {
+      const first = items.find((item) => item.package === showtime);
+      if (first && !allKept().some((one) => one.order === order && one.showtime === showtime))
+        keep({
+          hold: first.hold,
+          token,
+          showtime,
+          title,
+          startsAt: first.starts_at,
+          zone: first.zone,
+          order,
+          organization,
+        });
+    }
+    for (const { hold, showtime, title, starts_at: startsAt, zone } of items.filter((item) => !item.package)) {
       if (!this.items.some((item) => item.hold === hold)) forget(hold);
       else if (!ofHold(hold)?.order) keep({ hold, token, showtime, title, startsAt, zone, order, organization });
     }
@@ -266,7 +327,7 @@ export class OpenOrder {
   }
 
   private async loadCodes(tickets: Ticket[]): Promise<void> {
-    for (const { id, state } of tickets) {
+    for (const { id, state } of tickets.filter((ticket) => this.needsCode(ticket))) {
       if (state !== 'valid' || this.codes[id]) continue;
       try {
         this.codes[id] = await codeOf(id, this.headers);
@@ -282,7 +343,7 @@ export class OpenOrder {
       ({ choice, event }) => choice || this.events[event]?.exchanges || this.events[event]?.resale,
     );
     const isAsked = /[?&]change=/.test(location.search);
-    if (this.ticketId || !tickets.length || !(this.changes || isAsked || hasOptions)) return;
+    if (this.ticketId || !tickets.length || !(this.changes || this.season || isAsked || hasOptions)) return;
     try {
       this.changes ??= await import('../exchange/order');
       this.options = this.keptAt ? undefined : await this.changes.readOptions(id, this.headers);

@@ -1,5 +1,6 @@
 // Stores what an open order shows, so that its page and "My tickets" open without a network.
 import type { Schemas } from '../../api/client';
+import { ticketPath } from '../../api/pictures';
 import { dropTicket, keepOffline } from '../keep-offline';
 import type { OpenOrder } from './open-order.svelte';
 
@@ -19,13 +20,15 @@ export async function putAside(open: OpenOrder, tickets: Schemas['Ticket'][]): P
   add('events', Object.values(events));
   add('venues', Object.values(venues));
   add('tickets', tickets);
+  if (order && open.seasonTickets.length)
+    answers.set(`/api/v1/season-tickets?order=${order.id}`, { items: open.seasonTickets });
   for (const { id, state } of tickets) if (state !== 'valid') await dropTicket(id);
   // Each of the two pages links to the other, and only code that has been loaded is stored.
   await Promise.allSettled([import('../Order.svelte'), import('../Find.svelte')]);
   const pictures = [house?.logo?.files?.[0]?.url, ...Object.values(events).map(posterFile)];
   await keepOffline(
     answers,
-    new Map(Object.entries(codes).map(([ticket, svg]) => [`/api/v1/tickets/${ticket}`, svg])),
+    new Map(Object.entries(codes).map(([ticket, svg]) => [ticketPath(ticket), svg])),
     pictures.flatMap((url) => url ?? []),
   );
   document.documentElement.dataset.kept = 'yes';

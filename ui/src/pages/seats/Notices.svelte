@@ -29,7 +29,7 @@
     onadd: () => void;
   };
   let { selection, payment, selling, soldOut, onadd }: Props = $props();
-  const { showtime, hold, unpaid, lost, refusal, most } = $derived(selection);
+  const { showtime, hold, unpaid, lost, refusal, most, season } = $derived(selection);
   const zone = $derived(showtime.zone ?? 'UTC');
   const opens = $derived(
     showtime.state === 'on_sale' && Date.parse(showtime.on_sale_from ?? '') > now() && showtime.on_sale_from,
@@ -79,7 +79,7 @@
 {:else if soldOut && !unpaid.length}
   <div class="note warn" data-sold-out>
     <h2>{say('state.soldout')}</h2>
-    <WaitlistLink {showtime} others />
+    <WaitlistLink {showtime} others={!season} />
   </div>
 {:else if payment.isMissing && costsMoney(showtime)}
   <div class="note warn" role="status"><p>{say('no.payment')}</p></div>
@@ -101,7 +101,8 @@
     {#if !selection.isInBasket || !selling}<a href="/basket">{tell('pick.basket')}</a>{/if}
   </div>
 {/if}
-{#if lost.length}
+{#if season}<season.Substitutes {selection} sale={season} />{/if}
+{#if lost.length && !(season && refusal?.showtime)}
   <div class="note warn" role="alert" use:reveal>
     <h2>{say('lost.title', { n: lost.length })}</h2>
     <p><Exact text={inWords(lost.map(({ label }) => label)).join('; ')} /></p>
@@ -134,6 +135,8 @@
       <div class="note warn" role="alert">
         <h2>{n < most && selection.types.length > 1 ? tell('pick.type.limit', { n }) : say('max.reached', { n })}</h2>
       </div>
+    {:else if season && refusal.showtime}
+      <season.Refusal problem={refusal} offer={season.offer} />
     {:else}
       <ProblemBox problem={refusal} />
       {#if refusal.code === 'not-enough-places' && !soldOut}<WaitlistLink {showtime} />{/if}

@@ -29,7 +29,7 @@
 
   type Props = {
     selection: Selection;
-    event: Schemas['Event'];
+    event: Pick<Schemas['Event'], 'title' | 'organization' | 'images'>;
     heading: Snippet;
     paused: boolean;
     map: ReturnType<typeof SeatMap> | undefined;
@@ -223,11 +223,12 @@
     {#if later && lines.length && house.count}<later.Chosen {selection} />{/if}
     {#if selling}
       <div class="small dim">
+        {selection.season?.priceNote}
         {say('prices.whole')}
-        <details>
-          <summary>{say('voucher.have')}</summary>
-          {#if later}<later.PromoCode {selection} />{/if}
-        </details>
+        {#if selection.season}<br />{:else}<details>
+            <summary>{say('voucher.have')}</summary>
+            {#if later}<later.PromoCode {selection} />{/if}
+          </details>{/if}
         {#if house.count}
           <button class="button quiet small" type="button" onclick={() => (paused = !paused)}>
             {say(paused ? 'live.resume' : 'live.pause')}

@@ -1,6 +1,6 @@
 //! What is available in one performance, kept up to date by the live feed. The buyer's own held places count as available.
 import { socketNode } from '../../api/client';
-import { Feed, type Socket, type Status } from '../../live/feed';
+import { Feed, type Socket, type Status, type Watched } from '../../live/feed';
 import type { Frame } from '../../live/wire';
 import { type Area, BLOCKED, FREE, HELD, type House, type Shows } from '../../seats/house';
 import { readSeats } from '../../seats/read';
@@ -55,9 +55,9 @@ export class LiveSeats {
     this.resolveHouse(house);
   }
 
-  /** Follows the feed until the returned function is called. */
-  follow(): () => void {
-    const feed = new Feed(this.showtime, {
+  /** Follows the performance's feed, or the one from `makeFeed`, until the returned function is called. */
+  follow(makeFeed = (watched: Watched) => new Feed(this.showtime, watched)): () => void {
+    const feed = makeFeed({
       open: (failures) =>
         new WebSocket(`${socketNode(failures)}/api/v1/live`, ['usher.live.v1+binary']) as unknown as Socket,
       snapshot: (index) => readSeats(this.showtime, this.built, index),

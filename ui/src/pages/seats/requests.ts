@@ -10,12 +10,13 @@ import {
   itemFor,
   loadHold,
   releaseHold,
+  requestHold,
   saveItem,
 } from '../../basket/store.svelte';
 import { say } from '../../i18n/words.svelte';
 import { go } from '../../router.svelte';
 import { alike, lacking } from '../../seats/alike';
-import { wanted } from '../../seats/cart';
+import { linesOf, wanted } from '../../seats/cart';
 import { WHEELCHAIR } from '../../seats/house';
 import { saveNeed } from '../../seats/need';
 import { tiersOf } from '../../seats/tiers';
@@ -30,14 +31,7 @@ async function placeHold(selection: Selection, title: string, body: Body): Promi
   const text = JSON.stringify(body);
   if (selection.unanswered?.body !== text) selection.unanswered = { body: text, key: drawn() };
   const headers = { 'Idempotency-Key': selection.unanswered.key, ...queueTicket(id) };
-  const ask = (proof = {}) =>
-    given(
-      client.POST('/api/v1/showtimes/{showtime}/holds', {
-        params: { path: { showtime: id } },
-        headers: { ...headers, ...proof },
-        body,
-      }),
-    );
+  const ask = (proof = {}) => requestHold(id, body, { ...headers, ...proof });
   const hold = await ask().catch(async (error: unknown) => {
     if (problemOf(error).code !== 'proof-required') throw error;
     selection.said = say('proof.working');
@@ -50,10 +44,26 @@ async function placeHold(selection: Selection, title: string, body: Body): Promi
   return hold;
 }
 
+/** A subscription's hold cannot be changed, so it is released first. After a refusal its seats are held again. */
+async function replaceHold(selection: Selection, title: string, body: Body, item: BasketItem): Promise<Hold> {
+  const { house, hold: old } = selection;
+  await releaseHold(item);
+  selection.setHold(undefined);
+  try {
+    return await placeHold(selection, title, body);
+  } catch (error) {
+    const { status } = problemOf(error);
+    if (old && status >= 400 && status < 500)
+      selection.setHold(await placeHold(selection, title, wanted(house, linesOf(house, old))).catch(() => undefined));
+    throw error;
+  }
+}
+
 /** Changes the basket's hold in one step, so that its seats are never released. Places a hold only if there is none. */
 async function hold(selection: Selection, title: string, body: Body): Promise<Hold> {
   const item = itemFor(selection.showtime.id);
   const voucher = selection.voucher.trim();
+  if (item && selection.season) return replaceHold(selection, title, body, item);
   if (item) {
     selection.unanswered = { body: '', key: '' };
     try {
@@ -116,7 +126,8 @@ export async function addToBasket(
   }
   [selection.busy, selection.proposeAgain] = [false, undefined];
   selection.dropTaken(taken.length ? taken : undefined);
-  if (taken.length && selection.lost.length) return;
+  // For a subscription, the refusal also says on which date.
+  if (taken.length && selection.lost.length && !(selection.season && problem.showtime)) return;
   const isTurnUsedUp = problem.reason === 'turn-used-up';
   selection.refusal = isTurnUsedUp ? { code: 'too-many-places', status: 422 } : lacking(problem, best);
   if (sellsNothing(problem) && (await askWhetherItSells()) && selection.refusal === problem)

@@ -22,6 +22,7 @@ import {
 } from '../../seats/party';
 import { hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '../../seats/need';
 import { allowHeld } from '../../seats/quotas';
+import type { SeasonSale } from '../../subscriptions/sale.svelte';
 import { type LiveSeats, placesWith } from './live-seats.svelte';
 
 /** The index of a price tier, wheelchair spaces, or everything. */
@@ -117,6 +118,8 @@ export class Selection {
     readonly live: LiveSeats,
     /** Moves the plan to seats and areas. */
     readonly show: (seats: number[], areas?: Area[]) => void,
+    /** If the places are for a subscription, whose id `showtime` then has. */
+    readonly season?: SeasonSale,
   ) {
     this.most = Math.min(showtime.max_places_per_order ?? 10, showtime.max_places_per_buyer ?? Infinity);
   }

@@ -1,4 +1,4 @@
-<!-- A coming show under "My tickets". It is a row until it is about to be scrolled into view and its codes are loaded. -->
+<!-- A coming show or a subscription under "My tickets". It is a row until it is about to be scrolled into view and its codes are loaded. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Schemas } from '../../api/client';
@@ -15,7 +15,10 @@
   let open: OpenOrder | undefined = $state.raw();
   let element: HTMLElement | undefined = $state();
   const showtime = $derived(open?.showtimes[booking.showtime ?? '']);
-  const tickets = $derived(open?.usable.filter((ticket) => ticket.showtime === booking.showtime) ?? []);
+  const tickets = $derived(
+    open?.usable.filter((ticket) => ticket.showtime === booking.showtime && !open?.isInSeason(ticket)) ?? [],
+  );
+  const season = $derived(booking.package && open?.seasonTickets.length ? open.season : undefined);
 
   onMount(() => {
     const observer = new IntersectionObserver(
@@ -34,8 +37,10 @@
     go(`/o/${id}?refunded${open?.token ? `#${open.token}` : ''}`);
 </script>
 
-<li bind:this={element} class:card={showtime && tickets.length}>
-  {#if open && showtime && tickets.length}
+<li bind:this={element} class:card={season ?? (showtime && tickets.length)}>
+  {#if open?.order && season && booking.package}
+    <season.Season {open} order={open.order} id={booking.package} href={booking.href} onrefunded={showRefunded} />
+  {:else if open && showtime && tickets.length}
     <ShowCard {open} {showtime} {tickets} href={booking.href}>
       {#snippet about()}
         {#if booking.change}<p><span class="tag warn">{tell(`find.show.${booking.change}`)}</span></p>{/if}

@@ -27,7 +27,10 @@
     <!-- The no-break space keeps the row's height while the order loads. -->
     <p class="small">
       {#if reference}
-        {#if status}{tell(`find.${status}`)} ·{:else if tickets}{tell('find.tickets', { n: tickets })} ·{/if}
+        {#if status}{tell(`find.${status}`)} ·{:else if tickets}{tell(
+            booking.package ? 'find.season_tickets' : 'find.tickets',
+            { n: tickets },
+          )} ·{/if}
         {tell('find.reference')}
         <strong><Exact text={reference} /></strong>
       {:else if booking.received}{tell('find.received')}

@@ -90,3 +90,26 @@ test('a postponed performance waits beyond its old date, a cancelled one is over
 test('every language has all texts', () => {
   for (const words of [de, tr]) expect(Object.keys(words)).toEqual(Object.keys(en));
 });
+
+test('a subscription is one row at its next date, beside single tickets for the same performance', () => {
+  const days = [11, 15, 20];
+  const plain = order('a', days);
+  const season = {
+    ...plain,
+    season_tickets: [{ season_ticket: 'stk_1', package: 'pkg_1', package_name: 'Tuesdays' }],
+    items: [...plain.items.map((item) => ({ ...item, package: 'pkg_1' })), plain.items[2]],
+    tickets: [
+      ...days.map((day) => ({ showtime: `s${day}`, starts_at: startOf(day), state: 'valid', season_ticket: 'stk_1' })),
+      plain.tickets[2],
+    ],
+  } as Schemas['Order'];
+  const rows = (day: number) =>
+    groupBookings([season], [], Date.parse(startOf(day))).flatMap(([group, rows]) =>
+      rows.map((row) => [group, row.title, row.startsAt, row.tickets]),
+    );
+  expect(rows(12)).toEqual([
+    ['upcoming', 'Tuesdays', startOf(15), 1],
+    ['upcoming', 'a 20', startOf(20), 1],
+  ]);
+  expect(rows(25).map(([group]) => group)).toEqual(['past', 'past']);
+});

@@ -1,7 +1,7 @@
-// The rows of "My tickets": one for each performance of an order, and one for each gift voucher.
+// The rows of "My tickets": one for each performance of an order, and one for each subscription and gift voucher.
 import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
-import { currentItems, isOnResale } from '../order/items';
+import { currentItems, isOnResale, packageOf, packagesIn } from '../order/items';
 import type { Received } from './received';
 
 type Order = Schemas['Order'];
@@ -15,6 +15,10 @@ export type Booking = {
   href: string;
   title: string;
   showtime?: string;
+  /** The id of a subscription. Its row has the time of its next date, and counts season tickets. */
+  package?: string;
+  /** A date of a subscription, which is listed only while the buyer has a choice to make. */
+  isInSeason?: boolean;
   /** What has happened to the performance. */
   change?: 'cancelled' | 'postponed' | 'moved' | undefined;
   /** Whether the buyer is asked what is to become of the tickets. */
@@ -32,7 +36,7 @@ export type Booking = {
 export type Group = 'upcoming' | 'postponed' | 'gifts' | 'past';
 
 /** A performance that has begun stays at the top for latecomers and for the interval. */
-const UPCOMING_AFTER_START_MS = 6 * 3_600_000;
+export const UPCOMING_AFTER_START_MS = 6 * 3_600_000;
 const GROUPS: Group[] = ['upcoming', 'postponed', 'gifts', 'past'];
 
 /** With `showtime`, the order's page opens at that show. */
@@ -43,6 +47,36 @@ function statusOf(order: Order, hasValidTickets: boolean): Booking['status'] {
   if (order.state === 'pending') return 'unpaid';
   if (order.state === 'cancelled' || order.state === 'failed') return 'cancelled';
   return order.state === 'refunded' || !(hasValidTickets || order.gift) ? 'refunded' : undefined;
+}
+
+function fromPackages(order: Order, token: string | undefined, now: number, performances: Performance[]): Booking[] {
+  return [...packagesIn(order)].map(([id, title]) => {
+    const items = order.items.filter((item) => item.package === id);
+    const own = order.tickets.filter(
+      (one) => packageOf(order, one) === id && (one.state === 'valid' || isOnResale(one)),
+    );
+    const dates = (own.length ? own : items).map(
+      ({ showtime, starts_at }) => performances.find((one) => one.id === showtime) ?? { starts_at, state: undefined },
+    );
+    const starts = dates
+      .filter(({ state }) => state !== 'cancelled')
+      .map(({ starts_at }) => starts_at)
+      .sort((a, b) => Date.parse(a) - Date.parse(b));
+    const next = starts.find((at) => Date.parse(at) + UPCOMING_AFTER_START_MS > now);
+    return {
+      key: order.id + id,
+      order: order.id,
+      href: orderLink(order.id, token),
+      reference: order.booking_reference,
+      package: id,
+      title,
+      startsAt: next ?? starts.at(-1) ?? items[0]?.starts_at ?? order.placed_at,
+      change: !next && dates.some(({ state }) => state === 'postponed') ? 'postponed' : undefined,
+      zone: items[0]?.zone ?? 'UTC',
+      tickets: new Set(own.map(({ season_ticket }) => season_ticket)).size,
+      status: statusOf(order, own.length > 0),
+    };
+  });
 }
 
 function fromOrder(order: Order, token?: string): Booking[] {
@@ -56,8 +90,11 @@ function fromOrder(order: Order, token?: string): Booking[] {
   }
   const items = currentItems(order);
   return items.map(({ showtime, title, starts_at: startsAt, zone }) => {
-    const tickets = order.tickets.filter((ticket) => ticket.showtime === showtime && ticket.state === 'valid').length;
-    const isReselling = order.tickets.some((ticket) => ticket.showtime === showtime && isOnResale(ticket));
+    const all = order.tickets.filter((ticket) => ticket.showtime === showtime);
+    const singles = all.filter(({ season_ticket }) => !season_ticket);
+    const isInSeason = all.length ? !singles.length : items.every((item) => item.showtime !== showtime || item.package);
+    const tickets = (isInSeason ? all : singles).filter(({ state }) => state === 'valid').length;
+    const isReselling = singles.some(isOnResale);
     return {
       ...common,
       href: orderLink(order.id, token, items.some((item) => item.showtime !== showtime) ? showtime : ''),
@@ -67,6 +104,7 @@ function fromOrder(order: Order, token?: string): Booking[] {
       startsAt,
       zone,
       tickets,
+      ...(isInSeason ? { isInSeason } : {}),
       status: !tickets && isReselling ? 'resale' : statusOf(order, tickets > 0),
     };
   });
@@ -126,7 +164,10 @@ export function groupBookings(
           },
         ],
   );
-  const loaded = orders.flatMap((order) => fromOrder(order, kept.find((item) => item.order === order.id)?.token));
+  const loaded = orders.flatMap((order) => {
+    const token = kept.find((item) => item.order === order.id)?.token;
+    return [...fromPackages(order, token, now, performances), ...fromOrder(order, token)];
+  });
   const bookings = [
     ...new Map(
       [...stored, ...loaded, ...received.map(fromReceived)].map((booking) => [
@@ -134,7 +175,7 @@ export function groupBookings(
         withChange(booking, performances),
       ]),
     ).values(),
-  ];
+  ].filter(({ isInSeason, hasChoice }) => !isInSeason || hasChoice);
   bookings.sort((a, b) => Date.parse(a.startsAt) - Date.parse(b.startsAt));
   return GROUPS.flatMap((group): [Group, Booking[]][] => {
     const rows = bookings.filter((booking) => groupOf(booking, now) === group);

@@ -1,4 +1,4 @@
-<!-- Buttons that add a ticket to the wallets that its organization offers. -->
+<!-- Buttons that add a ticket, or a season ticket's card, to the wallets that its organization offers. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import ProblemBox from '../../parts/ProblemBox.svelte';
@@ -8,7 +8,9 @@
   let { ticket, wallets, headers }: { ticket: string; wallets: Schemas['WalletName'][]; headers: Record<string, string> } = $props();
   const work = new Work();
   const add = (wallet: Schemas['WalletName']) => work.do(async () => {
-    const { url } = await given(client.POST('/api/v1/tickets/{ticket}/passes', { params: { path: { ticket } }, headers, body: { wallet } }));
+    const { url } = await (ticket.startsWith('stk_')
+      ? given(client.POST('/api/v1/season-tickets/{season_ticket}/passes', { params: { path: { season_ticket: ticket } }, headers, body: { wallet } }))
+      : given(client.POST('/api/v1/tickets/{ticket}/passes', { params: { path: { ticket } }, headers, body: { wallet } })));
     location.assign(url);
   });
 </script>

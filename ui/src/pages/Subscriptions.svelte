@@ -1,0 +1,55 @@
+<!-- The subscriptions on sale, or with `id` one of them. -->
+<script lang="ts">
+  import { here } from '../router.svelte';
+  import { problemOf } from '../api/problem';
+  import { say } from '../i18n/words.svelte';
+  import { home, wear } from '../parts/brand.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
+  import Title from '../parts/Title.svelte';
+  import { readOffer, readOffers } from '../subscriptions/offer';
+  import OfferList from '../subscriptions/OfferList.svelte';
+  import OfferPage from '../subscriptions/OfferPage.svelte';
+  import { tell } from '../subscriptions/words';
+
+  let { id }: { id: string } = $props();
+  let attempts = $state(0);
+  const organization = $derived(new URLSearchParams(here.query).get('organization'));
+  const loading = $derived.by(async () => {
+    void attempts;
+    if (!id) return readOffers(organization ? { organization } : {});
+    const offer = await readOffer(id);
+    void wear(offer.organization);
+    return offer;
+  });
+</script>
+
+{#await loading}
+  <div class="skeleton wrap" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>
+{:then found}
+  {#if Array.isArray(found)}
+    <Title text={say('nav.subscriptions')} />
+    <h1>{say('nav.subscriptions')}</h1>
+    <p class="say">{tell(found.length ? 'season.lead' : 'season.none')}</p>
+    {#if found.length}<OfferList offers={found} heading="h2" />
+    {:else}<p><a class="button main" href={home()}>{say('back.programme')}</a></p>{/if}
+  {:else}
+    <Title text={found.name} />
+    <OfferPage offer={found} />
+  {/if}
+{:catch error}
+  {@const problem = problemOf(error)}
+  <div class:wrap={id}>
+    <h1 class="rule">{say(problem.status === 404 ? 'notfound.title' : 'problem.title')}</h1>
+    <ProblemBox {problem} retry={() => (attempts += 1)} />
+    <p><a href={home()}>{say('back.programme')}</a></p>
+  </div>
+{/await}
+
+<style>
+  .say {
+    margin-block-end: var(--s6);
+  }
+</style>

@@ -1,0 +1,73 @@
+<!-- A subscription in the basket: its season tickets, the dates with other seats, and all dates, folded. -->
+<script lang="ts">
+  import type { Schemas } from '../api/client';
+  import { money } from '../i18n/format';
+  import Exact from '../parts/Exact.svelte';
+  import { seatNotes } from '../show/rows';
+  import { placesLine, typeOf, whenOf } from './describe';
+  import { tell } from './words';
+
+  let { hold }: { hold: Schemas['Hold'] } = $props();
+  const { seats = [], dates = [] } = $derived(hold.package ?? {}) as Partial<NonNullable<typeof hold.package>>;
+  const changed = $derived(dates.filter(({ places }) => places.some(({ substitute }) => substitute)));
+  const notesOf = (places: { attributes?: string[] }[]) =>
+    seatNotes({ attributes: places.flatMap(({ attributes }) => attributes ?? []) });
+</script>
+
+<ul class="plain">
+  {#each seats as seat (seat.season_ticket)}
+    <li class="seat">
+      <span>
+        <strong><Exact text={placesLine([seat])} /></strong><br />
+        <span class="small">{[tell('season.ticket'), typeOf(seat), seatNotes(seat)].filter(Boolean).join(' · ')}</span>
+      </span>
+      <span class="num"><Exact text={money(seat.price, true)} /></span>
+    </li>
+  {/each}
+</ul>
+{#if changed.length}
+  <div class="note warn small" data-substitutes>
+    <strong>{tell('season.held.other', { n: changed.length })}</strong>
+    <ul class="plain">
+      {#each changed as date (date.showtime)}
+        <li>
+          {date.title}, <Exact
+            text={whenOf(date)}
+          />{#if date.venue_name !== dates.find((one) => !changed.includes(one))?.venue_name}, {date.venue_name}{/if}:
+          <strong><Exact text={placesLine(date.places)} /></strong>
+          {#if notesOf(date.places)}({notesOf(date.places)}){/if}
+        </li>
+      {/each}
+    </ul>
+  </div>
+{/if}
+<details class="small">
+  <summary>{tell('season.held.all', { n: dates.length })}</summary>
+  <ol class="plain">
+    {#each dates as date (date.showtime)}
+      <li>
+        <strong>{date.title}</strong><br /><Exact text={whenOf(date)} /><br />
+        <span class="dim"><Exact text={placesLine(date.places)} /></span>
+      </li>
+    {/each}
+  </ol>
+</details>
+
+<style>
+  li {
+    margin-block-start: var(--s2);
+    line-height: 1.35;
+  }
+  .seat {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--s3);
+  }
+  .seat > :first-child {
+    flex: 1 1 8rem;
+  }
+  .note {
+    margin: 0;
+  }
+</style>

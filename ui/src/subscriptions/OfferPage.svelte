@@ -1,0 +1,252 @@
+<!-- A subscription: its dates, its prices against single tickets, and its rules. -->
+<script lang="ts">
+  import { now } from '../api/now.svelte';
+  import { money } from '../i18n/format';
+  import { say } from '../i18n/words.svelte';
+  import { inLanguage } from '../parts/brand.svelte';
+  import Exact from '../parts/Exact.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import { printOn } from '../parts/paper.svelte';
+  import Poster from '../parts/Poster.svelte';
+  import { seatsLink } from '../router.svelte';
+  import { letters } from '../show/letters';
+  import { datesLine, latecomerLine, priceLine, savingLine, typeOf, venuesLine, whenOf } from './describe';
+  import { bandsOf, includedDates, type Offer, postersOf, savingOf } from './offer';
+  import Opening from './Opening.svelte';
+  import Perks from './Perks.svelte';
+  import Wall from './Wall.svelte';
+  import { tell } from './words';
+
+  let { offer }: { offer: Offer } = $props();
+  /** A longer description stands below the dates. */
+  const SHORT_MAX = 160;
+  const included = $derived(includedDates(offer));
+  const posters = $derived(postersOf(offer));
+  const description = $derived(offer.description?.trim() ?? '');
+  const isOpen = $derived(
+    offer.sale === 'open' || (offer.sale === 'not_yet' && Date.parse(offer.on_sale_from ?? '') <= now()),
+  );
+  printOn('whole', () => posters[0]);
+</script>
+
+{#snippet choose()}<a class="button main" href={seatsLink(offer.id)}>{tell('season.choose')}</a>{/snippet}
+
+<section class="paper lit">
+  <div class="wrap series" class:pictured={posters.length}>
+    {#if posters.length}<div class="wall"><Wall {posters} eager /></div>{/if}
+    <div class="hero-text">
+      <h1 class="show-title" style:--letters={letters(offer.name)}>{offer.name}</h1>
+      {#if description && description.length <= SHORT_MAX}<p class="say">{description}</p>{/if}
+      <p class="small"><strong>{tell('season.kind')}</strong><br />{datesLine(included)}<br />{venuesLine(included)}</p>
+      {#if included.length}
+        <p class="price"><b><Exact text={priceLine(offer)} /></b> <span class="small">{savingLine(offer)}</span></p>
+      {/if}
+      {#if isOpen}{@render choose()}{:else}<p><Opening {offer} /></p>{/if}
+      <p class="small">{tell('season.once')}</p>
+    </div>
+  </div>
+</section>
+
+<div class="wrap sections">
+  <section>
+    <h2>{tell('season.your', { n: included.length || offer.dates.length })}</h2>
+    {#if latecomerLine(offer)}<p class="note" data-latecomer>{latecomerLine(offer)}</p>{/if}
+    <ol class="plain dates">
+      {#each [...included, ...offer.dates.filter((date) => !included.includes(date))] as date (date.showtime)}
+        {@const image = date.images?.[0]}
+        <li class:out={date.status !== 'included'}>
+          {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 44rem) 22vw, 5rem" />{/if}
+          <div class="small">
+            <time datetime={date.starts_at}><Exact text={whenOf(date)} /></time>
+            <h3><a href="/e/{date.event}">{date.title}</a></h3>
+            {#if date.summary}<p class="dim">{date.summary}</p>{/if}
+            {#if date.status !== 'included'}<p class="tag">{tell(`season.out.${date.status}`)}</p>
+            {:else if date.other_venue}<p class="tag warn">
+                {tell('season.elsewhere', { venue: date.venue_name ?? '' })}
+              </p>{/if}
+          </div>
+        </li>
+      {/each}
+    </ol>
+  </section>
+  {#if description.length > SHORT_MAX}
+    <section>
+      <h2>{say('about')}</h2>
+      <p class="about">{description}</p>
+    </section>
+  {/if}
+  {#if included.length}
+    <section>
+      <h2>{tell('season.prices')}</h2>
+      <p class="dim">{tell('season.prices.all', { n: included.length })} {say('prices.whole')} {tell('season.seat')}</p>
+      <ul class="plain bands" data-prices>
+        {#each bandsOf(offer) as band (band.id)}
+          <li class="panel">
+            <h3>{inLanguage(band.name)}</h3>
+            {#each band.prices as price, n (n)}
+              {@const saving = savingOf(price)}
+              <p class="fare">
+                <span>
+                  {typeOf(price) || tell('season.ticket')}
+                  {#if saving.amount}<span class="small dim">
+                      <Filled text={tell('season.singly')} price={money(price.single_price, true)} />
+                    </span>{/if}
+                </span>
+                <span>
+                  <b><Exact text={money(price.current_price, true)} /></b>
+                  {#if saving.amount}<span class="small saves">
+                      <Filled text={tell('season.save')} sum={money(saving, true)} />
+                    </span>{/if}
+                </span>
+              </p>
+            {/each}
+          </li>
+        {/each}
+      </ul>
+      {#if isOpen}<p>{@render choose()}</p>{/if}
+    </section>
+    <section>
+      <h2>{tell('season.perks')}</h2>
+      <Perks {offer} />
+      <p class="small dim">{tell('season.final')}</p>
+    </section>
+  {/if}
+</div>
+
+<style>
+  .paper {
+    overflow: hidden;
+  }
+  .series {
+    --t-4xl: min(clamp(3rem, 1.3rem + 6vw, 7.5rem), 13vw);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s5);
+    padding-block: var(--s3) var(--s6);
+  }
+  .wall {
+    margin-inline: calc(-1 * var(--gutter) - 1rem);
+  }
+  .price {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--s3);
+  }
+  .price b {
+    font: 750 var(--t-xl) / 1.2 var(--display);
+  }
+  .sections,
+  .sections section,
+  .dates {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--s4);
+  }
+  .sections {
+    gap: var(--s7);
+    padding-block: var(--s7);
+  }
+  .sections p {
+    margin: 0;
+  }
+  h2 {
+    font-size: var(--t-2xl);
+  }
+  .dates li {
+    display: flex;
+    align-items: center;
+    gap: var(--s4);
+    line-height: 1.4;
+  }
+  .dates div {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    justify-items: start;
+    gap: 2px;
+  }
+  .dates :global(.poster) {
+    flex: none;
+    inline-size: 80px;
+    aspect-ratio: 4 / 5;
+    object-fit: cover;
+    border-radius: var(--r-paper);
+  }
+  .out :global(.poster) {
+    opacity: 0.45;
+  }
+  time {
+    font-weight: 600;
+  }
+  h3 a:not(:hover) {
+    text-decoration: none;
+  }
+  .about {
+    white-space: pre-line;
+  }
+  .bands {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 18rem), 1fr));
+    gap: var(--s3);
+  }
+  .sections .fare {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--s3);
+    margin-block-start: var(--s3);
+    line-height: 1.35;
+  }
+  .fare > span {
+    display: grid;
+    align-content: start;
+  }
+  .fare > :last-child {
+    margin-inline-start: auto;
+    text-align: end;
+  }
+  .saves {
+    color: var(--ok);
+  }
+  @media (max-width: 43.99rem) {
+    .main {
+      inline-size: 100%;
+    }
+    .say {
+      font-size: var(--t-m);
+    }
+  }
+  @media (max-width: 43.99rem) and (max-height: 44rem) {
+    .wall {
+      order: 2;
+    }
+  }
+  @media (min-width: 44rem) {
+    .pictured {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr);
+      align-items: center;
+      gap: 4vw;
+      padding-block-end: 0;
+    }
+    .pictured .show-title {
+      --room: min(40vw, 38rem);
+    }
+    .wall {
+      order: 2;
+      margin: var(--s5) calc(-1 * var(--gutter) - 2rem) var(--s7) 0;
+    }
+    .dates {
+      grid-template-columns: repeat(4, minmax(0, 1fr));
+      gap: var(--s6) var(--s5);
+    }
+    .dates li {
+      flex-direction: column;
+      align-items: stretch;
+      gap: var(--s3);
+    }
+    .dates :global(.poster) {
+      inline-size: 100%;
+    }
+  }
+</style>

@@ -1,0 +1,31 @@
+<!-- Why seats cannot be had for a whole subscription: which of them, and on which date. -->
+<script lang="ts">
+  import type { Problem } from '../api/problem';
+  import Filled from '../parts/Filled.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
+  import { placesLine, whenOf } from './describe';
+  import type { Offer } from './offer';
+  import { tell } from './words';
+
+  let { problem, offer }: { problem: Problem; offer: Offer } = $props();
+  const date = $derived(offer.dates.find(({ showtime }) => showtime === problem.showtime));
+  const kind = $derived.by(() => {
+    if (problem.code === 'not-enough-places') return 'full';
+    if (problem.code !== 'seats-taken' || !problem.seats?.length) return undefined;
+    return problem.reason === 'no-substitute' ? 'substitute' : 'taken';
+  });
+</script>
+
+{#if date && kind}
+  <div class="note warn" role="alert" data-refusal>
+    <h2>{tell(kind === 'full' ? 'season.refused.full' : 'season.refused')}</h2>
+    <p>
+      <Filled
+        text={tell(`season.refused.${kind}.more`)}
+        seats={placesLine(problem.seats ?? [])}
+        title={date.title}
+        when={whenOf(date)}
+      />
+    </p>
+  </div>
+{:else}<ProblemBox {problem} />{/if}

@@ -1,0 +1,21 @@
+<!-- What a subscriber must know at the order button. -->
+<script lang="ts">
+  import type { Schemas } from '../api/client';
+  import type { Offer } from './offer';
+  import { exchangeRule, returnRule } from './rules';
+  import { tell } from './words';
+
+  let { hold, offer }: { hold: Schemas['Hold']; offer: Offer } = $props();
+  const changed = $derived(
+    hold.package?.dates.filter(({ places }) => places.some(({ substitute }) => substitute)).length,
+  );
+</script>
+
+<p class="small" data-season-terms>
+  <strong>{offer.name}:</strong>
+  {tell('season.once')}
+  {tell('season.final')}
+  {#if offer.exchanges}{exchangeRule(offer.exchanges, offer)}{/if}
+  {returnRule(offer)}
+  {#if changed}<strong>{tell('season.terms.other', { n: changed })}</strong>{/if}
+</p>

@@ -1,0 +1,57 @@
+// A subscription in words.
+import type { Schemas } from '../api/client';
+import { date, list, money, time } from '../i18n/format';
+import { inLanguage } from '../parts/brand.svelte';
+import { inWords } from '../show/rows';
+import { headline, includedDates, type Offer } from './offer';
+import { tell } from './words';
+
+type Dated = { starts_at: string; zone: string };
+
+export const whenOf = ({ starts_at, zone }: Dated): string =>
+  `${date(starts_at, zone, { weekday: 'short', day: 'numeric', month: 'long' })}, ${time(starts_at, zone)}`;
+
+/** "8 dates, 21 Sept 2027 to 25 Apr 2028". */
+export function datesLine(dates: Dated[]): string {
+  const [from, to] = [dates[0], dates.at(-1)].map(
+    (one) => one && date(one.starts_at, one.zone, { day: 'numeric', month: 'short', year: 'numeric' }),
+  );
+  if (!from || !to) return '';
+  return from === to
+    ? tell('season.dates.day', { n: dates.length, from })
+    : tell('season.dates', { n: dates.length, from, to });
+}
+
+export const venuesLine = (dates: { venue_name?: string | null }[]): string =>
+  list([...new Set(dates.flatMap(({ venue_name }) => venue_name || []))]);
+
+export function priceLine(offer: Offer): string {
+  const range = headline(offer);
+  if (!range) return '';
+  const [from, to] = [money(range.from, true), money(range.to, true)];
+  return from === to ? from : tell('season.range', { from, to });
+}
+
+export function savingLine(offer: Offer): string {
+  const { least = 0, most = 0 } = headline(offer) ?? {};
+  return most ? tell(least === most ? 'season.less' : 'season.less.most', { percent: most }) : '';
+}
+
+/** Empty while the whole season is on offer. */
+export function latecomerLine(offer: Offer): string {
+  const n = includedDates(offer).length;
+  return n && n < offer.dates.length ? tell('season.late', { n, all: offer.dates.length }) : '';
+}
+
+/** Seats by their rows, and standing places by their number. */
+export function placesLine(places: { label: string }[]): string {
+  const labels = places.map(({ label }) => label);
+  const count = (label: string) => labels.filter((one) => one === label).length;
+  const shared = [...new Set(labels.filter((label) => count(label) > 1))];
+  const seats = inWords(labels.filter((label) => count(label) === 1));
+  return [...seats, ...shared.map((label) => `${count(label)} × ${label}`)].join('; ');
+}
+
+/** Empty where the band has no choice of types. */
+export const typeOf = (seat: { ticket_type_name: string; tier_name: string }, house?: Schemas['Brand']): string =>
+  seat.ticket_type_name === seat.tier_name ? '' : inLanguage(seat.ticket_type_name, house);

@@ -1,0 +1,12 @@
+// What a subscriber may do with a date, as sentences for the subscription's page and the checkout.
+import type { Schemas } from '../api/client';
+import { exchangeTerms } from '../legal/exchange-terms';
+import { mostReturns, type Offer } from './offer';
+import { tell } from './words';
+
+/** A subscriber gets nothing back for a cheaper seat, whatever the rule says for single tickets. */
+export const exchangeRule = (rule: Schemas['ExchangeRule'], { prices }: Offer): string =>
+  exchangeTerms({ title: '', exchanges: { ...rule, lower_price: 'keep' } }, prices[0]?.price.currency ?? 'EUR');
+
+export const returnRule = (offer: Offer): string =>
+  mostReturns(offer) ? tell('season.perk.give.more', { n: mostReturns(offer) }) : '';
