@@ -279,10 +279,11 @@ export class OpenOrder {
   private async loadSeason({ id: order, season_tickets, tickets }: Order): Promise<void> {
     if (this.ticketId || !season_tickets?.length || !tickets.length) return;
     try {
-      const [season, { items }] = await Promise.all([
+      const [season, page] = await Promise.all([
         import('../../subscriptions/order'),
         given(client.GET('/api/v1/season-tickets', { params: { query: { order } }, headers: this.headers })),
       ]);
+      const { items } = page as { items: Schemas['SeasonTicket'][] };
       for (const { id, card } of this.seasonTickets)
         if (items.find((one) => one.id === id)?.card.code !== card.code) this.dropCode(id);
       [this.season, this.seasonTickets, this.seasonProblem] = [season, items, undefined];
