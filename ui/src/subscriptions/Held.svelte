@@ -3,7 +3,7 @@
   import type { Schemas } from '../api/client';
   import { money } from '../i18n/format';
   import Exact from '../parts/Exact.svelte';
-  import { seatNotes } from '../show/rows';
+  import { byNumber, seatNotes } from '../show/rows';
   import { placesLine, typeOf, whenOf } from './describe';
   import { tell } from './words';
 
@@ -15,7 +15,7 @@
 </script>
 
 <ul class="plain">
-  {#each seats as seat (seat.season_ticket)}
+  {#each [...seats].sort((a, b) => byNumber(a.label, b.label)) as seat (seat.season_ticket)}
     <li class="seat">
       <span>
         <strong><Exact text={placesLine([seat])} /></strong><br />

@@ -1,5 +1,6 @@
 <!-- A subscription: its dates, its prices against single tickets, and its rules. -->
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { now } from '../api/now.svelte';
   import { money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
@@ -26,6 +27,8 @@
   const isOpen = $derived(
     offer.sale === 'open' || (offer.sale === 'not_yet' && Date.parse(offer.on_sale_from ?? '') <= now()),
   );
+  /** On a phone, posters are four to a row, so that the button stays on the first screen. */
+  const isWide = new MediaQuery('(min-width: 44rem)');
   printOn('whole', () => posters[0]);
 </script>
 
@@ -33,7 +36,9 @@
 
 <section class="paper lit">
   <div class="wrap series" class:pictured={posters.length}>
-    {#if posters.length}<div class="wall"><Wall {posters} eager /></div>{/if}
+    {#if posters.length}<div class="wall">
+        <Wall posters={isWide.current || posters.length >= 8 ? posters : posters.slice(0, 4)} eager />
+      </div>{/if}
     <div class="hero-text">
       <h1 class="show-title" style:--letters={letters(offer.name)}>{offer.name}</h1>
       {#if description && description.length <= SHORT_MAX}<p class="say">{description}</p>{/if}
@@ -122,7 +127,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s5);
-    padding-block: var(--s3) var(--s6);
+    padding-block: var(--s5) var(--s6);
   }
   .wall {
     margin-inline: calc(-1 * var(--gutter) - 1rem);
@@ -187,7 +192,7 @@
   }
   .bands {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 18rem), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 16rem), 1fr));
     gap: var(--s3);
   }
   .sections .fare {

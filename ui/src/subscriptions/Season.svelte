@@ -7,6 +7,7 @@
   import { noticePeriod } from '../legal/refund-rules';
   import type { OpenOrder } from '../pages/order/open-order.svelte';
   import Exact from '../parts/Exact.svelte';
+  import { byNumber } from '../show/rows';
   import Card from './Card.svelte';
   import { whenOf } from './describe';
   import NightRow from './NightRow.svelte';
@@ -24,7 +25,9 @@
   };
   let { open, order, id, href, onrefunded }: Props = $props();
   const MINUTE_MS = 60_000;
-  const tickets = $derived(open.seasonTickets.filter((ticket) => ticket.package === id));
+  const tickets = $derived(
+    open.seasonTickets.filter((ticket) => ticket.package === id).sort((a, b) => byNumber(a.label, b.label)),
+  );
   const minute = $derived(Math.floor(now() / MINUTE_MS) * MINUTE_MS);
   const { coming, past } = $derived(nightsOf(tickets, minute));
   const allowance = $derived.by(() => {

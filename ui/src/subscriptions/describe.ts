@@ -1,6 +1,6 @@
 // A subscription in words.
 import type { Schemas } from '../api/client';
-import { date, list, money, time } from '../i18n/format';
+import { date, dayKey, list, money, time } from '../i18n/format';
 import { inLanguage } from '../parts/brand.svelte';
 import { inWords } from '../show/rows';
 import { headline, includedDates, type Offer } from './offer';
@@ -13,13 +13,17 @@ export const whenOf = ({ starts_at, zone }: Dated): string =>
 
 /** "8 dates, 21 Sept 2027 to 25 Apr 2028". */
 export function datesLine(dates: Dated[]): string {
-  const [from, to] = [dates[0], dates.at(-1)].map(
-    (one) => one && date(one.starts_at, one.zone, { day: 'numeric', month: 'short', year: 'numeric' }),
-  );
-  if (!from || !to) return '';
-  return from === to
-    ? tell('season.dates.day', { n: dates.length, from })
-    : tell('season.dates', { n: dates.length, from, to });
+  const [first, last, n] = [dates[0], dates.at(-1), dates.length];
+  if (!first || !last) return '';
+  const [start, end] = [dayKey(first.starts_at, first.zone), dayKey(last.starts_at, last.zone)];
+  const to = date(last.starts_at, last.zone, { day: 'numeric', month: 'short', year: 'numeric' });
+  if (start === end) return tell('season.dates.day', { n, from: to });
+  const year = start.slice(0, 4) === end.slice(0, 4) ? undefined : 'numeric';
+  return tell('season.dates', {
+    n,
+    from: date(first.starts_at, first.zone, { day: 'numeric', month: 'short', year }),
+    to,
+  });
 }
 
 export const venuesLine = (dates: { venue_name?: string | null }[]): string =>
