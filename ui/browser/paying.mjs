@@ -302,6 +302,10 @@ export const paying = (demo) => ({
     await friend.goto(`${link.slice(0, -2)}xx`);
     await friend.reload();
     await friend.getByRole('link', { name: 'My tickets' }).nth(1).waitFor();
+    await page.getByText('Transfer a ticket').click();
+    await page.getByRole('button', { name: /^Take back/ }).click();
+    await page.getByRole('button', { name: 'Yes, take back' }).click();
+    await page.locator(`.pass[data-ticket=${ticket}] img`).waitFor();
   },
 
   'whoever a ticket was transferred to transfers it again, and then has it no more': async () => {
