@@ -44,13 +44,16 @@ export class Line {
     item: BasketItem,
     hold: Hold,
     show: Show,
-    readonly season?: HeldSeason,
+    private readonly seasonOf?: (hold: Hold) => HeldSeason,
   ) {
     this.item = $state.raw(item);
     this.hold = $state.raw(hold);
     this.show = $state.raw(show);
   }
 
+  get season(): HeldSeason | undefined {
+    return this.seasonOf?.(this.hold);
+  }
   get title(): string {
     return this.season?.offer.name ?? this.show.event.title;
   }
@@ -149,13 +152,14 @@ export class BasketContents {
       return known;
     }
     if (!isWorthShowing(Date.parse(hold.expires_at)) && !this.linked.includes(hold.id)) return void dropItem(item);
-    const [show, season] = await Promise.all([
+    const subscription = hold.package?.id;
+    const [show, seasonOf] = await Promise.all([
       readShow(hold.showtime),
-      hold.package ? import('../subscriptions/held').then(({ loadHeld }) => loadHeld(hold)) : undefined,
+      subscription ? import('../subscriptions/held').then(({ loadHeld }) => loadHeld(subscription)) : undefined,
     ]);
-    const described = { ...item, ...describe(show, season) };
+    const described = { ...item, ...describe(show, seasonOf?.(hold)) };
     saveItem(described, hold);
-    return new Line(described, hold, show, season);
+    return new Line(described, hold, show, seasonOf);
   }
 
   /** Makes a change and says whether it worked. A refusal is shown on the line. */

@@ -3,16 +3,20 @@ import type { Schemas } from '../api/client';
 import { ownPlaces } from '../seats/cart';
 import { datesLine, venuesLine } from './describe';
 import Held from './Held.svelte';
-import { readOffer } from './offer';
+import { type Offer, readOffer } from './offer';
 import Refusal from './Refusal.svelte';
 import Terms from './Terms.svelte';
 
-export type HeldSeason = NonNullable<Awaited<ReturnType<typeof loadHeld>>>;
+export type HeldSeason = ReturnType<typeof describeHeld>;
 
-export async function loadHeld(hold: Schemas['Hold']) {
-  if (!hold.package) return undefined;
-  const { id, seats, dates } = hold.package;
+/** The result describes any hold of this subscription, because holding again may bring other seats and dates. */
+export async function loadHeld(id: string): Promise<(hold: Schemas['Hold']) => HeldSeason> {
   const offer = await readOffer(id);
+  return (hold) => describeHeld(offer, hold);
+}
+
+function describeHeld(offer: Offer, hold: Schemas['Hold']) {
+  const [seats, dates] = [hold.package?.seats ?? [], hold.package?.dates ?? []];
   const onHomePlan = (tier: string) => offer.prices.find((price) => price.tier === tier)?.home_tier ?? tier;
   return {
     offer,
