@@ -38,7 +38,10 @@ impl Provider {
             let (paid, order, state) =
                 (order.refunded_payment(refund).unwrap(), office.latest(id), &office.fixture.state);
             let refund = order.refund(refund.id).unwrap();
-            let is_same = |made: &LostRefund| (made.id, *made.attempt) == (refund.id, Some(refund.attempt));
+            // A refund of another payment never answers for this one, whatever its id.
+            let is_same = |made: &LostRefund| {
+                (made.id, *made.attempt, *made.payment) == (refund.id, Some(refund.attempt), Some(paid))
+            };
             if !self.refunds.iter().any(is_same) {
                 let (amount, card) = (state.refund_money_amount(id, refund), self.cards.get_mut(&paid).unwrap());
                 let is_refused = card.dispute.is_some_and(|(state, _)| state != DisputeState::Won);
