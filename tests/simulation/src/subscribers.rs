@@ -99,8 +99,8 @@ impl SubscriberClient {
         let ids = (both.id, one.id);
         let package = self.request(Command::HoldPackage(HoldPackage { package: PACKAGE, wanted: both }.into()));
         let (single, mut other_rng) = (self.request(Command::PlaceHold(one)), Rng::new(self.rng.next_u64(), 0));
-        let sent = (self.workload.submit(&mut self.rng, &package), self.workload.submit(&mut other_rng, &single));
-        let (package, single) = join(sent.0, sent.1).await;
+        let calls = (self.workload.submit(&mut self.rng, &package), self.workload.submit(&mut other_rng, &single));
+        let (package, single) = join(calls.0, calls.1).await;
         let (winner, outcome) = if package?.outcome.is_ok() {
             (ids.0, "races won by a package")
         } else {

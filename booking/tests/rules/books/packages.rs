@@ -13,7 +13,7 @@ use booking::finance::refunds::RefundRule;
 use booking::ids::{BlockId, HoldId, PackageId, PlanId, RefundId, ShowtimeId, TicketId, VenueId};
 use booking::limits::DAY_MS;
 use booking::selling::exchanges::ExchangeRule;
-use booking::selling::orders::{Order, TicketPlace};
+use booking::selling::orders::{Order, Ticket, TicketPlace};
 use booking::selling::packages::{DateFault, DateRefusal, PackageDetails, SeasonTicketState};
 use booking::{Actor, Added, Payload, Rejection};
 
@@ -193,7 +193,7 @@ fn a_cancelled_date_refunds_its_share_and_leaves_the_rest() {
     office.advance(1_000);
     let order = office.latest(order.id);
     assert_eq!(order.refunded_amount(), SHARES[1]);
-    assert_eq!(order.tickets.iter().map(|one| one.is_valid()).collect::<Vec<_>>(), [true, false, true]);
+    assert_eq!(order.tickets.iter().map(Ticket::is_valid).collect::<Vec<_>>(), [true, false, true]);
     assert_eq!(prices(&office.subscribe(&[2])), [SHARES[0], SHARES[2]]);
 }
 

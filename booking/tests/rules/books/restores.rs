@@ -156,7 +156,7 @@ fn a_seat_with_two_owners_is_noticed() {
 #[test]
 fn closings_get_the_series_of_invoices() {
     let office = BoxOffice::new();
-    let numbers = [office.restored(MIDNIGHT_MS), office].map(|mut office| {
+    let numbers = [office.restored(MIDNIGHT_MS).into(), office.into()].map(|mut office: Box<BoxOffice>| {
         let till = office.open_till("Desk", 0, 1).unwrap().id;
         office.close_till(till, 0, None, "").unwrap().closing.as_ref().unwrap().full_number()
     });

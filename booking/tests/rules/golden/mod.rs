@@ -549,10 +549,9 @@ fn bytes_that_reach_the_disk_never_change() {
     for record in added_fields::records().into_iter().chain(roles::records()).chain(corrections::records()) {
         pinned.pin("Record", &record);
     }
-    archive::pin(&mut pinned);
-    lost_changes::pin(&mut pinned);
-    customers::pin(&mut pinned);
-    packages::pin(&mut pinned);
+    for pin in [archive::pin, lost_changes::pin, customers::pin, packages::pin] {
+        pin(&mut pinned);
+    }
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {
         let idempotency = Idempotency { key: 1, fingerprint: 2, minted: true };
         let origin = Origin { address: Some([127, 0, 0, 1].into()), request_id: "r".into() };
