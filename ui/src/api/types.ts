@@ -10612,7 +10612,7 @@ export interface components {
             plan: string;
             /** @description The package's `home`. */
             showtime: string;
-            /** @description One digit for each seat, in the order of the plan: 0 can be had for all dates, 1 is held on one of them, 2 is sold on one or belongs to a subscriber, 3 is out of use on most. */
+            /** @description One digit for each seat, in the order of the plan: 0 can be had for all dates, 1 is held on one of them, 2 is sold on one, belongs to a subscriber or needs a substitute where none is left, 3 is out of use on most. */
             states: string;
             /** @description The numbers of the free seats that get a substitute on some date in this venue. */
             substituted: number[];

@@ -92,7 +92,7 @@ impl PrintedTicket {
             ),
             fields: fields.map(|(name, value)| (name.to_owned(), value)).collect(),
             terms: vec![texts.card.terms.to_owned()],
-            notes: vec![(texts.card.dates, evenings.join("\n"))],
+            notes: [texts.card.dates].into_iter().chain(std::iter::repeat("")).zip(evenings).collect(),
             transliteration_note: texts.transliteration_note.replace("{}", page_url),
             color: organization.brand.accent.map(Into::into),
             language: language.to_owned(),

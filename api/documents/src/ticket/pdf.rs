@@ -85,7 +85,10 @@ impl PdfPage<'_, '_> {
             #[expect(clippy::cast_precision_loss, reason = "lines of a short text")]
             let lines = fonts.plain.lines(text, size, FULL_WIDTH.width).len().min(LINES_MAX) as f32;
             if y + 4.0 + (lines + 1.0) * size * 1.3 <= PAGE_SIZE.1 - LEFT {
-                y = self.wrapped_text(FULL_WIDTH, y + 4.0, TextStyle::new(&fonts.bold, size, TEXT_COLOUR), name, 1);
+                // A note without a heading is the next line of a list.
+                if !name.is_empty() {
+                    y = self.wrapped_text(FULL_WIDTH, y + 4.0, TextStyle::new(&fonts.bold, size, TEXT_COLOUR), name, 1);
+                }
                 y = self.wrapped_text(FULL_WIDTH, y, TextStyle::new(&fonts.plain, size, TEXT_COLOUR), text, LINES_MAX);
             }
         }

@@ -28,7 +28,7 @@ struct SeatsJson {
     #[schema(value_type = String)]
     plan: PlanId,
     /// One digit for each seat, in the order of the plan: 0 can be had for all dates, 1 is held on one of them, 2 is
-    /// sold on one or belongs to a subscriber, 3 is out of use on most.
+    /// sold on one, belongs to a subscriber or needs a substitute where none is left, 3 is out of use on most.
     states: String,
     /// The fewest free places that each area has on any date.
     areas: Vec<u32>,
@@ -45,6 +45,7 @@ fn seats_json(state: &State, id: PackageId, index: u64, now_ms: u64) -> Option<S
             substituted.push(seat);
             '0'
         }
+        SeatOutlook::NoSubstitute(_) => '2',
         SeatOutlook::Unavailable(state, _) => char::from(b'0' + state as u8),
     };
     let states = (0..plan.seats.len() as u32).map(digit).collect();

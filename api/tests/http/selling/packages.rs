@@ -232,3 +232,38 @@ async fn a_season_ticket_follows_a_merge_and_loses_its_name_by_erasure() {
     assert!(!erased.to_string().contains("Ada") && erased["customer"].is_null(), "{erased}");
     assert_eq!(season.scan(&node, 0, &own["card"]["code"]).await, "admitted");
 }
+
+#[tokio::test]
+async fn a_full_date_in_another_hall_sells_the_package_out() {
+    let (node, fixture, season) = start().await;
+    let mut studio = showtime(&fixture.plan);
+    let areas = json!([{"name": "All", "capacity": 1}]);
+    let venue =
+        id(&call(&node, "POST", "venues", &json!({"name": "Studio", "zone": "Europe/Berlin"})).await.expect(201));
+    (studio["plan"], studio["venue"], studio["areas"]) = (Value::Null, json!(venue), areas);
+    let studio = id(&call(&node, "POST", &format!("events/{}/showtimes", fixture.event), &studio).await.expect(201));
+    let dates = [season.dates, vec![studio.clone()]].concat();
+    let season =
+        Season { package: id(&call(&node, "POST", "packages", &package_of(&dates, 9_000)).await.expect(201)), dates };
+    season.sell(&node, &["1-1"]).await;
+    let seats = get(&node, &format!("packages/{}/seats", season.package)).await;
+    assert_eq!(json!([seats["states"], seats["areas"]]), json!(["2".repeat(20), [0]]));
+    let refusal = season.hold(&node, &["1-2"]).await.problem(409, "seats-taken");
+    assert_eq!([&refusal["reason"], &refusal["showtime"]], ["no-substitute", &studio]);
+}
+
+#[tokio::test]
+async fn a_ticket_type_of_the_package_outlasts_an_exchange() {
+    let (node, fixture, season) = start().await;
+    let young = json!([{"tier": "t1", "ticket_type": "young", "name": "Under 30", "price": {"amount": 4_500, "currency": "EUR"}}]);
+    call(&node, "PATCH", &format!("packages/{}", season.package), &json!({"prices": young})).await.expect(200);
+    let ((order, own), friday) =
+        (season.sell(&node, &["1-1"]).await, super::exchanges::friday(&node, &fixture, 4_500).await);
+    let hold = call(&node, "POST", &format!("showtimes/{friday}/holds"), &json!({"places": ["1-1"]})).await.expect(201);
+    let body = json!({"tickets": [own["evenings"][0]["ticket"]], "holds": [id(&hold)]});
+    let after = call(&node, "POST", &format!("orders/{}/exchanges", id(&order)), &body).await.expect(201);
+    assert_eq!(json!([after["total"]["amount"], after["tickets"][3]["ticket_type"]]), json!([4_500, "young"]));
+    let scan = call(&node, "POST", &format!("showtimes/{friday}/scans"), &json!({"code": own["card"]["code"]})).await;
+    assert!(scan.expect(200).to_string().contains("Under 30"), "{}", scan.json());
+    assert_eq!(booking::state::invariants::check(&node.cluster.state()), [""; 0]);
+}

@@ -185,6 +185,9 @@ pub(crate) fn complete(
 
 fn swap_tickets(state: &mut State, cx: &mut Context, order: &Order, exchange: &Exchange, new: NewParts<'_>) {
     let mut parts = [&*order.parts, new.retyped, new.held].concat();
+    for part in parts.iter_mut().skip(order.parts.len() + new.retyped.len()) {
+        crate::selling::packages::keep_own_types(state, cx, order, part);
+    }
     let given: BTreeSet<TicketId> = exchange.tickets.iter().copied().collect();
     let old = (0_u16..).zip(&order.tickets).filter(|(_, ticket)| given.contains(&ticket.id));
     let mut leaving: BTreeMap<TicketId, (u16, &Ticket)> = old.map(|entry| (entry.1.id, entry)).collect();

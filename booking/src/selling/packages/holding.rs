@@ -71,11 +71,15 @@ fn refusal(showtime: ShowtimeId, places: Vec<TicketPlace>, fault: DateFault) -> 
 fn check_named_places(seats: &PackageSeats<'_>, wanted: &PlaceHold) -> Result<(), Rejection> {
     let gone_on = |seat: &u32| {
         seats.plan().seats.get(*seat as usize)?;
-        if let SeatOutlook::Unavailable(_, date) = seats.outlook(*seat) { Some(date) } else { None }
+        match seats.outlook(*seat) {
+            SeatOutlook::Free | SeatOutlook::Substituted => None,
+            SeatOutlook::Unavailable(_, date) => Some((date, DateFault::Taken)),
+            SeatOutlook::NoSubstitute(date) => Some((date, DateFault::NoSubstitute)),
+        }
     };
-    if let Some(date) = wanted.seats.iter().find_map(gone_on) {
-        let gone = wanted.seats.iter().filter(|seat| gone_on(seat) == Some(date));
-        return Err(refusal(date, gone.copied().map(TicketPlace::Seat).collect(), DateFault::Taken));
+    if let Some((date, fault)) = wanted.seats.iter().find_map(gone_on) {
+        let gone = wanted.seats.iter().filter(|seat| gone_on(seat) == Some((date, fault)));
+        return Err(refusal(date, gone.copied().map(TicketPlace::Seat).collect(), fault));
     }
     for area in wanted.areas.iter().map(|one| one.area) {
         let quantity: u32 = wanted.areas.iter().filter(|one| one.area == area).map(|one| one.quantity).sum();

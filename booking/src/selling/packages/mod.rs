@@ -29,6 +29,7 @@ pub use holding::{DateFault, DateRefusal, PackageHold};
 pub use season_tickets::{SeasonSeat, SeasonTicket, SeasonTicketState};
 pub use seats::{PackageSeats, SeatOutlook};
 pub use shares::ResolvedPrice;
+pub(crate) use shares::keep_own_types;
 
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{CreatePackage, DeletePackage, UpdatePackage, text};

@@ -3,10 +3,12 @@
 //! A seat that is held or sold on one date cannot be had. One that is *out of use* on a date (blocked, without a price
 //! or not in that date's plan) is replaced there by a substitute, unless it is out of use on most dates in its venue.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::PackageDates;
+use super::shares::matching_tier;
 use crate::catalogue::Showtime;
 use crate::catalogue::plan_migration::SeatMatcher;
 use crate::catalogue::plans::Plan;
@@ -22,6 +24,8 @@ pub enum SeatOutlook {
     Substituted,
     /// With the first date that is in the way.
     Unavailable(PlaceState, ShowtimeId),
+    /// It needs a substitute on this date, and nothing like it is left there.
+    NoSubstitute(ShowtimeId),
 }
 
 /// An included date.
@@ -32,6 +36,9 @@ pub(super) struct Date<'a> {
     pub(super) showtime: &'a Showtime,
     pub(super) inventory: &'a Inventory,
     is_in_home_venue: bool,
+    /// For each tier of the home date, whether this date has a free place that could stand in for one of it.
+    has_room: OnceCell<Vec<bool>>,
+    has_wheelchair_space: OnceCell<bool>,
 }
 
 #[derive(Debug)]
@@ -61,7 +68,8 @@ impl<'a> PackageSeats<'a> {
                     sharing.entry(package).or_insert(showtime.id);
                 }
             }
-            dates.push(Date { nth, showtime, inventory, is_in_home_venue });
+            let (has_room, has_wheelchair_space) = Default::default();
+            dates.push(Date { nth, showtime, inventory, is_in_home_venue, has_room, has_wheelchair_space });
         }
         Some(Self { state, home, home_inventory, dates, matchers, sharing })
     }
@@ -97,6 +105,31 @@ impl<'a> PackageSeats<'a> {
         date.inventory.seat(found).map_or(PlaceState::Blocked, Cell::state)
     }
 
+    fn has_substitute(&self, date: &Date<'_>, place: TicketPlace) -> bool {
+        let (inventory, plan) = (date.inventory, date.inventory.plan());
+        if self.plan().is_wheelchair_space(place) && !plan.seats.is_empty() {
+            return *date.has_wheelchair_space.get_or_init(|| inventory.free_wheelchair_spaces() > 0);
+        }
+        let has_room = |tier| {
+            let matching = matching_tier(date.showtime, tier).map(|(index, _)| index);
+            let is_in_tier = |category: &u16| date.showtime.tier_of(*category).map(|(index, _)| index) == matching;
+            (0..plan.categories.len() as u16).filter(is_in_tier).any(|one| inventory.has_free_general_place(one))
+        };
+        let all = date.has_room.get_or_init(|| self.home.details.prices.tiers.iter().map(has_room).collect());
+        let tier = self.plan().category_of(place).and_then(|category| self.home.tier_of(category));
+        tier.is_none_or(|(index, _)| all.get(usize::from(index)) == Some(&true))
+    }
+
+    /// The first date on which a place is out of use, and has no substitute.
+    fn without_substitute(&self, place: TicketPlace) -> Option<ShowtimeId> {
+        let is_out_of_use = |date: &&Date<'_>| match place {
+            TicketPlace::Seat(seat) => self.state_on(date, seat) == PlaceState::Blocked,
+            TicketPlace::Area(_) => self.counterpart(date, place).is_none(),
+        };
+        let mut dates = self.dates.iter().filter(|date| !self.has_substitute(date, place));
+        dates.find(is_out_of_use).map(|date| date.showtime.id)
+    }
+
     pub fn outlook(&self, seat: u32) -> SeatOutlook {
         let (mut dates, mut out_of_use, mut first) = (0, 0, None);
         for date in self.in_home_venue() {
@@ -115,8 +148,10 @@ impl<'a> PackageSeats<'a> {
         match (claimed, first) {
             (Some((_, date)), _) => SeatOutlook::Unavailable(PlaceState::Sold, *date),
             (None, Some(date)) if out_of_use * 2 > dates => SeatOutlook::Unavailable(PlaceState::Blocked, date),
-            (None, Some(_)) => SeatOutlook::Substituted,
-            (None, None) => SeatOutlook::Free,
+            (None, first) => {
+                let usual = first.map_or(SeatOutlook::Free, |_| SeatOutlook::Substituted);
+                self.without_substitute(TicketPlace::Seat(seat)).map_or(usual, SeatOutlook::NoSubstitute)
+            }
         }
     }
 
@@ -126,13 +161,14 @@ impl<'a> PackageSeats<'a> {
             let TicketPlace::Area(found) = self.counterpart(date, TicketPlace::Area(area))? else { return None };
             Some((date.inventory.area(found)?.free, date.showtime.id))
         };
-        self.in_home_venue().filter_map(free).min_by_key(|(free, _)| *free)
+        let full = self.without_substitute(TicketPlace::Area(area)).map(|date| (0, date));
+        self.in_home_venue().filter_map(free).chain(full).min_by_key(|(free, _)| *free)
     }
 
     /// A scratch copy of the home date's inventory, in which each of `seats` is free if it can be had for all dates.
     pub fn inventory(&self, seats: impl Iterator<Item = u32>) -> Inventory {
         let (taken, free): (Vec<u32>, Vec<u32>) =
-            seats.partition(|seat| matches!(self.outlook(*seat), SeatOutlook::Unavailable(..)));
+            seats.partition(|seat| !matches!(self.outlook(*seat), SeatOutlook::Free | SeatOutlook::Substituted));
         let mut inventory = self.home_inventory.with_free(&free, &[]);
         inventory.mark_taken(&taken, &[]);
         inventory

@@ -7,11 +7,13 @@ use std::sync::Arc;
 use itertools::Itertools as _;
 
 use super::{Package, PackageDates, PackagePrice};
-use crate::catalogue::Showtime;
+use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::prices::{PriceTier, Prices, TicketType};
+use crate::catalogue::{Showtime, showtimes};
 use crate::command::rejection::{Rejection, Violation};
 use crate::command::text;
-use crate::state::State;
+use crate::selling::orders::{Order, OrderPart};
+use crate::state::{Context, State};
 use crate::{Added, limits};
 
 /// A price of a package, with what follows from its showtimes.
@@ -26,7 +28,7 @@ pub struct ResolvedPrice<'a> {
 }
 
 /// The tier of a showtime that stands for one of another: it has the same id, name or seats, or is the only one.
-fn matching_tier<'s>(date: &'s Showtime, tier: &PriceTier) -> Option<(u16, &'s PriceTier)> {
+pub(super) fn matching_tier<'s>(date: &'s Showtime, tier: &PriceTier) -> Option<(u16, &'s PriceTier)> {
     let tiers = &date.details.prices.tiers;
     let find = |matches: &dyn Fn(&PriceTier) -> bool| (0..).zip(tiers).find(|(_, other)| matches(other));
     find(&|other| other.id == tier.id)
@@ -164,6 +166,38 @@ pub(super) fn with_own_types<'p>(own: &'p Prices, prices: &[ResolvedPrice<'_>]) 
         }
     }
     all
+}
+
+/// Gives the new tickets of an exchange the ticket types that only their package has, which no hold can ask for. Their
+/// amounts stay as they are.
+pub(crate) fn keep_own_types(state: &mut State, cx: &mut Context, order: &Order, part: &mut OrderPart) {
+    let Some(own) = part.places.has_shares().then(|| state.prices_of(part.showtime, part.places.prices)).flatten()
+    else {
+        return;
+    };
+    let (mut prices, mut places) = (Prices::clone(&own), PricedPlaces::clone(&part.places));
+    for (index, line) in (0..).zip(std::iter::once(&mut places.first).chain(&mut places.more)) {
+        let seat = part.places.stored_terms(index).and_then(|terms| order.season_seat(terms.share?.season_ticket));
+        let (Some(seat), Some(tier)) = (seat, prices.tiers.get_mut(usize::from(line.tier))) else { continue };
+        let (id, name) = seat.ticket_type.clone();
+        let mut entered = state.package(seat.package).into_iter().flat_map(|package| &package.details.prices);
+        let is_own = entered.any(|price| price.ticket_type.as_ref() == Some(&id) && !price.name.is_empty());
+        if is_own && own.tier(line.tier).is_some_and(|tier| tier.type_by_id(&id).is_none()) {
+            let known = tier.type_by_id(&id).map(|(nth, _)| nth);
+            line.ticket_type = known.unwrap_or(tier.types.len() as u16);
+            let price = usual_type(tier).map_or(0, |(_, usual)| usual.price);
+            tier.types.extend(known.is_none().then(|| TicketType {
+                id,
+                name,
+                hidden: true,
+                ..TicketType::unnamed(price)
+            }));
+        }
+    }
+    if prices != *own {
+        places.prices = showtimes::store_other_prices(state, cx, part.showtime, prices).0;
+        part.places = places.into();
+    }
 }
 
 impl State {
