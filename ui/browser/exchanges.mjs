@@ -201,7 +201,7 @@ export const exchanges = (demo) => ({
     }
     await book(page);
     await friend.goto(await transfer(page, 'Zoe'));
-    await page.getByText('the box office can help').waitFor();
+    await page.getByText(/take the ticket back/i).waitFor();
     assert.equal(await page.getByLabel('Which ticket?').count(), 0, 'only the other ticket is left to transfer');
 
     let { tickets } = await call('GET', `/orders/${orderOf(page)}`);
