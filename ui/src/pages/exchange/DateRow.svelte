@@ -11,10 +11,11 @@
     proposal: Schemas['ExchangeProposal'];
     isCredit: boolean;
     isBusy: boolean;
+    isInSeason: boolean;
     needsSpace: boolean;
     onchoose: () => void;
   };
-  let { proposal, isCredit, isBusy, needsSpace, onchoose }: Props = $props();
+  let { proposal, isCredit, isBusy, isInSeason, needsSpace, onchoose }: Props = $props();
   const { starts_at: start, zone, availability, labels, difference, hold } = $derived(proposal);
 </script>
 
@@ -22,6 +23,7 @@
   <span class="day">{date(start, zone, { day: 'numeric' }).replace(/\D/g, '')}</span>
   <span class="when">
     <strong>{date(start, zone, { weekday: 'long' })}, <Exact text={time(start, zone)} /></strong>
+    {#if isInSeason}<span class="small">{tell('change.in_season')}</span>{/if}
     <span class="small dim">
       {#if isBusy}{say('holding')}
       {:else if availability === 'same_seats'}

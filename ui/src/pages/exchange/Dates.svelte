@@ -131,6 +131,7 @@
             {proposal}
             isCredit={terms.lower_price === 'credit'}
             isBusy={isChosen && holding.busy}
+            isInSeason={booking.seasonDates.has(proposal.showtime)}
             needsSpace={booking.spaces > 0}
             onchoose={() => choose(proposal.showtime, () => Promise.resolve(proposal.hold))}
           />

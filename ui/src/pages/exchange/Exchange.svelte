@@ -18,6 +18,7 @@
   import { orderLink, queryValue, stepLink } from './links';
   import { describe } from './places';
   import Retype from './Retype.svelte';
+  import { otherDates } from './season';
   import { attributesOf, spacesAmong } from './spaces';
   import Target from './Target.svelte';
   import { tell } from './words';
@@ -62,6 +63,7 @@
           terms,
           exchangesMax,
           isLastOfSeason,
+          seasonDates: otherDates(seasons, showtime.id),
           draft,
           finish,
         }

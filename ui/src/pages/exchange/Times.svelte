@@ -62,6 +62,7 @@
             <span class="small">
               {isBooked ? tell('change.time.yours') : busy === slot.id ? say('holding') : leftIn(slot, now())}
             </span>
+            {#if booking.seasonDates.has(slot.id)}<span class="small">{tell('change.in_season')}</span>{/if}
           </button>
         {/snippet}
       </SlotDays>

@@ -16,6 +16,8 @@ export type Booking = {
   exchangesMax: number;
   /** Whether this uses up a season ticket's exchanges. */
   isLastOfSeason: boolean;
+  /** The other performances that these season tickets already have. */
+  seasonDates: Set<string>;
   draft: Draft;
   /** Leads back to the order, at this URL. */
   finish: (order: Schemas['Order'], link: string) => void;
