@@ -39,7 +39,7 @@ async function theatre(demo) {
     name: 'Tuesday Nights',
     showtimes,
     prices: [{ tier: 'stalls', price: euros(4_500) }],
-    exchanges: { until_minutes_before_start: 1_440, max: 2, free: 2 },
+    exchanges: { until_minutes_before_start: 1_440, max: 2, free: 2, any_event: true },
     state: 'on_sale',
   });
   return { event: dates[0].event };
@@ -53,6 +53,7 @@ export const subscribing = (demo) => ({
     await page.goto(`${demo.url}/e/${event}`);
     await link(page, 'Part of Tuesday Nights').click();
     await page.locator('[data-prices]', { hasText: /€60 as single tickets\s*€45\s*Save €15/ }).waitFor();
+    await page.getByText('The saving includes any booking fees').waitFor();
     await checkAllViews(page, 'subscription');
     await link(page, 'Subscriptions').click();
     await link(page, 'Tuesday Nights').waitFor();
@@ -67,6 +68,7 @@ export const subscribing = (demo) => ({
     await page.waitForURL('**/basket');
     await page.reload();
     await page.locator('[data-substitutes]', { hasText: /Different seats on one date\s*Requiem/ }).waitFor();
+    await page.getByText('A subscription has no booking fees.').waitFor();
     await checkAllViews(page, 'subscription-basket');
     await fillIn(page);
     await button(page, 'Pay €90.00').click();
@@ -80,6 +82,9 @@ export const subscribing = (demo) => ({
     await night('Requiem').getByText('Different seating').waitFor();
 
     await link(page, /^Change date: Moth/).click();
+    await page.locator('#change-event').selectOption({ label: 'Seven' });
+    await button(page, /Tuesday, 19:30 Already in your subscription/).waitFor();
+    await page.locator('#change-event').selectOption({ label: 'Moth' });
     await button(page, /Friday, 19:30 Same seats/).click();
     await button(page, 'Change tickets').click();
     await night('Moth')

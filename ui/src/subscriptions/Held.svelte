@@ -25,6 +25,7 @@
     </li>
   {/each}
 </ul>
+<p class="small dim">{tell('season.held.fees')}</p>
 {#if changed.length}
   <div class="note warn small" data-substitutes>
     <strong>{tell('season.held.other', { n: changed.length })}</strong>
@@ -67,6 +68,7 @@
   .seat > :first-child {
     flex: 1 1 8rem;
   }
+  p,
   .note {
     margin: 0;
   }

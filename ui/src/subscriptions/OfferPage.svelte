@@ -108,6 +108,7 @@
           </li>
         {/each}
       </ul>
+      {#if offer.prices.some((price) => savingOf(price).amount)}<p class="small dim">{tell('season.save.fees')}</p>{/if}
       {#if isOpen}<p>{@render choose()}</p>{/if}
     </section>
     <section>

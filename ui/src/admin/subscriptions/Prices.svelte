@@ -77,6 +77,7 @@
       </table>
     </div>
     <footer class="stack">
+      <p class="small dim">{word('subs.saving.hint')}</p>
       {#each form.ownTypes as type (type.id)}
         <div class="above">
           <label class="field">
