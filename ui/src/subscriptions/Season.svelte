@@ -11,7 +11,7 @@
   import Card from './Card.svelte';
   import { whenOf } from './describe';
   import NightRow from './NightRow.svelte';
-  import { allowanceOf, nightsOf } from './nights';
+  import { allowanceOf, countToCome, nightsOf } from './nights';
   import { tell } from './words';
 
   type Order = Schemas['Order'];
@@ -30,6 +30,7 @@
   );
   const minute = $derived(Math.floor(now() / MINUTE_MS) * MINUTE_MS);
   const { coming, past } = $derived(nightsOf(tickets, minute));
+  const toCome = $derived(countToCome(coming));
   const allowance = $derived.by(() => {
     const { exchanges, returns, differs } = allowanceOf(tickets);
     const texts = [];
@@ -81,11 +82,11 @@
     <Card {open} {tickets} {href} now={minute} />
     {#if href}
       <details>
-        <summary>{tell('season.coming.change', { n: coming.length })}</summary>
+        <summary>{toCome ? tell('season.coming.change', { n: toCome }) : tell('season.over')}</summary>
         {@render dates()}
       </details>
     {:else}
-      <h2>{coming.length ? tell('season.coming', { n: coming.length }) : tell('season.over')}</h2>
+      <h2>{toCome ? tell('season.coming', { n: toCome }) : tell('season.over')}</h2>
       {@render dates()}
     {/if}
   </article>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { allowanceOf, nextEvening, nightsOf, type SeasonTicket } from './nights';
+import { allowanceOf, countToCome, nextEvening, nightsOf, type SeasonTicket } from './nights';
 
 const at = (day: number, hour = 19) => `2027-03-${day}T${hour}:00:00Z`;
 const evening = (day: number, status = 'upcoming', more: object = {}) => ({
@@ -33,6 +33,12 @@ test('the clock decides what is past, but a postponed date is still to come and 
     ['s10', 's12'],
     ['s11', 's13'],
   ]);
+});
+
+test('cancelled and resold dates are listed, but not counted as dates to come', () => {
+  const own = ticket([evening(11), evening(12, 'cancelled'), evening(13, 'resold'), evening(14, 'returned')]);
+  const { coming } = nightsOf([own], Date.parse(at(10)));
+  expect([coming.length, countToCome(coming)]).toEqual([4, 2]);
 });
 
 test('the card names the next date that its holder goes to', () => {

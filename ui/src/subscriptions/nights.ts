@@ -26,6 +26,11 @@ export function nightsOf(tickets: SeasonTicket[], now: number): { coming: Night[
   return { coming: nights.filter((night) => !isPast(night)), past: nights.filter(isPast) };
 }
 
+/** A cancelled or resold date stays in the list, where it says what became of it, but is not one to come. */
+export const countToCome = (coming: Night[]): number =>
+  coming.filter(({ evenings }) => evenings.some(({ status }) => !['cancelled', 'refunded', 'resold'].includes(status)))
+    .length;
+
 /** The next date that this season ticket's holder will go to. One that they are at counts, for the interval. */
 export function nextEvening({ evenings }: SeasonTicket, now: number): Evening | undefined {
   const own = evenings.filter((one) => ['upcoming', 'used', 'past'].includes(one.status) && !isOver(one, now));
