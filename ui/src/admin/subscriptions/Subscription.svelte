@@ -48,7 +48,7 @@
   const paid = $derived(
     (tickets ?? [])
       .flatMap(({ state, evenings }) => (state === 'pending' ? [] : evenings))
-      .flatMap((evening) => (['refunded', 'resold'].includes(evening.status) ? [] : evening.paid)),
+      .flatMap((evening) => (['refunded', 'resold', 'cancelled'].includes(evening.status) ? [] : evening.paid)),
   );
   const count = (n: number | undefined) => n?.toLocaleString(locale()) ?? '–';
   const at = (when: string) =>
