@@ -260,7 +260,7 @@ def a_card_shows_the_next_evening(wallet: str) -> None:
     own = demo.staff("GET", f"/api/v1/season-tickets?order={order['id']}")["items"][0]
     path, (first, second, *_) = f"/api/v1/season-tickets/{own['id']}", own["evenings"]
     link = demo.staff("POST", f"{path}/passes", {"wallet": wallet})["url"]
-    phone, name = (Phone("subscriber", link), "") if wallet == "apple" else (None, saved_by(link))
+    phone, name = (Phone("card", link), "") if wallet == "apple" else (None, saved_by(link))
 
     def seen() -> tuple[str, str] | None:
         if phone:
