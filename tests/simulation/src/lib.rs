@@ -14,6 +14,7 @@
 //! - `staff`: blocks, scans, transfers and cancelled showtimes.
 //! - `cashier`: a till, gift vouchers and bank transfers.
 //! - `queue`: the queue for an on-sale.
+//! - `subscribers`: a package that races single sales for its seats.
 //! - `waitlist`: people who wait for released seats.
 //! - `accounts`: sessions and OAuth grants.
 //! - `credentials`: second factors, passkeys and API keys.

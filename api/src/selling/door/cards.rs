@@ -8,8 +8,8 @@ use booking::{State, limits};
 
 use super::NoTicket;
 
-/// The ticket to scan, with the generation to scan it with. Where the card admits nobody, that is a ticket whose verdict
-/// says why.
+/// The ticket to scan, with the generation to scan it with. Where the card admits nobody, that is a ticket whose
+/// verdict says why.
 pub(super) fn resolve(
     state: &State,
     organization: OrganizationId,

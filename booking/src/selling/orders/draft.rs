@@ -115,8 +115,8 @@ impl OrderDraft<'_> {
         }
     }
 
-    /// The description for the provider's page: the titles of events and packages without consecutive repeats, or the organization's
-    /// name for a gift voucher.
+    /// The description for the provider's page: the titles of events and packages without consecutive repeats, or the
+    /// organization's name for a gift voucher.
     fn description(&self, state: &State) -> Box<str> {
         let title = |part: &OrderPart| match state.hold(part.hold).and_then(|hold| hold.package.as_ref()) {
             Some(link) => Some(state.package_name(link.package)),
