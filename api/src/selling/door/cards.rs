@@ -29,6 +29,6 @@ pub(super) fn resolve(
     let here = served.iter().filter_map(|showtime| order.card_ticket_at(id, *showtime));
     let ticket = here.min_by_key(|ticket| !ticket.is_with_subscriber());
     let ticket = ticket.or_else(|| state.next_card_ticket(order, id, state.now_ms())).ok_or(NoTicket("void"))?;
-    // A ticket that was passed on has left its first generation behind.
+    // A transferred ticket is never in generation 0, so scanning it with 0 gives the verdict `replaced`.
     Ok((ticket.id, if ticket.holder.is_none() { ticket.generation } else { 0 }))
 }

@@ -64,7 +64,7 @@ pub struct SeasonTicket {
     pub seat: SeasonSeat,
     pub organization: OrganizationId,
     pub order: OrderId,
-    /// That of the order. It may be a record that has been merged into another.
+    /// Copied from the order. Look it up with `State::customer`, because it may have been merged since.
     pub customer: Option<CustomerId>,
     pub state: SeasonTicketState,
     /// How often the card was replaced. Only the newest admits.

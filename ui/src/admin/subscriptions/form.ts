@@ -1,4 +1,4 @@
-// What is typed into the form for a subscription, and the requests that it becomes.
+// The subscription form: its state, validation and request bodies.
 import type { Schemas } from '../../api/client';
 import { listed } from '../../seats/tiers';
 import { commonest } from '../dates/commonest';
