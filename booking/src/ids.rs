@@ -175,6 +175,8 @@ ids! {
     /// Showtimes that are sold together.
     PackageId = "pkg";
     SeasonTicketId = "stk";
+    /// A party's right to its seats in the next season.
+    RightId = "rgt";
 }
 
 impl OrderId {

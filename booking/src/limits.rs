@@ -161,6 +161,19 @@ pub const PROVIDER_TEXT_CHARS_MAX: usize = 2_000;
 pub const HOLDS_PER_ORDER_MAX: usize = 20;
 /// The same, with each date of a package counted.
 pub const PARTS_PER_SALE_MAX: usize = 240;
+pub const IMPORTED_SUBSCRIBERS_MAX: usize = 100;
+pub const PACKAGE_WAITLIST_MAX: usize = 5_000;
+pub const WISHES_MAX: usize = 5;
+/// The parties in one chain of the swap round.
+pub const SEAT_MOVES_MAX: usize = 2_000;
+pub const OFFER_DAYS_MIN: i64 = 2;
+pub const OFFER_DAYS_MAX: i64 = 90;
+/// How long before its deadline a right gets its reminder.
+pub const RENEWAL_REMINDER_MS: u64 = 7 * DAY_MS;
+/// How long a right stays after the last date of its package, so that the next season can still follow from it.
+pub const RIGHT_KEPT_MS: u64 = 400 * DAY_MS;
+/// Rights times dates that one `Tick` works on.
+pub const RIGHT_DATES_PER_TICK_MAX: usize = 2_600;
 pub const PACKAGES_MAX: usize = 2_000;
 pub const PACKAGE_SHOWTIMES_MAX: usize = 60;
 pub const PACKAGE_PRICES_MAX: usize = 200;

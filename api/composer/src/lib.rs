@@ -29,7 +29,7 @@ mod templates;
 
 use std::sync::Arc;
 
-use booking::ids::{CustomerId, EntryId, HoldId, LinkId, ShowtimeId, TicketId};
+use booking::ids::{CustomerId, EntryId, HoldId, LinkId, RightId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
 use booking::selling::orders::Order;
 use documents::fonts::Fonts;
@@ -59,6 +59,8 @@ pub trait LinkSigner: Send + Sync {
     fn waitlist_token(&self, entry: EntryId) -> String;
     /// The token that confirms the consent which was recorded at this log index.
     fn consent_token(&self, customer: CustomerId, index: u64) -> String;
+    /// The code with which a subscriber answers about their seats.
+    fn right_code(&self, right: RightId) -> String;
     /// The token that unsubscribes an address.
     fn subscription_token(&self, subscription: SubscriptionId) -> String;
     /// The pass with which the owner of an e-mail address joins a showtime's queue.

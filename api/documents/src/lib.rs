@@ -4,6 +4,7 @@
 //! Documents:
 //! - `ticket`: printed tickets and their PDF
 //! - `pass`: wallet passes, and Apple Wallet's signed files
+//! - `renewal`: what subscribers are told about their renewal, and the letter that says it
 //! - `invoice`: invoices and credit notes as PDF and as Factur-X
 //! - `accounting`: the journal, DATEV batches and a month's archive
 //! - `calendar`: iCalendar files
@@ -39,6 +40,7 @@ pub mod pass;
 pub mod pdf_page;
 pub mod qr;
 pub mod receipt;
+pub mod renewal;
 pub mod showtime_view;
 pub mod spreadsheet;
 pub mod ticket;

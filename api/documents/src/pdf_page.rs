@@ -11,6 +11,7 @@ use krilla::paint::{Fill, FillRule};
 use krilla::surface::Surface;
 
 use crate::fonts::FontStack;
+use crate::qr::{QUIET_ZONE, QrMatrix};
 
 /// Red, green and blue.
 pub type Rgb = (u8, u8, u8);
@@ -107,6 +108,17 @@ impl PdfPage<'_, '_> {
             self.surface.set_fill(Some(fill(colour)));
             self.surface.draw_path(&path);
         }
+    }
+
+    /// Draws a QR code with its quiet zone in a square.
+    pub(crate) fn qr_code(&mut self, code: &QrMatrix, (left, top): (f32, f32), side: f32) {
+        #[expect(clippy::cast_precision_loss, reason = "squares of a QR code: 177 at most")]
+        let at = |modules: usize| modules as f32;
+        let unit = side / at(code.side + 2 * QUIET_ZONE);
+        let (x, y) = (left + unit * at(QUIET_ZONE), top + unit * at(QUIET_ZONE));
+        let runs = code.runs();
+        let dark = runs.map(|(column, row, width)| (x + unit * at(column), y + unit * at(row), unit * at(width), unit));
+        self.rectangles(dark, (0, 0, 0));
     }
 
     /// Draws one line at the given baseline. `full_text` is the paragraph that the line was wrapped from, and decides

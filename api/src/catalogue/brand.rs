@@ -3,11 +3,14 @@
 
 use std::collections::BTreeMap;
 
+use std::sync::Arc;
+
 use axum::extract::State as AxumState;
 use booking::command::UpdateOrganization;
 use booking::identity::brand::{Brand, Link, Seller, Texts, Translations};
 use booking::identity::organizations::Organization;
 use booking::ids::OrganizationId;
+use booking::selling::packages::{Package, PackageState};
 use booking::{Added, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -151,6 +154,9 @@ pub(crate) struct BrandJson {
     /// Whether a package is on sale or soon will be. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     sells_packages: Option<bool>,
+    /// Whether it has a continuing package, for which the pages must always show a way to cancel. Read only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sells_continuing: Option<bool>,
     /// The wallets that the organization's tickets can be added to. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     wallets: Option<Vec<PlatformJson>>,
@@ -216,6 +222,9 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
     let variant = sells_gifts.map(|_| format!("{}g", variant.as_deref().unwrap_or_default())).or(variant);
     let sells_packages = state.packages_of(id).any(|one| is_offered(state, one, app.now_ms())).then_some(true);
     let variant = sells_packages.map(|_| format!("{}p", variant.as_deref().unwrap_or_default())).or(variant);
+    let is_continuing = |one: &Arc<Package>| one.details.is_continuing && one.details.state != PackageState::Draft;
+    let sells_continuing = state.packages_of(id).any(is_continuing).then_some(true);
+    let variant = sells_continuing.map(|_| format!("{}c", variant.as_deref().unwrap_or_default())).or(variant);
     let wallets = Some(wallets::offered_platforms(app, state, id)).filter(|offered| !offered.is_empty());
     let variant = wallets
         .iter()
@@ -224,7 +233,7 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
     let [logo, poster, icon] =
         [logo, poster, &**icon].map(|image| image.as_ref().map(|picture| EventImageBody::with_details(picture, state)));
     let body = BrandBody { logo, poster, icon, ..BrandBody::new(organization) };
-    let json = BrandJson { id, body, sells_gifts, sells_packages, wallets };
+    let json = BrandJson { id, body, sells_gifts, sells_packages, sells_continuing, wallets };
     Some(ApiResponse::ok(&json).map(|response| match variant {
         Some(variant) => response.variant(organization.version, &variant),
         None => response.version(organization.version),

@@ -19,7 +19,7 @@ use crate::http::problem::Problem;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::LargeWriteRequest;
 
-const PREVIEWED_MAX: usize = 20_000;
+pub(crate) const PREVIEWED_MAX: usize = 20_000;
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -53,7 +53,7 @@ enum OutcomeJson {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = CustomerImportRow)]
-struct RowJson {
+pub(crate) struct RowJson {
     outcome: OutcomeJson,
     /// Absent in a preview.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -68,12 +68,12 @@ struct RowJson {
 }
 
 impl RowJson {
-    fn refused(problem: &Problem) -> Self {
+    pub(crate) fn refused(problem: &Problem) -> Self {
         let reason = ["reason", "pointer"].into_iter().find_map(|name| Some(problem.field(name)?.as_str()?.to_owned()));
         Self { outcome: OutcomeJson::Refused, customer: None, detail: Some(problem.message().to_owned()), reason }
     }
 
-    fn new(outcome: &RowOutcome, is_preview: bool) -> Self {
+    pub(crate) fn new(outcome: &RowOutcome, is_preview: bool) -> Self {
         let (outcome, id) = match outcome {
             RowOutcome::Created(id) => (OutcomeJson::Created, id),
             RowOutcome::Completed(id) => (OutcomeJson::Completed, id),

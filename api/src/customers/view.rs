@@ -76,7 +76,7 @@ impl DetailsJson {
     }
 
     /// A name or an address that is unchanged is not checked again, because those of old orders may not pass.
-    pub(super) fn into_details(self, before: &CustomerDetails) -> Result<CustomerDetails, Problem> {
+    pub(crate) fn into_details(self, before: &CustomerDetails) -> Result<CustomerDetails, Problem> {
         let lines = |text: &str| text.lines().map(tidy).collect::<Vec<_>>().join("\n").trim().into();
         let emails = self.emails.iter().enumerate().map(|(nth, typed)| {
             if before.has_email(typed) {

@@ -147,6 +147,20 @@ pub(super) const PARTS: &[Part] = &[
         write: sales::season_tickets,
     },
     Part {
+        name: "renewals.json",
+        about: "The deadlines of each renewal, and how far it has got.",
+        kinds: &["Renewal"],
+        steps: |_| 1,
+        write: sales::renewals,
+    },
+    Part {
+        name: "seat-rights.json",
+        about: "Who can renew which seats, what they have answered, and who waits for a subscription.",
+        kinds: &["SeatRight"],
+        steps: |_| 1,
+        write: sales::seat_rights,
+    },
+    Part {
         name: "reservations.json",
         about: "Reservations that have not been collected.",
         kinds: &["Reservation"],

@@ -18,6 +18,7 @@ use crate::selling::door::history::scan_json;
 use crate::selling::orders::csv;
 use crate::selling::orders::view::{OrderViewer, view_in};
 use crate::selling::packages::season_tickets::Loaded;
+use crate::selling::renewal::{self, view::RightViews};
 use crate::selling::reservations::ReservationView;
 use crate::selling::tickets::{sign, signing_key};
 
@@ -180,6 +181,21 @@ pub(super) fn reservations(source: &Source, output: &mut Output, name: &str) -> 
 pub(super) fn lost_sales(source: &Source, output: &mut Output, name: &str) -> Written {
     let own = source.state.lost_sales().filter(|sale| sale.organization == source.organization);
     output.items(name, own.filter_map(|sale| lost_sales::view(&source.state, sale)))
+}
+
+pub(super) fn renewals(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.packages_of(source.organization).filter(|one| source.state.renewal(one.id).is_some());
+    output.items(name, own.map(|package| renewal::summary::view(&source.state, package, source.now_ms)))
+}
+
+pub(super) fn seat_rights(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.packages_of(source.organization).flat_map(|package| source.state.rights_in(package.id));
+    output.list(name, |output| {
+        source.each(own, |state, right| match RightViews::new(state, right.package, source.now_ms) {
+            Some(views) => output.item(&views.for_staff(right)),
+            None => Ok(()),
+        })
+    })
 }
 
 pub(super) fn season_tickets(source: &Source, output: &mut Output, name: &str) -> Written {

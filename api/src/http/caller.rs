@@ -1,5 +1,5 @@
 //! Authentication: identifies the caller from the request headers as an API key, an OAuth client, a signed-in user, the
-//! bearer of hold, ticket or waitlist tokens, or anonymous. Permissions are looked up in this node's state on every
+//! bearer of a token or a seat right's code, or anonymous. Permissions are looked up in this node's state on every
 //! request, so a removed member or an ended session loses access at once.
 
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use booking::command::Actor;
 use booking::identity::accounts::{OPERATOR_SCOPES, Role, User};
 use booking::identity::api_keys::{ApiKey, Scope};
 use booking::identity::openid::Permission;
-use booking::ids::{ClientId, EntryId, GrantId, HoldId, OrganizationId, SessionId, TicketId};
+use booking::ids::{ClientId, EntryId, GrantId, HoldId, OrganizationId, RightId, SessionId, TicketId};
 use booking::limits::TRANSFERS_PER_TICKET_MAX;
 use booking::selling::orders::{Order, Ticket};
 
@@ -19,6 +19,7 @@ use crate::app::App;
 use crate::http::cookies;
 use crate::http::problem::{Kind, Problem};
 use crate::http::request_context::RequestContext;
+use crate::http::tokens::right_code::RightCode;
 use crate::http::tokens::{HoldToken, TicketToken, secret_hash};
 
 /// The maximum number of hold tokens in a request, which equals the number of holds that one order can combine.
@@ -44,6 +45,8 @@ pub(crate) struct Caller {
     ticket_tokens: Vec<TicketToken>,
     /// The waitlist entry whose token was presented, and whether that is the token sent by e-mail.
     waitlist_entry: Option<(EntryId, bool)>,
+    /// The seat right whose code was presented.
+    seat_right: Option<RightId>,
 }
 
 /// The organization that the caller acts for, and the caller's scopes in it.
@@ -112,6 +115,8 @@ impl Caller {
                 caller
                     .ticket_tokens
                     .push(app.tokens.parse_ticket_token(token).ok_or_else(|| Kind::TokenInvalid.problem())?);
+            } else if let Some(code) = token.strip_prefix("urt_") {
+                caller.seat_right = Some(find_right(app, code).await?);
             } else if token.starts_with("uwt_") {
                 caller.waitlist_entry =
                     Some(app.tokens.verify_entry(token).ok_or_else(|| Kind::TokenInvalid.problem())?);
@@ -247,7 +252,8 @@ impl Caller {
     /// Whether the request has no credentials at all.
     pub(crate) fn is_anonymous(&self) -> bool {
         let has_identity = self.staff.is_some() || self.signed_in.is_some() || self.is_oauth_client;
-        !has_identity && self.hold_tokens.is_empty() && self.ticket_tokens.is_empty() && self.waitlist_entry.is_none()
+        let has_link = self.waitlist_entry.is_some() || self.seat_right.is_some();
+        !has_identity && !has_link && self.hold_tokens.is_empty() && self.ticket_tokens.is_empty()
     }
 
     /// Fails unless the caller has one of these scopes, either in an organization or as an operator.
@@ -365,6 +371,10 @@ impl Caller {
         self.waitlist_entry.filter(|(entry, _)| *entry == id).map(|(_, mailed)| mailed)
     }
 
+    pub(crate) const fn seat_right(&self) -> Option<RightId> {
+        self.seat_right
+    }
+
     /// Whether the signed-in user is the order's buyer: the order was placed with their account or with their verified
     /// e-mail address.
     pub(crate) fn is_buyer_of(&self, order: &Order) -> bool {
@@ -390,6 +400,14 @@ impl Caller {
     pub(crate) fn ticket_generation(&self, app: &App, order: &Order, id: TicketId) -> Option<u16> {
         (1..=TRANSFERS_PER_TICKET_MAX).rev().find(|generation| self.has_ticket_token(app, order, id, *generation))
     }
+}
+
+async fn find_right(app: &App, typed: &str) -> Result<RightId, Problem> {
+    let wrong = || Kind::TokenInvalid.detail("no subscription has this code");
+    let code = RightCode::parse(typed).ok_or_else(wrong)?;
+    let is_meant = |id: &RightId| app.tokens.is_genuine(&code.to_string(), |keys| keys.right(*id).to_string());
+    let lookup = |state: &State| state.rights_within(code.candidates()).map(|right| right.id).find(is_meant);
+    app.find(lookup).await?.ok_or_else(wrong)
 }
 
 /// Whether the headers contain any credentials for [`Caller::from_headers`] to check. If not, the caller is anonymous.

@@ -453,6 +453,7 @@ fn resource_name(resource: Resource) -> &'static str {
         Resource::ApiKey => "API key",
         Resource::Package => "package",
         Resource::SeasonTicket => "season ticket",
+        Resource::SeatRight => "seat right",
         Resource::Venue => "venue",
         Resource::Plan => "seating plan",
         Resource::Event => "event",

@@ -180,6 +180,7 @@ from_path!(
     booking::ids::WebhookId,
     booking::ids::PackageId,
     booking::ids::SeasonTicketId,
+    booking::ids::RightId,
     u32,
     u64,
     String

@@ -1,6 +1,6 @@
 //! Implements the `composer` crate's `LinkSigner`, through which that crate gets the tokens for the links in messages.
 
-use booking::ids::{CustomerId, EntryId, HoldId, LinkId, ShowtimeId, TicketId};
+use booking::ids::{CustomerId, EntryId, HoldId, LinkId, RightId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
 use booking::selling::orders::Order;
 use composer::LinkSigner;
@@ -33,6 +33,10 @@ impl LinkSigner for Tokens {
 
     fn consent_token(&self, customer: CustomerId, index: u64) -> String {
         self.consent(customer, index)
+    }
+
+    fn right_code(&self, right: RightId) -> String {
+        self.right(right).to_string()
     }
 
     fn subscription_token(&self, subscription: SubscriptionId) -> String {

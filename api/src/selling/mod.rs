@@ -1,6 +1,6 @@
 //! Selling tickets and admitting their holders: availability and the live feed, queues, holds, reservations, promo
-//! codes, orders, packages, waitlists, tickets, wallet passes and scans. Also the widget, and orders imported from
-//! other systems.
+//! codes, orders, packages and their renewal, waitlists, tickets, wallet passes and scans. Also the widget, and orders
+//! imported from other systems.
 
 pub(crate) mod availability;
 pub(crate) mod door;
@@ -13,6 +13,7 @@ pub(crate) mod packages;
 pub(crate) mod promo_codes;
 pub(crate) mod promoter;
 pub(crate) mod queues;
+pub(crate) mod renewal;
 pub(crate) mod reservations;
 pub(crate) mod seats;
 pub(crate) mod tickets;

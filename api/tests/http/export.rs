@@ -215,11 +215,16 @@ async fn the_page_of_a_running_payment_is_left_out() {
 }
 
 #[tokio::test]
-async fn it_has_packages_and_season_tickets_without_their_cards() {
+async fn it_has_packages_season_tickets_and_rights_without_their_codes() {
     let node = Node::start().await;
     let season = crate::selling::packages::Season::create(&node, &Fixture::build(&node).await).await;
     let (_, own) = season.sell(&node, &["1-1"]).await;
+    let row = json!({"details": {"name": "Ben", "emails": ["ben@example.org"]}, "place": "1-2"});
+    let path = format!("/api/v1/packages/{}/subscriber-imports", season.package);
+    node.staff("POST", &path, &json!({"subscribers": [row], "more": true})).await.expect(200);
     let files = unzip(node.staff("GET", &path_of(&organization(&node).await), &Value::Null).await.body);
+    let (renewal, right) = (&json(&files, "renewals.json")[0], &json(&files, "seat-rights.json")[0]);
+    assert_eq!(json!([renewal["counts"]["draft"]["seats"], right["name"], right["code"]]), json!([1, "Ben", null]));
     assert_eq!(json(&files, "subscriptions.json")[0]["name"], "Mondays");
     let exported = &json(&files, "season-tickets.json")[0];
     assert_eq!((&exported["id"], &exported["evenings"]), (&own["id"], &own["evenings"]));

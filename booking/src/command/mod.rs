@@ -86,9 +86,14 @@ pub use payloads::orders::{
 pub use payloads::organizations::{
     CreateApiKey, CreateOrganization, RevokeApiKey, RotateTicketKey, SetSites, UpdateOrganization,
 };
-pub use payloads::packages::{CreatePackage, DeletePackage, HoldPackage, ReplaceCard, SetSeasonTicket, UpdatePackage};
+pub use payloads::packages::{
+    CancelSubscription, CreatePackage, DeletePackage, HoldPackage, ReplaceCard, SetSeasonTicket, UpdatePackage,
+};
 pub use payloads::privacy::{EraseBuyer, SetRetention};
 pub use payloads::queues::{AskQueueLink, JoinQueue, Joiner, MoveQueue, SetQueue};
+pub use payloads::renewal::{
+    AnswerRight, ChangeRenewal, HoldRight, ImportSubscribers, MoveRights, RenewalChange, WaitForPackage,
+};
 pub use payloads::time::SetTime;
 pub use payloads::vouchers::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 pub use payloads::waitlist::{

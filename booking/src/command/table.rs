@@ -58,6 +58,7 @@ use crate::rules_version::{
 use crate::selling::door::{self, Scanned};
 use crate::selling::holds::{self, Hold};
 use crate::selling::orders::{self, Order};
+use crate::selling::packages::renewal::Answer;
 use crate::selling::packages::{self, Package};
 use crate::selling::promo_codes::{self, Voucher};
 use crate::selling::queues::{self, JoinOutcome};
@@ -1338,5 +1339,50 @@ commands! {
         since: PACKAGES, priority: InProgress, weight: 1,
         audit: entry(c.organization?, A::TransferUndone, c.ticket),
         lost: Repeated(T::TicketCodes),
+    }
+    /// Rolls a package over, opens its renewal, or ends its swap round.
+    193 ChangeRenewal(Box<ChangeRenewal>) -> () {
+        rule: packages::renewal::change(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::RenewalChanged, c.package).named(state.package_name(c.package)),
+        lost: Counted(T::Programme),
+    }
+    194 ImportSubscribers(Box<ImportSubscribers>) -> Box<[RowOutcome]> {
+        rule: packages::renewal::importing::import(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::SubscribersImported, c.package).named(state.package_name(c.package)),
+        lost: Counted(T::Programme),
+    }
+    /// Holds a right's places for the checkout.
+    195 HoldRight(Box<HoldRight>) -> Arc<Hold> {
+        rule: packages::renewal::keeping::hold(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: 64,
+        audit: None,
+        lost: Harmless,
+    }
+    196 AnswerRight(Box<AnswerRight>) -> () {
+        rule: packages::renewal::answers::answer(state, cx, actor, c)?,
+        since: PACKAGES, priority: InProgress, weight: 64,
+        audit: entry(c.organization?, A::RightAnswered, c.right),
+        lost: if c.answer == Answer::Continue { Offered } else { Repeated(T::OrderDetails) },
+    }
+    /// Gives rights their seats anew, all or none: one chain of the swap round, or an offer by staff.
+    197 MoveRights(Box<MoveRights>) -> () {
+        rule: packages::renewal::moving::move_rights(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::RightsMoved, c.package).named(state.package_name(c.package)),
+        lost: Counted(T::OrderDetails),
+    }
+    198 WaitForPackage(Box<WaitForPackage>) -> () {
+        rule: packages::renewal::waitlist::join(state, cx, c)?,
+        since: PACKAGES, priority: New, weight: 4,
+        audit: entry(c.organization, A::PackageWaitlistJoined, c.package).named(state.package_name(c.package)),
+        lost: Counted(T::OrderDetails),
+    }
+    199 CancelSubscription(Box<CancelSubscription>) -> () {
+        rule: packages::cancelling::cancel(state, cx, actor, c)?,
+        since: PACKAGES, priority: InProgress, weight: 64,
+        audit: entry(c.organization?, A::SubscriptionCancelled, c.season_ticket),
+        lost: Repeated(T::OrderDetails),
     }
 }

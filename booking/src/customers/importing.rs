@@ -43,23 +43,32 @@ fn is_news(state: &State, id: CustomerId, answer: &ConsentAnswer) -> bool {
     }
 }
 
-fn import_row(
+/// A corrected file may add the e-mail address. A customer who has another one may be a stranger who typed the name.
+pub(crate) fn known_customer<'s>(
+    state: &'s State,
+    organization: OrganizationId,
+    details: &CustomerDetails,
+) -> Option<&'s std::sync::Arc<super::Customer>> {
+    state.recognise(organization, details).or_else(|| {
+        let mut namesakes = state.customers_by_contact(organization, details).into_iter();
+        namesakes.find(|found| found.details.emails.is_empty() && state.follows(rules_version::CONTACT_MATCHING))
+    })
+}
+
+/// Creates or completes the customer that a row describes.
+pub(crate) fn complete(
     state: &mut State,
     cx: &mut Context,
     organization: OrganizationId,
     row: &ImportedCustomer,
-) -> Result<RowOutcome, Rejection> {
+) -> Result<(CustomerId, RowOutcome), Rejection> {
     row.details.check()?;
     text::count("consents", row.consents.len(), 0, Channel::ALL.len())?;
     row.consents.iter().try_for_each(ConsentAnswer::check)?;
     if *row.is_partial == Some(true) || row.details.keys().next().is_none() {
         return Err(Violation::CustomerWithoutContact.into());
     }
-    // A corrected file may add the e-mail address. A customer who has another one may be a stranger who typed the name.
-    let known = state.recognise(organization, &row.details).or_else(|| {
-        let mut namesakes = state.customers_by_contact(organization, &row.details).into_iter();
-        namesakes.find(|found| found.details.emails.is_empty() && state.follows(rules_version::CONTACT_MATCHING))
-    });
+    let known = known_customer(state, organization, &row.details);
     let known = known.map(|known| (known.id, known.details.clone()));
     let (known, mut details) = known.map_or_else(Default::default, |(id, details)| (Some(id), details));
     let mut is_changed = details.absorb(&row.details) != CustomerDetails::default();
@@ -75,11 +84,14 @@ fn import_row(
             is_changed = true;
         }
     }
-    Ok(match known {
-        None => RowOutcome::Created(id),
-        Some(_) if is_changed => RowOutcome::Completed(id),
-        Some(_) => RowOutcome::Unchanged(id),
-    })
+    Ok((
+        id,
+        match known {
+            None => RowOutcome::Created(id),
+            Some(_) if is_changed => RowOutcome::Completed(id),
+            Some(_) => RowOutcome::Unchanged(id),
+        },
+    ))
 }
 
 /// Gives a row's refusals to every customer that it describes, even if the row itself was refused. They are then kept
@@ -117,7 +129,7 @@ fn spread_refusals(
 pub(crate) fn import(state: &mut State, cx: &mut Context, c: &ImportCustomers) -> Result<Box<[RowOutcome]>, Rejection> {
     text::count("customers", c.rows.len(), 0, limits::IMPORTED_CUSTOMERS_MAX)?;
     let import = |row| {
-        let outcome = import_row(state, cx, c.organization, row);
+        let outcome = complete(state, cx, c.organization, row).map(|(_, outcome)| outcome);
         spread_refusals(state, cx, c.organization, row, outcome.is_err());
         outcome.unwrap_or_else(RowOutcome::Refused)
     };

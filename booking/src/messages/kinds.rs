@@ -11,10 +11,11 @@ use crate::finance::bank_transfers::{IbanChange, transfers};
 use crate::finance::books::schedule::ScheduledReport;
 use crate::finance::gift_vouchers::withdrawal::WithdrawalMessage;
 use crate::identity::accounts::LinkPurpose;
-use crate::ids::{EntryId, LinkId, OrderId, OrganizationId, RefundId, ShowtimeId, TicketId};
+use crate::ids::{EntryId, LinkId, OrderId, OrganizationId, RefundId, SeasonTicketId, ShowtimeId, TicketId};
 use crate::messages::contacts::{Channel, ContactId};
 use crate::messages::mailings::MailingItem;
 use crate::selling::orders::Order;
+use crate::selling::packages::renewal::RightMessage;
 use crate::selling::reservations;
 use crate::selling::waitlist::WaitlistMessageKind;
 use crate::state::State;
@@ -89,6 +90,8 @@ pub enum MessageKind {
     Resale(OrderId),
     /// A dispute was decided, which has changed where this refund goes.
     DisputeDecided(OrderId, RefundId),
+    SeatRight(Box<RightMessage>),
+    SubscriptionCancelled(OrderId, SeasonTicketId),
 }
 
 #[derive(Clone, Copy)]
@@ -176,6 +179,8 @@ impl MessageKind {
             Self::Reservation(m) => row("reservation", Showtime(m.showtime), None, &[]),
             Self::TemplateTest(id, _) => row("trial", Organization(id.organization), id.occasion, &[]),
             Self::SettingChanged(m) => row("account", Organization(m.organization), None, &[Staff]),
+            Self::SubscriptionCancelled(order, _) => row("renewal", Buyer(*order), None, &[]),
+            Self::SeatRight(m) => row("renewal", Organization(m.organization), None, &[Bulk]),
             Self::ConfirmConsent(m) => row("consent", Organization(m.organization), None, &[]),
             Self::Report(m) => row("report", Organization(m.organization), None, &[Staff]),
             Self::IbanChanged(m) => row("account", Organization(m.organization), None, &[Staff]),

@@ -121,6 +121,7 @@ pub struct State {
     pub(crate) reservations: reservations::Reservations,
     pub(crate) orders: orders::Orders,
     pub(crate) packages: packages::Packages,
+    pub(crate) renewals: packages::renewal::Renewals,
     pub(crate) customers: customers::Customers,
     pub(crate) vouchers: promo_codes::Vouchers,
     pub(crate) imports: imports::Imports,

@@ -8,6 +8,7 @@ use crate::finance::refunds;
 use crate::identity::privacy;
 use crate::messages::sale_alerts;
 use crate::selling::orders::booking_reference;
+use crate::selling::packages::renewal;
 use crate::selling::{holds, queues, reservations, wallets};
 use crate::store::record::RecordKey;
 use crate::time;
@@ -61,6 +62,7 @@ impl State {
             .chain(example::removal::next_ms(self))
             .chain(reservations::next_due_ms(self))
             .chain(wallets::next_due_ms(self))
+            .chain(renewal::tick::next_ms(self))
             .chain(schedule::next_ms(self))
             .chain(reminders::next_ms(self))
             .chain(crate::catalogue::changes::pending::next_ms(self))

@@ -16,8 +16,8 @@ use crate::finance::{bank_transfers, books, lost_sales, merchants, tasks};
 use crate::identity::{accounts, api_keys, audit, openid, organizations, privacy};
 use crate::ids::{
     BlockId, ChangeEventId, ClientId, CreditId, CustomerId, EntryId, EventId, GiftId, GrantId, HoldId, ImageId, KeyId,
-    LinkId, MailingId, MessageId, OrderId, OrganizationId, PackageId, PlanId, SeasonTicketId, SessionId, ShowtimeId,
-    SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId, WebhookId,
+    LinkId, MailingId, MessageId, OrderId, OrganizationId, PackageId, PlanId, RightId, SeasonTicketId, SessionId,
+    ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId, WebhookId,
 };
 use crate::integrations::{change_feed, webhooks};
 use crate::messages::{self, contacts, mailings, sale_alerts};
@@ -311,4 +311,6 @@ records! {
     KeptRefusals(organization: OrganizationId, key: u128) => customers: customers::refusals::KeptRefusals,
     Package(id: PackageId) => packages: packages::Package,
     SeasonTicket(id: SeasonTicketId) => packages: packages::SeasonTicket,
+    Renewal(id: PackageId) => renewals: packages::renewal::Renewal,
+    SeatRight(id: RightId) => renewals: packages::renewal::SeatRight,
 }

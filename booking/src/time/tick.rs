@@ -11,7 +11,7 @@ use crate::identity::privacy;
 use crate::messages::{self, mailings, sale_alerts};
 use crate::selling::orders::booking_reference;
 use crate::selling::waitlist::{inviting, joining};
-use crate::selling::{holds, queues, reservations, wallets};
+use crate::selling::{holds, packages, queues, reservations, wallets};
 use crate::state::{Context, State};
 use crate::{customers, time};
 
@@ -36,6 +36,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
         example::removal::tick(state, cx);
         reservations::tick(state, cx);
         wallets::tick(state, cx);
+        packages::renewal::tick::run(state, cx);
         order_postings::continue_backfill(state, cx);
         booking_reference::tick(state, cx);
         customers::linking::tick(state, cx);
@@ -53,6 +54,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
             || pending::next_ms(state).is_some_and(|due_ms| due_ms <= cx.now_ms)
             || state.is_linking_customers()
             || set_offs::is_due(state)
+            || packages::renewal::tick::next_ms(state).is_some_and(|due_ms| due_ms <= cx.now_ms)
             || queues::purging::is_due(state)
             || time::repair::is_due(state);
         return Ticked { more };

@@ -392,5 +392,6 @@ pub(crate) fn package_details(showtimes: Vec<ShowtimeId>) -> PackageDetails {
         on_sale_until_ms: None,
         exchanges: None,
         allows_resale: true,
+        is_continuing: false,
     }
 }

@@ -72,6 +72,7 @@ impl SubscriberClient {
             on_sale_until_ms: None,
             exchanges: None,
             allows_resale: true,
+            is_continuing: false,
         };
         self.submit(Command::CreatePackage(CreatePackage { id: PACKAGE, organization: SHOP, details }.into())).await
     }

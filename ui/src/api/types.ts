@@ -3756,6 +3756,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/packages/{package}/letters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Print renewal letters
+         * @description One page for each open right without an e-mail address, in the subscriber's language, with their address and their code. The most senior first.
+         */
+        get: operations["get_packages_package_letters"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/{package}/renewal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a package's renewal
+         * @description A package without one is in the phase `preparing`.
+         */
+        get: operations["get_packages_package_renewal"];
+        /**
+         * Open a renewal, or change its deadlines
+         * @description The first time, every subscriber with an e-mail address is invited, which cannot be undone. The package must not be a draft; its `on_sale_from` keeps new subscribers out.
+         */
+        put: operations["put_packages_package_renewal"];
+        post?: never;
+        /**
+         * Discard a renewal
+         * @description Removes all its rights and frees their seats. Only before it has been opened.
+         */
+        delete: operations["delete_packages_package_renewal"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/{package}/rollover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Roll subscribers over into a package
+         * @description Each party of the package `from` gets a seat right in this one, and its seats are kept from other sales. So do those who paused, and the waitlist is carried over. Nobody is told until the renewal is open. Repeating it adds only those who are missing, and tries again for the impossible.
+         */
+        post: operations["post_packages_package_rollover"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/packages/{package}/seats": {
         parameters: {
             query?: never;
@@ -3770,6 +3838,66 @@ export interface paths {
         get: operations["get_packages_package_seats"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/{package}/subscriber-imports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import subscribers
+         * @description Gives subscribers from another system their seat rights in the package of the coming season. Customers are recognised as in their own import. A refused row does not stop the others, and a file can be imported twice.
+         */
+        post: operations["post_packages_package_subscriber-imports"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/{package}/swaps": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Run the swap round
+         * @description Follows chains and rings by seniority. A party moves only to seats that it has asked for, and stays together. A preview works at any time. Applying needs `answer_by` to be over, ends the swap round, and asks everybody who wanted to move to confirm their seats.
+         */
+        post: operations["post_packages_package_swaps"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/{package}/waitlist": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Put a customer on a package's waitlist
+         * @description They get a seat right in the state `waiting`. After the swap round, it is offered seats that others have given up, and until then it follows each rollover.
+         */
+        post: operations["post_packages_package_waitlist"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4218,6 +4346,26 @@ export interface paths {
         patch: operations["patch_season-tickets_season_ticket"];
         trace?: never;
     };
+    "/api/v1/season-tickets/{season_ticket}/cancellation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel a continuing subscription
+         * @description For all seats that were bought together, by the buyer or by staff with the scope `sell`. It also ends their undecided right in the next season. Evenings that were used or transferred are not refunded.
+         */
+        post: operations["post_season-tickets_season_ticket_cancellation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/season-tickets/{season_ticket}/card": {
         parameters: {
             query?: never;
@@ -4252,6 +4400,106 @@ export interface paths {
          * @description As for a ticket. The pass shows the next evening.
          */
         post: operations["post_season-tickets_season_ticket_passes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/seat-rights": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List seat rights
+         * @description With a right's code as `Authorization: Bearer urt_CODE`, that right. Staff name a `package` or a `customer`, and get the most senior first.
+         */
+        get: operations["get_seat-rights"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/seat-rights/{right}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a seat right
+         * @description With its code, or as staff.
+         */
+        get: operations["get_seat-rights_right"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/seat-rights/{right}/answer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Answer about a seat right
+         * @description With its code, or as staff with the scope `sell`. The right's `can` says what is possible.
+         */
+        post: operations["post_seat-rights_right_answer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/seat-rights/{right}/holds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Hold a right's seats
+         * @description To keep the seats, order this hold like that of any package. The package's sale need not be open. While the hold lasts, asking again returns it. If nobody pays, the seats go back to the right.
+         */
+        post: operations["post_seat-rights_right_holds"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/seat-rights/{right}/offer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Offer a subscriber seats
+         * @description Brings back a right that has lapsed or was given up, while its seats are free, or gives any undecided right other seats. Once the renewal is open, the subscriber is asked anew.
+         */
+        post: operations["post_seat-rights_right_offer"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7276,6 +7524,8 @@ export interface components {
          * @enum {string}
          */
         CancellationRefunds: "later" | "full" | "without_fees";
+        /** @enum {string} */
+        CancellationTime: "now" | "season_end";
         CapacityBody: {
             /** @description The new number of places in each of these areas. */
             areas: components["schemas"]["AreaBody"][];
@@ -7965,7 +8215,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -8708,6 +8958,10 @@ export interface components {
             /** @description The token from the link: `usl_…`. */
             token: string;
         };
+        FollowedPackage: {
+            id: string;
+            name: string;
+        };
         FoundEvent: {
             category: string;
             /**
@@ -9234,6 +9488,21 @@ export interface components {
         ImportedSent: {
             /** Format: int32 */
             sent: number;
+        };
+        /** @description One seat. The rows of one customer make a party. */
+        ImportedSubscriber: {
+            details: components["schemas"]["CustomerDetails"];
+            /** @description A BCP 47 language tag. */
+            language?: string | null;
+            /** @description The seat's ID or full label, or the name of an area. */
+            place?: string;
+            row?: string;
+            seat?: string;
+            section?: string;
+            /** @description Since when they have subscribed: `2009`, `2009/10` or `2009-09-01`. By default today. */
+            since?: string;
+            /** @description Its name or ID. By default the tier's usual type. */
+            ticket_type?: string;
         };
         /** @description Buyers of imported orders. */
         Imports: {
@@ -10096,6 +10365,8 @@ export interface components {
             scopes?: components["schemas"]["Scope"][];
         };
         NewPackage: {
+            /** @description Whether it is renewed on invoice each season until the subscriber cancels. Invoices must be set up. */
+            continuing?: boolean;
             description?: string;
             exchanges?: components["schemas"]["ExchangeRule"] | null;
             name: string;
@@ -10121,6 +10392,22 @@ export interface components {
             /** @description The ID of a price tier of the showtimes. */
             tier: string;
         };
+        NewPackageWaitlistEntry: {
+            /**
+             * Format: int32
+             * @description How many of them must be wheelchair spaces.
+             */
+            accessible?: number;
+            customer: string;
+            /** @description A BCP 47 language tag. */
+            language?: string | null;
+            /**
+             * Format: int32
+             * @description The number of seats side by side.
+             */
+            quantity: number;
+            tier?: string | null;
+        };
         NewPass: {
             wallet: components["schemas"]["WalletName"];
         };
@@ -10132,6 +10419,30 @@ export interface components {
             name: string;
             /** @description The account's password. */
             password: string;
+        };
+        NewSubscriptionCancellation: {
+            /** @description `now` refunds the remaining dates; `season_end` keeps this season's tickets. */
+            at: components["schemas"]["CancellationTime"];
+            preview?: boolean;
+        };
+        NewSwapRound: {
+            /** @description The `plan` of a preview. If the result is another one by now, nothing is applied. */
+            plan?: string | null;
+            preview?: boolean;
+        };
+        /** @description Either `places`, or a `tier`, a `section` or both. */
+        NewWish: {
+            /** @description The IDs of seats side by side, one for each member of the party. They may be anybody's. */
+            places?: string[] | null;
+            section?: string | null;
+            tier?: string | null;
+        };
+        NextSeatRight: {
+            answer_by?: components["schemas"]["Time"] | null;
+            code: string;
+            package_name: string;
+            right: string;
+            state: components["schemas"]["SeatRightState"];
         };
         NodeClock: {
             node: string;
@@ -10519,6 +10830,7 @@ export interface components {
             records: components["schemas"]["OwnCustomerRecord"][];
         };
         Package: {
+            continuing: boolean;
             dates: components["schemas"]["PackageDate"][];
             description: string;
             exchanges?: components["schemas"]["ExchangeRule"] | null;
@@ -10533,6 +10845,7 @@ export interface components {
             prices: components["schemas"]["PackagePrice"][];
             /** @description Staff only: why it cannot be sold, even if its `state` is `on_sale`. */
             problem?: string | null;
+            renewal_phase?: components["schemas"]["RenewalPhase"] | null;
             resale: boolean;
             /** @description Whether buyers can hold it now. */
             sale: components["schemas"]["PackageSale"];
@@ -10733,6 +11046,10 @@ export interface components {
         };
         Page_SeasonTicket: {
             items: components["schemas"]["SeasonTicket"][];
+            next_cursor?: string | null;
+        };
+        Page_SeatRight: {
+            items: components["schemas"]["SeatRight"][];
             next_cursor?: string | null;
         };
         Page_Showtime: {
@@ -11586,6 +11903,53 @@ export interface components {
             id: string;
             state: components["schemas"]["HoldState"];
         };
+        Renewal: {
+            answer_by?: components["schemas"]["Time"] | null;
+            continuing: boolean;
+            /** @description For every state of a right. */
+            counts: {
+                [key: string]: components["schemas"]["RightCount"];
+            };
+            follows?: components["schemas"]["FollowedPackage"] | null;
+            home?: components["schemas"]["RenewalHome"] | null;
+            /** @description The number of unanswered rights without an e-mail address. */
+            letters: number;
+            /** @description One character for each seat of the home plan: `u` undecided, `m` wants to move, `k` kept, `p` paused, `e` given up, `n` a new subscriber's, `.` nobody's. */
+            map: string;
+            new_subscribers_from?: components["schemas"]["Time"] | null;
+            /** Format: int64 */
+            offer_days?: number | null;
+            /** @description The numbers of rights that are `overdue`, and that are `uninvoiced`. */
+            overdue: number;
+            package: string;
+            /** @description `waiting` means that the swap round is over, and no sale is open yet. */
+            phase: components["schemas"]["RenewalPhase"];
+            progress?: components["schemas"]["RenewalProgress"] | null;
+            /** @description What the rights that are kept have cost. */
+            renewed: components["schemas"]["Money"];
+            single_tickets_from?: components["schemas"]["Time"] | null;
+            swaps_until?: components["schemas"]["Time"] | null;
+            uninvoiced: number;
+        };
+        RenewalHome: {
+            plan: string;
+            showtime: string;
+        };
+        /** @enum {string} */
+        RenewalPhase: "preparing" | "renewal" | "swap_round" | "waiting" | "new_subscribers" | "single_tickets";
+        RenewalProgress: {
+            done: number;
+            total: number;
+        };
+        RenewalTerms: {
+            answer_by: components["schemas"]["Time"];
+            /**
+             * Format: int32
+             * @description How long a later offer stands: after the swap round, from the waitlist or from staff. By default 14.
+             */
+            offer_days?: number | null;
+            swaps_until?: components["schemas"]["Time"] | null;
+        };
         /** @description The tickets that a hold is to replace in an exchange. They do not count against a quota, and their hidden ticket types can be held. A hold that needs this can only be used to exchange tickets of that order. */
         ReplacedTickets: {
             order: string;
@@ -11726,11 +12090,90 @@ export interface components {
             /** @description For a payment of an invoice: the payment that was really made. It is recorded in the same step. For a float: one `cash` tender with the whole float that the till really began with. */
             tenders?: components["schemas"]["TenderBody"][] | null;
         };
+        RightAnswer: {
+            /** @description `keep` orders the seats on invoice, and is only for a continuing package. `undo` takes back `move`, `pause` or `end`. */
+            decision: components["schemas"]["RightDecision"];
+            /** @description For `move`: the favourite first. */
+            wishes?: components["schemas"]["NewWish"][];
+        };
+        /** @description What the caller can do with it now. */
+        RightChoices: {
+            bring_back: boolean;
+            end: boolean;
+            hold: boolean;
+            keep: boolean;
+            move: boolean;
+            pause: boolean;
+            undo: boolean;
+        };
+        RightCount: {
+            rights: number;
+            seats: number;
+        };
+        RightDate: {
+            event: string;
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            title: string;
+            venue_name: string;
+            zone: string;
+        };
+        /** @enum {string} */
+        RightDecision: "keep" | "move" | "pause" | "end" | "undo";
+        RightObstacle: {
+            /** @description `out_of_use`, `taken`, `no_price`, or `no_substitute` with the date. */
+            reason: string;
+            showtime?: string | null;
+            starts_at?: components["schemas"]["Time"] | null;
+            zone?: string | null;
+        };
+        RightOffer: {
+            /** @description The IDs of seats or areas in the home plan, one for each member of the party. By default the right's own. */
+            places?: string[];
+        };
+        RightOrder: {
+            id: string;
+            /** @description For the subscriber, and for staff with the scope `sell`. */
+            token?: string | null;
+        };
+        RightSeat: components["schemas"]["SeasonSeat"] & {
+            /**
+             * Format: int32
+             * @description The seat's number in the home plan.
+             */
+            number?: number | null;
+            price?: components["schemas"]["Money"] | null;
+        };
+        RightSubstitutes: {
+            labels: string[];
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            zone: string;
+        };
         /**
          * @description A member's role in an organization.
          * @enum {string}
          */
         Role: "scanner" | "staff" | "owner" | "box_office" | "accountant";
+        Rollover: {
+            /** @description The package of the season before. By default the one that was last rolled over into this one. */
+            from?: string | null;
+            preview?: boolean;
+        };
+        /** @description The numbers are of all subscribers in the package who have not answered yet. */
+        RolloverOutcome: {
+            /** @description False while the work goes on; the renewal has its `progress`. */
+            done: boolean;
+            /** @description Up to 500 of those who are not simply kept: the impossible first, then the moved. Only for the scopes `read` and `sell`, because they have names. */
+            exceptions: components["schemas"]["SeatRight"][];
+            impossible: number;
+            /** @description They have their own seats on every date. */
+            kept: number;
+            /** @description They have other seats for the whole season. */
+            moved: number;
+            /** @description They sit elsewhere on some dates. */
+            substituted: number;
+        };
         /**
          * @description `letters` (A to Z without I and O, then AA, AB …) or `numbers`.
          * @enum {string}
@@ -11831,6 +12274,8 @@ export interface components {
         SeasonTicket: components["schemas"]["SeasonSeat"] & {
             booking_reference: string;
             card: components["schemas"]["SeasonCard"];
+            /** @description Whether it is renewed on invoice until it is cancelled. */
+            continuing: boolean;
             /** @description Staff only; absent for an anonymous sale. */
             customer?: string | null;
             /** @description Earliest first; empty until the order is paid. */
@@ -11843,6 +12288,7 @@ export interface components {
             organization: string;
             package: string;
             package_name: string;
+            renewal?: components["schemas"]["NextSeatRight"] | null;
             /** @description How many more evenings the subscriber can return for resale. */
             returns_left: number;
             since: components["schemas"]["Time"];
@@ -11866,6 +12312,49 @@ export interface components {
             /** Format: int64 */
             sold: number;
         };
+        SeatRight: {
+            answer_by?: components["schemas"]["Time"] | null;
+            can: components["schemas"]["RightChoices"];
+            /** @description Only for staff with the scope `sell`. The subscriber's link is `/renew#` with this code. */
+            code?: string | null;
+            /** @description Whether it is renewed on invoice without an answer. */
+            continues: boolean;
+            /** @description Staff only; absent after an anonymous sale. */
+            customer?: string | null;
+            /** @description Not in the list of a package. */
+            dates?: components["schemas"]["RightDate"][] | null;
+            email?: string | null;
+            /** @description The labels of the seats that the party had before, if those were others. */
+            former?: string[];
+            id: string;
+            language?: string | null;
+            name: string;
+            obstacle?: components["schemas"]["RightObstacle"] | null;
+            order?: components["schemas"]["RightOrder"] | null;
+            organization: string;
+            origin: components["schemas"]["SeatRightOrigin"];
+            /** @description It should have been renewed on invoice, but could not be ordered. The desk must sell it. */
+            overdue?: boolean;
+            package: string;
+            package_name: string;
+            price?: components["schemas"]["Money"] | null;
+            seats: components["schemas"]["RightSeat"][];
+            /** @description Since when they have subscribed, or waited. */
+            since: components["schemas"]["Time"];
+            single_price?: components["schemas"]["Money"] | null;
+            state: components["schemas"]["SeatRightState"];
+            /** @description The dates on which the party sits elsewhere. */
+            substitutes: components["schemas"]["RightSubstitutes"][];
+            swaps_until?: components["schemas"]["Time"] | null;
+            /** @description It was ordered on invoice, but the invoice lacks a detail, such as the address. Staff must issue it. */
+            uninvoiced?: boolean;
+            wanted?: components["schemas"]["WantedSeats"] | null;
+            wishes?: components["schemas"]["Wish"][] | null;
+        };
+        /** @enum {string} */
+        SeatRightOrigin: "season" | "pause" | "import" | "waitlist";
+        /** @enum {string} */
+        SeatRightState: "draft" | "open" | "moving" | "ordered" | "kept" | "paused" | "ended" | "lapsed" | "cancelled" | "impossible" | "waiting";
         Seats: {
             /**
              * Format: int64
@@ -12258,12 +12747,32 @@ export interface components {
             webhook_events: string[];
             webhook_url: string;
         };
+        SubscriberImport: {
+            /** @description Set it on every batch but the last, so that no substitute takes the seat of a later row. */
+            more?: boolean;
+            preview?: boolean;
+            /** @description Up to 500, or 20,000 for a preview. */
+            subscribers: components["schemas"]["ImportedSubscriber"][];
+        };
+        SubscriberImportResult: components["schemas"]["RolloverOutcome"] & {
+            /** @description In the order of the request. */
+            rows: components["schemas"]["CustomerImportRow"][];
+        };
         /** @description Whether the address gets e-mails that are not about an order. */
         Subscription: {
             name: string;
             /** @description The organization that sends these e-mails. */
             organization: string;
             subscribed: boolean;
+        };
+        SubscriptionCancellation: {
+            /** @description The number of dates that are given up. */
+            evenings: number;
+            /** @description The part of `refund` that was really paid, and so comes back. The rest is taken off the invoice. */
+            owed_back: components["schemas"]["Money"];
+            refund: components["schemas"]["Money"];
+            /** @description The labels of the party's seats. */
+            seats: string[];
         };
         /** @description The cluster that sells instead of this one. */
         Successor: {
@@ -12289,6 +12798,43 @@ export interface components {
         /** @description Search suggestions, best match first. */
         Suggestions: {
             items: components["schemas"]["Suggestion"][];
+        };
+        SwapChain: {
+            /** @description Why it cannot be applied. Its parties keep their seats, and it is not in the sums. */
+            failed?: string | null;
+            /** @description A `ring` needs no free seat. */
+            kind: components["schemas"]["SwapChainKind"];
+            moves: components["schemas"]["SwapMove"][];
+        };
+        /** @enum {string} */
+        SwapChainKind: "single" | "chain" | "ring";
+        SwapMove: components["schemas"]["SwapParty"] & {
+            /** @description What the new seats cost more than the old ones. */
+            difference: components["schemas"]["Money"];
+            from: components["schemas"]["RightSeat"][];
+            to: components["schemas"]["RightSeat"][];
+            /** @description The position of the wish that is met, from 1. */
+            wish: number;
+        };
+        SwapParty: {
+            name: string;
+            right: string;
+            since: components["schemas"]["Time"];
+        };
+        SwapRound: {
+            applied: boolean;
+            chains: components["schemas"]["SwapChain"][];
+            /** @description Whether the swap round is over now. It stays open if a chain failed because something had just changed. */
+            closed: boolean;
+            less: components["schemas"]["Money"];
+            plan: string;
+            /** @description Those for whom no wish can be met. */
+            staying: components["schemas"]["SwapStay"][];
+            /** @description The sums of the differences that are positive, and of those that are negative. */
+            to_collect: components["schemas"]["Money"];
+        };
+        SwapStay: components["schemas"]["SwapParty"] & {
+            seats: components["schemas"]["RightSeat"][];
         };
         TakeBody: {
             /** @description Code from the authenticator app. */
@@ -13344,6 +13890,13 @@ export interface components {
             google?: components["schemas"]["Wallet"] | null;
         };
         WantedPlace: string | components["schemas"]["PlaceAsType"];
+        WantedSeats: {
+            /** Format: int32 */
+            accessible: number;
+            /** Format: int32 */
+            quantity: number;
+            tier?: string | null;
+        };
         /**
          * @description Direction of a scan.
          * @enum {string}
@@ -13427,6 +13980,13 @@ export interface components {
                     [key: string]: string;
                 };
             } | null;
+        };
+        Wish: {
+            difference?: components["schemas"]["Money"] | null;
+            label: string;
+            places?: string[] | null;
+            section?: string | null;
+            tier?: string | null;
         };
         /** @description The buyer's right to withdraw from the purchase of a gift voucher. */
         Withdrawal: {
@@ -13691,8 +14251,17 @@ export interface components {
                 "application/json": components["schemas"]["TicketKeys"];
             };
         };
-        /** @description Received */
+        /** @description The renewal */
         "200-27": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Renewal"];
+            };
+        };
+        /** @description Received */
+        "200-28": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13701,21 +14270,12 @@ export interface components {
             };
         };
         /** @description The plan */
-        "200-28": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Plan"];
-            };
-        };
-        /** @description The defaults */
         "200-29": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["PriceDefaults"];
+                "application/json": components["schemas"]["Plan"];
             };
         };
         /** @description A page of orders */
@@ -13727,8 +14287,17 @@ export interface components {
                 "application/json": components["schemas"]["Page_Order"];
             };
         };
-        /** @description The schedule */
+        /** @description The defaults */
         "200-30": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["PriceDefaults"];
+            };
+        };
+        /** @description The schedule */
+        "200-31": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13737,7 +14306,7 @@ export interface components {
             };
         };
         /** @description The season ticket */
-        "200-31": {
+        "200-32": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13746,7 +14315,7 @@ export interface components {
             };
         };
         /** @description Where to get the pass */
-        "200-32": {
+        "200-33": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13755,7 +14324,7 @@ export interface components {
             };
         };
         /** @description The briefing */
-        "200-33": {
+        "200-34": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13764,7 +14333,7 @@ export interface components {
             };
         };
         /** @description Progress of the refunds */
-        "200-34": {
+        "200-35": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13773,7 +14342,7 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-35": {
+        "200-36": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13782,7 +14351,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-36": {
+        "200-37": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13791,7 +14360,7 @@ export interface components {
             };
         };
         /** @description The subscription */
-        "200-37": {
+        "200-38": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13800,21 +14369,12 @@ export interface components {
             };
         };
         /** @description The notes */
-        "200-38": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["VenueNotes"];
-            };
-        };
-        /** @description With `preview=true`: the plan that would be created */
         "200-39": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Plan"];
+                "application/json": components["schemas"]["VenueNotes"];
             };
         };
         /** @description The settings */
@@ -13826,8 +14386,17 @@ export interface components {
                 "application/json": components["schemas"]["AccountingSettings"];
             };
         };
-        /** @description The views */
+        /** @description With `preview=true`: the plan that would be created */
         "200-40": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Plan"];
+            };
+        };
+        /** @description The views */
+        "200-41": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13836,7 +14405,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-41": {
+        "200-42": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13845,7 +14414,7 @@ export interface components {
             };
         };
         /** @description The pass */
-        "200-42": {
+        "200-43": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13854,7 +14423,7 @@ export interface components {
             };
         };
         /** @description The webhook */
-        "200-43": {
+        "200-44": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13863,7 +14432,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-44": {
+        "200-45": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13872,7 +14441,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-45": {
+        "200-46": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13934,8 +14503,17 @@ export interface components {
                 "application/json": components["schemas"]["Package"];
             };
         };
-        /** @description The posting */
+        /** @description The seat right */
         "201-11": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["SeatRight"];
+            };
+        };
+        /** @description The posting */
+        "201-12": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13944,7 +14522,7 @@ export interface components {
             };
         };
         /** @description The waitlist entry */
-        "201-12": {
+        "201-13": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13953,7 +14531,7 @@ export interface components {
             };
         };
         /** @description The till */
-        "201-13": {
+        "201-14": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13962,7 +14540,7 @@ export interface components {
             };
         };
         /** @description The venue */
-        "201-14": {
+        "201-15": {
             headers: {
                 [name: string]: unknown;
             };
@@ -13971,7 +14549,7 @@ export interface components {
             };
         };
         /** @description The voucher */
-        "201-15": {
+        "201-16": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14225,6 +14803,8 @@ export interface components {
         other: string;
         /** @description ID of the package */
         package: string;
+        /** @description Only in this package */
+        "package-2": string;
         /** @description Pass type identifier */
         pass_type: string;
         /** @description ID of the pending change */
@@ -14243,6 +14823,8 @@ export interface components {
         preview: boolean;
         /** @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference */
         q: string;
+        /** @description ID of the right */
+        right: string;
         /** @description ID of the season_ticket */
         season_ticket: string;
         /** @description Serial number of the pass */
@@ -20404,6 +20986,136 @@ export interface operations {
             201: components["responses"]["200-15"];
         };
     };
+    get_packages_package_letters: {
+        parameters: {
+            query?: {
+                /** @description Only for this right, even if it has an e-mail address */
+                right?: string;
+                /** @description For those with an e-mail address too */
+                all?: boolean;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The letters */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/pdf": string;
+                };
+            };
+        };
+    };
+    get_packages_package_renewal: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-27"];
+        };
+    };
+    put_packages_package_renewal: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RenewalTerms"];
+            };
+        };
+        responses: {
+            200: components["responses"]["200-27"];
+        };
+    };
+    delete_packages_package_renewal: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Discarded, or being discarded */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    post_packages_package_rollover: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Rollover"];
+            };
+        };
+        responses: {
+            /** @description The outcome */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RolloverOutcome"];
+                };
+            };
+        };
+    };
     get_packages_package_seats: {
         parameters: {
             query?: {
@@ -20431,6 +21143,88 @@ export interface operations {
                     "application/json": components["schemas"]["PackageSeats"];
                 };
             };
+        };
+    };
+    "post_packages_package_subscriber-imports": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SubscriberImport"];
+            };
+        };
+        responses: {
+            /** @description The result of each row, and the outcome */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SubscriberImportResult"];
+                };
+            };
+        };
+    };
+    post_packages_package_swaps: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewSwapRound"];
+            };
+        };
+        responses: {
+            /** @description Who moves where */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SwapRound"];
+                };
+            };
+        };
+    };
+    post_packages_package_waitlist: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPackageWaitlistEntry"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-11"];
         };
     };
     "get_payment-alerts": {
@@ -20530,7 +21324,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     post_payments_webhook_organization: {
@@ -20552,7 +21346,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     get_payouts: {
@@ -20595,7 +21389,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-29"];
         };
     };
     delete_plans_plan: {
@@ -20732,7 +21526,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-11"];
+            201: components["responses"]["201-12"];
         };
     };
     post_postings_posting_reversal: {
@@ -20754,7 +21548,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-11"];
+            201: components["responses"]["201-12"];
         };
     };
     "get_price-defaults": {
@@ -20772,7 +21566,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     "put_price-defaults": {
@@ -20791,7 +21585,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     "get_report-schedule": {
@@ -20809,7 +21603,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     "put_report-schedule": {
@@ -20828,7 +21622,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     get_reports: {
@@ -21107,7 +21901,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description Only in this package */
-                package?: string;
+                package?: components["parameters"]["package-2"];
                 /** @description Only of this customer */
                 customer?: components["parameters"]["customer-2"];
                 /** @description Only of this order */
@@ -21192,7 +21986,44 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
+        };
+    };
+    "post_season-tickets_season_ticket_cancellation": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the season_ticket */
+                season_ticket: components["parameters"]["season_ticket"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewSubscriptionCancellation"];
+            };
+        };
+        responses: {
+            /** @description What is given up */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SubscriptionCancellation"];
+                };
+            };
+            /** @description The request was repeated */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
         };
     };
     "post_season-tickets_season_ticket_card": {
@@ -21210,7 +22041,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     "post_season-tickets_season_ticket_passes": {
@@ -21232,7 +22063,126 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
+        };
+    };
+    "get_seat-rights": {
+        parameters: {
+            query?: {
+                /** @description Only in this package */
+                package?: components["parameters"]["package-2"];
+                /** @description Only of this customer */
+                customer?: components["parameters"]["customer-2"];
+                /** @description Only in this state */
+                state?: components["parameters"]["state"];
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of seat rights */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_SeatRight"];
+                };
+            };
+        };
+    };
+    "get_seat-rights_right": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the right */
+                right: components["parameters"]["right"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-11"];
+        };
+    };
+    "post_seat-rights_right_answer": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the right */
+                right: components["parameters"]["right"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RightAnswer"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-11"];
+        };
+    };
+    "post_seat-rights_right_holds": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the right */
+                right: components["parameters"]["right"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            201: components["responses"]["200-15"];
+        };
+    };
+    "post_seat-rights_right_offer": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the right */
+                right: components["parameters"]["right"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RightOffer"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-11"];
         };
     };
     "get_sending-pauses": {
@@ -21856,7 +22806,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     put_showtimes_showtime_briefing: {
@@ -21878,7 +22828,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     put_showtimes_showtime_choice: {
@@ -22317,7 +23267,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -22339,7 +23289,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-34"];
+            201: components["responses"]["200-35"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -22532,7 +23482,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -22556,7 +23506,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-12"];
+            201: components["responses"]["201-13"];
         };
     };
     patch_showtimes_showtime_waitlist: {
@@ -22580,7 +23530,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -22734,7 +23684,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-37"];
         };
     };
     post_stripe_keys: {
@@ -22753,7 +23703,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-37"];
         };
     };
     put_stripe_mode: {
@@ -22772,7 +23722,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-37"];
         };
     };
     "post_stripe_test-payment": {
@@ -22820,7 +23770,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     put_subscriptions_token: {
@@ -22842,7 +23792,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     get_tasks: {
@@ -23029,7 +23979,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     post_tickets_ticket_return: {
@@ -23197,7 +24147,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-13"];
+            201: components["responses"]["201-14"];
         };
     };
     get_tills_current: {
@@ -23244,7 +24194,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-14"];
         };
     };
     post_tills_till_close: {
@@ -23266,7 +24216,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-14"];
         };
     };
     get_tills_till_movements: {
@@ -23309,7 +24259,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-13"];
+            201: components["responses"]["201-14"];
         };
     };
     get_tills_till_postings: {
@@ -23419,7 +24369,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-14"];
+            201: components["responses"]["201-15"];
         };
     };
     get_venues_venue: {
@@ -23440,7 +24390,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-14"];
+            200: components["responses"]["201-15"];
         };
     };
     delete_venues_venue: {
@@ -23482,7 +24432,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-14"];
+            200: components["responses"]["201-15"];
         };
     };
     get_venues_venue_notes: {
@@ -23503,7 +24453,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     put_venues_venue_notes: {
@@ -23525,7 +24475,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     get_venues_venue_plans: {
@@ -23589,8 +24539,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-39"];
-            201: components["responses"]["200-28"];
+            200: components["responses"]["200-40"];
+            201: components["responses"]["200-29"];
         };
     };
     post_venues_venue_plans_generate: {
@@ -23615,8 +24565,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-39"];
-            201: components["responses"]["200-28"];
+            200: components["responses"]["200-40"];
+            201: components["responses"]["200-29"];
         };
     };
     get_venues_venue_views: {
@@ -23637,7 +24587,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-41"];
         };
     };
     put_venues_venue_views: {
@@ -23659,7 +24609,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-41"];
         };
     };
     get_vouchers: {
@@ -23712,7 +24662,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-15"];
+            201: components["responses"]["201-16"];
         };
     };
     post_vouchers_bulk: {
@@ -23760,7 +24710,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-16"];
         };
     };
     delete_vouchers_voucher: {
@@ -23802,7 +24752,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-16"];
         };
     };
     get_waitlist_entry: {
@@ -23823,7 +24773,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-13"];
         };
     };
     delete_waitlist_entry: {
@@ -23841,7 +24791,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-13"];
         };
     };
     patch_waitlist_entry: {
@@ -23865,7 +24815,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-13"];
         };
     };
     post_waitlist_entry_confirmation: {
@@ -23883,7 +24833,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-13"];
         };
     };
     patch_waitlist_entry_contact: {
@@ -23933,7 +24883,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-13"];
         };
     };
     get_wallets: {
@@ -23978,7 +24928,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     delete_wallets_apple: {
@@ -23993,7 +24943,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     get_wallets_apple_downloads_serial: {
@@ -24018,7 +24968,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     get_wallets_apple_v1_devices_device_registrations_pass_type: {
@@ -24181,7 +25131,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     put_wallets_google: {
@@ -24200,7 +25150,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     delete_wallets_google: {
@@ -24215,7 +25165,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     get_webhooks: {
@@ -24293,7 +25243,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     delete_webhooks_webhook: {
@@ -24335,7 +25285,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -24702,7 +25652,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     post_oauth_logout: {
@@ -24718,7 +25668,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     post_oauth_revoke: {
@@ -24776,7 +25726,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-45"];
+            200: components["responses"]["200-46"];
         };
     };
     post_oauth_userinfo: {
@@ -24792,7 +25742,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-45"];
+            200: components["responses"]["200-46"];
         };
     };
     get_problems_code: {

@@ -11,6 +11,7 @@
 //! - `withdrawal`: withdrawing from the purchase of a gift voucher
 //! - `consent`: confirming consent to marketing
 //! - `mailings`: e-mails to all ticket holders of a showtime
+//! - `season_tickets`, `renewal`: subscriptions, and the same seats in the next season
 //! - `visit`: times, directions and the refund rule
 //! - `reservations`, `waitlist`, `sale_alerts`, `queue`: e-mails to people who have no order yet
 //! - `accounts`, `report`: e-mails about a user's account; scheduled reports for staff
@@ -30,6 +31,7 @@ mod money;
 mod order_list;
 mod owners;
 mod queue;
+mod renewal;
 mod report;
 mod reservations;
 mod sale_alerts;
@@ -180,6 +182,8 @@ impl EmailContent {
             MessageKind::Waitlist(entry, kind) => waitlist::content(composer, state, *entry, *kind, links),
             MessageKind::Reservation(reservation) => reservations::content(state, reservation),
             MessageKind::ConfirmConsent(request) => consent::content(composer, state, request, links),
+            MessageKind::SeatRight(about) => renewal::content(composer, state, about, links, now_ms),
+            MessageKind::SubscriptionCancelled(_, id) => order(&|o| o.subscription_cancelled(*id, message)),
             MessageKind::Report(report) => report::content(composer, state, report),
             MessageKind::IbanChanged(change) => owners::iban(composer, state, change, to),
             MessageKind::SettingChanged(change) => owners::setting(composer, state, change, to),

@@ -1,7 +1,10 @@
 //! Season tickets in the e-mail that confirms an order: one card for each seat and a list of the dates, instead of a
-//! code for each date.
+//! code for each date. Also the e-mail that confirms a cancellation.
 
+use booking::ids::SeasonTicketId;
+use booking::messages::Message;
 use booking::selling::orders::Ticket;
+use booking::selling::packages::renewal::RightState;
 use booking::selling::packages::{Package, SeasonSeat};
 use documents::ticket::Printable;
 use translations::fill;
@@ -46,7 +49,7 @@ impl OrderContext<'_> {
         }
     }
 
-    fn package_rules(&self, package: &Package) -> Vec<String> {
+    fn package_rules(&self, package: &Package, seats: &[&SeasonSeat]) -> Vec<String> {
         let texts = &self.texts.season;
         let exchanges = package.details.exchanges.map(|rule| {
             let text = match (rule.fee, rule.free) {
@@ -64,9 +67,36 @@ impl OrderContext<'_> {
                 ],
             )
         });
-        let others =
-            [Some(texts.pass_on), package.details.allows_resale.then_some(texts.give_back), Some(texts.no_refund)];
+        let contract = if seats.iter().any(|seat| seat.is_continuing) { texts.continuing } else { texts.no_refund };
+        let others = [Some(texts.pass_on), package.details.allows_resale.then_some(texts.give_back), Some(contract)];
         exchanges.into_iter().chain(others.into_iter().flatten().map(str::to_owned)).collect()
+    }
+
+    /// The receipt that the law asks for: what was cancelled, when, and for which time.
+    pub(super) fn subscription_cancelled(&self, id: SeasonTicketId, message: &Message) -> Option<EmailContent> {
+        let (texts, record) = (&self.texts.renewal, self.state.season_ticket(id)?);
+        let (package, party) = (self.state.package_name(record.seat.package), self.state.party_of(record));
+        let time = self.format_time(self.showtimes.first()?, message.created_at_ms);
+        let [subject, text] = [texts.cancelled.subject, texts.cancelled.text]
+            .map(|text| fill(text, &[("package", package), ("time", &time)]));
+        let goes_on = self.state.next_card_ticket(&self.order, id, message.created_at_ms).is_some();
+        let outcome = if goes_on { texts.tickets_stay } else { texts.tickets_refunded };
+        let next = self
+            .state
+            .rights_after(record)
+            .find(|next| matches!(next.state, RightState::Ordered(_) | RightState::Kept(_)));
+        let renewal = next.map_or_else(
+            || texts.not_renewed.to_owned(),
+            |next| fill(texts.already_renewed, &[("package", self.state.package_name(next.package))]),
+        );
+        let seats = party.iter().map(|one| self.formatter.format_season_seat(&self.order, &self.showtimes, &one.seat));
+        Some(EmailContent {
+            subject,
+            before: [self.greeting(), vec![text, outcome.to_owned(), renewal]].concat(),
+            cards: vec![Card { title: package.to_owned(), lines: seats.collect(), ..Card::default() }],
+            link: Some((self.texts.buttons.view_order, self.order_link(&self.order))),
+            ..EmailContent::default()
+        })
     }
 
     /// Replaces what the content says about each evening of a season ticket.
@@ -95,7 +125,8 @@ impl OrderContext<'_> {
         content.visit =
             self.visit_sections(|ticket| is_single(ticket) || first.is_some_and(|first| first.id == ticket.id));
         if content.refunds.is_some() {
-            let mut lines: Vec<String> = packages.iter().flat_map(|(package, _)| self.package_rules(package)).collect();
+            let mut lines: Vec<String> =
+                packages.iter().flat_map(|(package, seats)| self.package_rules(package, seats)).collect();
             lines.extend(self.refund_section(is_single).into_iter().flat_map(|section| section.lines));
             content.refunds = Some(Section { heading: self.texts.visit.cannot_come, lines, link: None });
         }

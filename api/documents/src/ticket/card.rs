@@ -1,6 +1,7 @@
 //! The card of a season ticket: one page for all evenings.
 
 use booking::State;
+use booking::ids::VenueId;
 use booking::selling::orders::{Order, Ticket};
 use booking::selling::packages::SeasonSeat;
 use translations::fill;
@@ -22,6 +23,23 @@ impl Formatter {
         own.unwrap_or_else(|| seat.label.to_string())
     }
 
+    /// One date of a package. It names a venue that is not the usual one, and `places` if they are not the usual ones.
+    pub(crate) fn format_evening(
+        self,
+        state: &State,
+        view: &ShowtimeView,
+        usual: VenueId,
+        places: Option<String>,
+    ) -> String {
+        let (at_ms, zone) = (view.showtime.details.starts_at_ms, &view.showtime.details.zone);
+        let when = format!("{}, {}", self.format_short_date(at_ms, zone), Self::format_clock(at_ms, zone));
+        let venue = state.venue(view.plan.venue).filter(|venue| venue.id != usual);
+        let notice = view.showtime.is_called_off().then(|| super::warning(self, view).to_owned());
+        let parts =
+            [when, view.title().to_owned()].into_iter().chain(venue.map(|venue| venue.details.name.to_string()));
+        parts.chain(places).chain(notice).collect::<Vec<_>>().join(" · ")
+    }
+
     /// A line for each showtime at which the season tickets have valid tickets, earliest first. It names the places
     /// that are not their own.
     pub fn format_evenings(
@@ -38,16 +56,10 @@ impl Formatter {
         all.sort_by_key(|(view, ..)| (view.showtime.details.starts_at_ms, view.showtime.id));
         let line = |together: &[(&ShowtimeView, &Ticket, &SeasonSeat)]| {
             let (view, _, seat) = together.first()?;
-            let (at_ms, zone) = (view.showtime.details.starts_at_ms, &view.showtime.details.zone);
-            let when = format!("{}, {}", self.format_short_date(at_ms, zone), Self::format_clock(at_ms, zone));
-            let venue = state.venue(view.plan.venue).filter(|venue| venue.id != seat.venue);
             let has_others = together.iter().any(|(view, ticket, seat)| !seat.is_at(&view.plan, ticket.place));
             let places =
                 has_others.then(|| self.format_places(view, together.iter().map(|(_, one, _)| one.place)).join("; "));
-            let notice = view.showtime.is_called_off().then(|| super::warning(self, view).to_owned());
-            let parts =
-                [when, view.title().to_owned()].into_iter().chain(venue.map(|venue| venue.details.name.to_string()));
-            Some(parts.chain(places).chain(notice).collect::<Vec<_>>().join(" · "))
+            Some(self.format_evening(state, view, seat.venue, places))
         };
         all.chunk_by(|a, b| a.0.showtime.id == b.0.showtime.id).filter_map(line).collect()
     }

@@ -9,7 +9,7 @@ use crate::pdf_page::{
     Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, PdfError, PdfPage, RIGHT, RULE_COLOUR, Rgb, TEXT_COLOUR,
     TextStyle, write_pdf,
 };
-use crate::qr::{QUIET_ZONE, QrMatrix};
+use crate::qr::QrMatrix;
 
 /// The width of the stub, the part of the ticket with the QR code.
 const STUB_WIDTH: f32 = 210.0;
@@ -103,14 +103,8 @@ impl PdfPage<'_, '_> {
             y += 8.0;
         }
         self.rectangles(dashes, RULE_COLOUR);
-        #[expect(clippy::cast_precision_loss, reason = "squares of a QR code: 177 at most")]
-        let at = |modules: usize| modules as f32;
-        let (side, middle) = (STUB_WIDTH - 20.0, f32::midpoint(top, bottom));
-        let unit = side / at(code.side + 2 * QUIET_ZONE);
-        let (x, y) = (stub + 10.0 + unit * at(QUIET_ZONE), middle - side / 2.0 + unit * at(QUIET_ZONE));
-        let runs = code.runs();
-        let dark = runs.map(|(column, row, width)| (x + unit * at(column), y + unit * at(row), unit * at(width), unit));
-        self.rectangles(dark, (0, 0, 0));
+        let side = STUB_WIDTH - 20.0;
+        self.qr_code(code, (stub + 10.0, f32::midpoint(top, bottom) - side / 2.0), side);
     }
 }
 

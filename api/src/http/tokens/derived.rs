@@ -5,14 +5,15 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use booking::ids::{
-    ClientId, CustomerId, EntryId, EventId, GrantId, HoldId, KeyId, LinkId, OrderId, OrganizationId, SessionId,
-    TicketId, UserId,
+    ClientId, CustomerId, EntryId, EventId, GrantId, HoldId, KeyId, LinkId, OrderId, OrganizationId, RightId,
+    SessionId, TicketId, UserId,
 };
 use booking::messages::consent::SubscriptionId;
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
+use super::right_code::RightCode;
 use super::{HoldToken, TicketToken, constant_time_eq};
 use crate::http::tokens::vapid::Signer;
 
@@ -46,6 +47,7 @@ pub struct DerivedKeys {
     confirmations: HmacSha256,
     promoter_links: HmacSha256,
     consents: HmacSha256,
+    rights: HmacSha256,
     /// Seals the signing keys.
     signing_key_seal: [u8; 32],
     /// Seals stored secrets, such as Stripe keys and webhook secrets.
@@ -94,6 +96,7 @@ impl DerivedKeys {
             payment_statuses: new_hmac(&derive(secret, "usher payment statuses 1")),
             confirmations: new_hmac(&derive(secret, "usher confirmations 1")),
             consents: new_hmac(&derive(secret, "usher consents 1")),
+            rights: new_hmac(&derive(secret, "usher seat rights 1")),
             promoter_links: new_hmac(&derive(secret, "usher promoter links 1")),
             signing_key_seal: derive(secret, "usher signing keys 1"),
             stored_secret_seal: derive(secret, "usher payment keys 1"),
@@ -208,6 +211,10 @@ impl DerivedKeys {
     pub(crate) fn consent(&self, customer: CustomerId, index: u64) -> String {
         let key = self.consents.clone().chain_update(index.to_be_bytes());
         format_token("umc_", &customer.to_string(), &tag(&key, customer.0))
+    }
+
+    pub(crate) fn right(&self, id: RightId) -> RightCode {
+        RightCode::new(id, tag(&self.rights, id.0))
     }
 
     /// A promoter's token: `upt_`, the event's id and an HMAC, which covers the log index that created the link.

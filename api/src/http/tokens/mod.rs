@@ -6,6 +6,7 @@
 //! another.
 
 pub(crate) mod derived;
+pub(crate) mod right_code;
 pub(crate) mod vapid;
 
 use std::ops::Deref;

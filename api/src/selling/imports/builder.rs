@@ -116,7 +116,7 @@ impl ShowtimeCache {
     fn place(&mut self, index: u16, line: &LineBody) -> Option<TicketPlace> {
         let view = self.views.get(usize::from(index))?;
         let seats = self.seats.entry(view.plan.id).or_insert_with(|| SeatIndex::new(&view.plan));
-        seats.find(&view.plan, line)
+        seats.find(&view.plan, [&line.place, &line.section, &line.row, &line.seat])
     }
 }
 

@@ -8,8 +8,6 @@ use booking::catalogue::plans::Plan;
 use booking::selling::orders::TicketPlace;
 use search::names::key;
 
-use super::LineBody;
-
 /// The words for row, seat and number in several languages, in the normal form of `search::names::key`. Matching
 /// ignores them.
 const IGNORED_WORDS: [&str; 22] = [
@@ -59,7 +57,7 @@ pub fn normalize_label(text: &str) -> String {
 }
 
 /// A plan's places by normalized label.
-pub(super) struct SeatIndex {
+pub(crate) struct SeatIndex {
     /// By section, row and number.
     by_full_label: HashMap<String, u32>,
     /// By row and number. `None` if several seats share that label.
@@ -71,7 +69,7 @@ pub(super) struct SeatIndex {
 }
 
 impl SeatIndex {
-    pub(super) fn new(plan: &Plan) -> Self {
+    pub(crate) fn new(plan: &Plan) -> Self {
         let (mut whole, mut short) = (HashMap::new(), HashMap::new());
         for (number, seat) in (0_u32..).zip(&plan.seats) {
             let row = plan.row_of(seat).map_or("", |row| &row.label);
@@ -99,8 +97,8 @@ impl SeatIndex {
         }
     }
 
-    pub(super) fn find(&self, plan: &Plan, line: &LineBody) -> Option<TicketPlace> {
-        let LineBody { place, section, row, seat, .. } = line;
+    /// `place` is an id or a full label. Any of the four may be empty.
+    pub(crate) fn find(&self, plan: &Plan, [place, section, row, seat]: [&str; 4]) -> Option<TicketPlace> {
         if let Some(seat) = plan.seat_number(place.trim()).filter(|_| !place.trim().is_empty()) {
             return Some(TicketPlace::Seat(seat));
         }

@@ -165,6 +165,13 @@ fn home(
     Ok((view, wants_best.then(|| Arc::new(seats.inventory(0..seats.plan().seats.len() as u32)))))
 }
 
+/// The response for a new hold of a package, which this node's state must already have.
+pub(crate) fn created(app: &App, hold: &Hold) -> Result<ApiResponse, Problem> {
+    let view = app.find_written(|state| ShowtimeView::for_places(state, hold.showtime, &hold.places))?;
+    let json = holds::hold_json(&view, hold, Some(hold.placed_at_ms), Some(app.tokens.hold(hold.id)));
+    ApiResponse::created(&json.with_package(app, hold))
+}
+
 #[utoipa::path(post, path = "/api/v1/packages/{package}/holds", tag = "Packages", summary = "Hold seats for all dates",
     description = "All dates or none, on the plan of the package's `home`. The result is one hold, which is read, \
         extended, released and ordered like any other, but cannot be changed or reserved. Its `package` shows any \
@@ -205,9 +212,7 @@ pub(crate) async fn place(
         })?;
         let hold = result.reply()?;
         app.catch_up(result.index).await?;
-        let view = app.find_written(|state| ShowtimeView::for_places(state, hold.showtime, &hold.places))?;
-        let json = holds::hold_json(&view, hold, Some(hold.placed_at_ms), Some(app.tokens.hold(hold.id)));
-        return Ok(ApiResponse::created(&json.with_package(&app, hold))?.with_result(&result));
+        return Ok(created(&app, hold)?.with_result(&result));
     }
     Err(Problem::rejected(&Rejection::PlanChanged, None))
 }

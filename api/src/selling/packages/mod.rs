@@ -4,7 +4,9 @@
 //! - `view`: a package as JSON
 //! - `seats`, `holds`: the seats that are free on every date, and holding them
 //! - `season_tickets`, `evenings`: what subscribers have
+//! - `cancellation`: ending a continuing subscription
 
+pub(crate) mod cancellation;
 mod evenings;
 pub(crate) mod holds;
 pub(crate) mod season_tickets;
@@ -103,6 +105,9 @@ pub(crate) struct PackageBody {
     /// Whether subscribers can return evenings for resale. By default they can.
     #[serde(default = "yes")]
     resale: bool,
+    /// Whether it is renewed on invoice each season until the subscriber cancels. Invoices must be set up.
+    #[serde(default)]
+    continuing: bool,
 }
 
 impl PackageBody {
@@ -124,6 +129,7 @@ impl PackageBody {
             on_sale_until: details.on_sale_until_ms.map(Time),
             exchanges: details.exchanges.map(Into::into),
             resale: details.allows_resale,
+            continuing: details.is_continuing,
         }
     }
 
@@ -155,6 +161,7 @@ impl PackageBody {
             on_sale_until_ms: self.on_sale_until.map(|time| time.0),
             exchanges: self.exchanges.map(Into::into),
             allows_resale: self.resale,
+            is_continuing: self.continuing,
         })
     }
 }

@@ -1,4 +1,4 @@
-//! `/api/v1/season-tickets`: subscribers' rights to their seats, and their cards.
+//! `/api/v1/season-tickets`: subscribers' seats, and their cards.
 
 use std::sync::Arc;
 
@@ -28,6 +28,7 @@ use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
 use crate::selling::orders;
+use crate::selling::renewal::view::NextRightJson;
 use crate::selling::tickets::{self, PDF, SVG};
 use crate::selling::wallets::{self, LinkJson, PassBody};
 
@@ -53,7 +54,7 @@ pub(crate) struct SeatJson {
 }
 
 impl SeatJson {
-    pub(super) fn new(seat: &SeasonSeat) -> Self {
+    pub(crate) fn new(seat: &SeasonSeat) -> Self {
         let attributes = attribute::NAMES.into_iter().filter(|(bit, _)| seat.attributes & bit != 0);
         Self {
             place: (!seat.is_area).then(|| seat.place.to_string()),
@@ -149,6 +150,11 @@ pub(crate) struct SeasonTicketJson<'a> {
     #[serde(flatten)]
     seat: SeatJson,
     card: CardJson,
+    /// Whether it is renewed on invoice until it is cancelled.
+    continuing: bool,
+    /// The party's right in the next season, once they have been invited. Only with the card's `code`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    renewal: Option<NextRightJson>,
     /// Absent unless the package has its own rule.
     #[serde(skip_serializing_if = "Option::is_none")]
     exchanges: Option<AllowanceJson>,
@@ -225,6 +231,8 @@ impl Loaded {
             since: Time(record.since_ms),
             seat: SeatJson::new(seat),
             card: CardJson { generation: record.card_generation, code },
+            continuing: seat.is_continuing,
+            renewal: None,
             exchanges,
             returns_left: if details.is_some_and(|details| details.allows_resale) {
                 order.returns_left(seat.id)
@@ -237,7 +245,11 @@ impl Loaded {
 
     fn json_for(&self, app: &App, state: &State, caller: &Caller) -> SeasonTicketJson<'_> {
         let code = self.check_card_access(app, caller).ok().and_then(|()| self.code(app, state));
-        self.json(state, caller.can_read_orders(self.order.organization), code, app.now_ms())
+        let renewal = code.as_ref().and_then(|_| NextRightJson::after(app, state, &self.record));
+        SeasonTicketJson {
+            renewal,
+            ..self.json(state, caller.can_read_orders(self.order.organization), code, app.now_ms())
+        }
     }
 }
 

@@ -18,6 +18,7 @@ use crate::http::problem::Problem;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
 use crate::selling::exchanges::rule::ExchangeRuleJson;
+use crate::selling::renewal::summary::PhaseJson;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -133,6 +134,10 @@ pub(crate) struct PackageJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     exchanges: Option<ExchangeRuleJson>,
     resale: bool,
+    continuing: bool,
+    /// Staff only, once it has a renewal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    renewal_phase: Option<PhaseJson>,
     max_places_per_order: u32,
     /// Absent if no date is left.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -245,6 +250,8 @@ pub(crate) fn view(state: &State, package: &Package, is_staff: bool, now_ms: u64
         weights: Some(details.weights.clone()).filter(|weights| !weights.is_empty()),
         exchanges: details.exchanges.map(Into::into),
         resale: details.allows_resale,
+        continuing: details.is_continuing,
+        renewal_phase: state.renewal(package.id).filter(|_| is_staff).map(|renewal| renewal.phase(&dates).into()),
         max_places_per_order: dates.max_places_per_order(),
         home: home.zip(venue).map(|(home, venue)| HomeJson { showtime: home.id, plan: home.details.plan, venue }),
         dates: dates.all.iter().map(|showtime| date(state, &dates, showtime, venue, is_staff)).collect(),

@@ -20,12 +20,13 @@ use crate::http::problem::{Kind, Problem};
 use crate::selling::queues::plain;
 
 /// Pages whose path is a single fixed segment.
-const STATIC_PAGES: [&str; 12] = [
+const STATIC_PAGES: [&str; 13] = [
     "subscriptions",
     "account",
     "basket",
     "find",
     "withdraw",
+    "renew",
     "help",
     "accessibility",
     "terms",

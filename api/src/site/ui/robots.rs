@@ -11,8 +11,20 @@ use crate::http::response::ApiResponse;
 pub(super) const PATH: &str = "/robots.txt";
 
 /// The API is not among them, because a search engine that runs the pages' scripts needs it.
-const PRIVATE_PREFIXES: [&str; 11] =
-    ["/admin", "/account", "/basket", "/find", "/withdraw", "/unsubscribe/", "/c/", "/o/", "/t/", "/q/", "/w/"];
+const PRIVATE_PREFIXES: [&str; 12] = [
+    "/admin",
+    "/account",
+    "/basket",
+    "/find",
+    "/withdraw",
+    "/renew",
+    "/unsubscribe/",
+    "/c/",
+    "/o/",
+    "/t/",
+    "/q/",
+    "/w/",
+];
 
 pub(super) fn respond(app: &App) -> Response {
     let mut text = String::from("User-agent: *\n");

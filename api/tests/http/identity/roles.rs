@@ -204,11 +204,13 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/orders/{order}/payments",
     "/orders/{order}/payouts",
     "/orders/{order}/reissue",
+    "/packages/{package}/waitlist",
     "/postings/{posting}/method-changes",
     "/postings/{posting}/reversal",
     "/reservations",
     "/reservations/preview",
     "/season-tickets/{season_ticket}",
+    "/seat-rights/{right}/offer",
     "/showtimes/{showtime}/briefing",
     "/showtimes/{showtime}/reseat",
     "/showtimes/{showtime}/scans",
@@ -333,6 +335,9 @@ fn fill_parameters(path: &str) -> String {
         ("{customer}", "cus"),
         ("{other}", "cus"),
         ("{webhook}", "whk"),
+        ("{package}", "pkg"),
+        ("{season_ticket}", "stk"),
+        ("{right}", "rgt"),
     ];
     let filled = kinds.iter().fold(path.to_owned(), |path, (name, prefix)| {
         path.replace(name, &format!("{prefix}_00000000000000000000000009"))

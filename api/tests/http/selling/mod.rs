@@ -16,6 +16,7 @@ pub(crate) mod packages;
 pub(crate) mod promo_codes;
 pub(crate) mod promoter;
 pub(crate) mod queues;
+mod renewal;
 pub(crate) mod reseating;
 pub(crate) mod sales;
 pub(crate) mod tickets;

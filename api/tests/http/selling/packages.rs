@@ -13,22 +13,22 @@ use crate::support::{Fixture, Node, TestResponse, id, showtime};
 
 const NONE: &Value = &Value::Null;
 
-async fn call(node: &Node, method: &str, path: &str, body: &Value) -> TestResponse {
+pub(super) async fn call(node: &Node, method: &str, path: &str, body: &Value) -> TestResponse {
     node.staff(method, &format!("/api/v1/{path}"), body).await
 }
 
-async fn get(node: &Node, path: &str) -> Value {
+pub(super) async fn get(node: &Node, path: &str) -> Value {
     call(node, "GET", path, NONE).await.expect(200)
 }
 
-fn package_of(dates: &[String], price: i64) -> Value {
+pub(super) fn package_of(dates: &[String], price: i64) -> Value {
     let prices = json!([{"tier": "t1", "price": {"amount": price, "currency": "EUR"}}]);
     json!({"name": "Mondays", "showtimes": dates, "prices": prices, "state": "on_sale"})
 }
 
 /// A package of three dates for 90.00, whose single tickets cost 46.50 each.
 pub(crate) struct Season {
-    package: String,
+    pub(crate) package: String,
     dates: Vec<String>,
 }
 

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::{Block, remove_places};
+use crate::Added;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{AreaQuantity, ChangeBlocks, text};
 use crate::ids::{BlockId, ShowtimeId};
@@ -169,7 +170,8 @@ fn add(state: &mut State, cx: &mut Context, showtime: ShowtimeId, id: BlockId, r
     let (id, serial) = existing.as_ref().map_or_else(|| (id, state.next_serial()), |block| (block.id, block.serial));
     if existing.is_none() {
         let (seats, areas, reason) = (Box::default(), Box::default(), reason.into());
-        let block = Block { id, organization, showtime, serial, plan, seats, areas, reason, created_at_ms: cx.now_ms };
+        let (created_at_ms, right) = (cx.now_ms, Added(None));
+        let block = Block { id, organization, showtime, serial, plan, seats, areas, reason, created_at_ms, right };
         state.blocks.all.insert(&mut cx.journal, id, Arc::new(block));
     }
     state.blocks.all.update(&mut cx.journal, id, |block| block.add_places(&effect.seats, &effect.areas));

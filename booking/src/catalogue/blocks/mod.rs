@@ -9,10 +9,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::catalogue::plan_migration::Renumbering;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{AreaQuantity, BlockPlaces, PlaceHold, UnblockPlaces, text};
-use crate::ids::{BlockId, OrganizationId, PlanId, ShowtimeId};
+use crate::ids::{BlockId, OrganizationId, PlanId, RightId, ShowtimeId};
 use crate::limits;
 use crate::selling::holds::{FromBlock, check_areas, check_seats, expire_due};
 use crate::selling::inventory::{PlaceSet, PlaceState, Transition};
@@ -36,6 +37,8 @@ pub struct Block {
     pub areas: Box<[AreaQuantity]>,
     pub reason: Box<str>,
     pub created_at_ms: u64,
+    /// The right whose places it keeps. Staff neither see nor change such a block.
+    pub right: Added<RightId, 11>,
 }
 
 impl Block {
@@ -66,17 +69,18 @@ owner!(Blocks { all: Block });
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct BlockIndex {
     by_showtime: ChunkMap<(ShowtimeId, BlockId), ()>,
+    of_rights: ChunkMap<(ShowtimeId, BlockId), ()>,
 }
 
 impl Index<Block> for BlockIndex {
-    type Entry = (ShowtimeId, BlockId);
+    type Entry = ((ShowtimeId, BlockId), bool);
 
     fn entry(id: BlockId, block: &Arc<Block>) -> Self::Entry {
-        (block.showtime, id)
+        ((block.showtime, id), block.right.is_some())
     }
 
-    fn set(&mut self, entry: &Self::Entry, is_present: bool) {
-        self.by_showtime.set(*entry, (), is_present);
+    fn set(&mut self, (key, is_of_right): &Self::Entry, is_present: bool) {
+        if *is_of_right { &mut self.of_rights } else { &mut self.by_showtime }.set(*key, (), is_present);
     }
 }
 
@@ -94,6 +98,13 @@ pub(crate) fn hand_over(from: &mut Option<Box<FromBlock>>, to: &mut Option<Box<F
 impl State {
     pub fn block(&self, id: BlockId) -> Option<&Arc<Block>> {
         self.blocks.all.get(&id)
+    }
+
+    /// With the blocks of rights.
+    pub(crate) fn all_blocks_of(&self, showtime: ShowtimeId) -> impl Iterator<Item = &Arc<Block>> {
+        let range = (showtime, BlockId(0))..=(showtime, BlockId(u128::MAX));
+        let of_rights = self.blocks.all.index().of_rights.range(range).filter_map(|((_, id), ())| self.block(*id));
+        self.blocks_of(showtime).chain(of_rights)
     }
 
     /// The blocks of a showtime, oldest first.
@@ -127,7 +138,7 @@ pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Res
     check_seats(inventory, &c.seats, |_| false)?;
     check_areas(inventory, &c.areas)?;
 
-    let block = Arc::new(Block {
+    let block = Block {
         id: c.id,
         organization: c.organization,
         showtime: c.showtime,
@@ -137,17 +148,30 @@ pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Res
         areas: c.areas.clone().into(),
         reason: c.reason.clone(),
         created_at_ms: cx.now_ms,
-    });
+        right: Added(None),
+    };
+    Ok(insert(state, cx, block))
+}
+
+/// Its places must be free.
+pub(crate) fn insert(state: &mut State, cx: &mut Context, block: Block) -> Arc<Block> {
+    let block = Arc::new(block);
     move_block(state, cx, &block, Transition { from: PlaceState::Free, to: PlaceState::Blocked });
-    state.blocks.all.insert(&mut cx.journal, c.id, block.clone());
-    Ok(block)
+    state.blocks.all.insert(&mut cx.journal, block.id, block.clone());
+    block
+}
+
+pub(crate) fn remove(state: &mut State, cx: &mut Context, id: BlockId) {
+    if let Some(block) = state.block(id).cloned() {
+        move_block(state, cx, &block, Transition { from: PlaceState::Blocked, to: PlaceState::Free });
+        state.blocks.all.remove(&mut cx.journal, id);
+    }
 }
 
 pub(crate) fn unblock(state: &mut State, cx: &mut Context, c: &UnblockPlaces) -> Result<Arc<Block>, Rejection> {
-    let is_own = |b: &&Arc<Block>| b.organization == c.organization && b.showtime == c.showtime;
+    let is_own = |b: &&Arc<Block>| b.organization == c.organization && b.showtime == c.showtime && b.right.is_none();
     let block = state.blocks.all.get(&c.id).filter(is_own).cloned().ok_or(Rejection::NotFound(Resource::Block))?;
-    move_block(state, cx, &block, Transition { from: PlaceState::Blocked, to: PlaceState::Free });
-    state.blocks.all.remove(&mut cx.journal, c.id);
+    remove(state, cx, c.id);
     Ok(block)
 }
 
@@ -233,7 +257,7 @@ pub(crate) fn to_sell_from(state: &State, showtime: ShowtimeId, wanted: &PlaceHo
 
 /// Translates the place numbers in a showtime's blocks to a new plan.
 pub(crate) fn renumber(state: &mut State, cx: &mut Context, showtime: ShowtimeId, to: &Renumbering<'_>) {
-    let blocks: Vec<BlockId> = state.blocks_of(showtime).map(|block| block.id).collect();
+    let blocks: Vec<BlockId> = state.all_blocks_of(showtime).map(|block| block.id).collect();
     for id in blocks {
         state.blocks.all.update(&mut cx.journal, id, |block| {
             block.plan = to.plan();
@@ -243,7 +267,7 @@ pub(crate) fn renumber(state: &mut State, cx: &mut Context, showtime: ShowtimeId
 }
 
 pub(crate) fn on_showtime_deleted(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
-    let blocks: Vec<BlockId> = state.blocks_of(showtime).map(|block| block.id).collect();
+    let blocks: Vec<BlockId> = state.all_blocks_of(showtime).map(|block| block.id).collect();
     for id in blocks {
         state.blocks.all.remove(&mut cx.journal, id);
     }

@@ -27,6 +27,7 @@ pub(super) mod organizations;
 pub(super) mod packages;
 pub(super) mod privacy;
 pub(super) mod queues;
+pub(super) mod renewal;
 pub(super) mod time;
 pub(super) mod vouchers;
 pub(super) mod waitlist;

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::command::PlaceHold;
-use crate::ids::{OrganizationId, PackageId, SeasonTicketId};
+use crate::ids::{OrganizationId, PackageId, RefundId, SeasonTicketId};
 use crate::selling::packages::PackageDetails;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,4 +48,14 @@ pub struct SetSeasonTicket {
     pub organization: OrganizationId,
     /// False brings it back.
     pub is_ended: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CancelSubscription {
+    /// Any of the party's.
+    pub season_ticket: SeasonTicketId,
+    /// The organization of a staff caller; `None` if the caller has the order's token.
+    pub organization: Option<OrganizationId>,
+    /// `None` keeps this season's tickets.
+    pub refund: Option<RefundId>,
 }

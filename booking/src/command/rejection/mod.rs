@@ -65,6 +65,7 @@ pub enum Resource {
     Customer,
     Package,
     SeasonTicket,
+    SeatRight,
 }
 
 /// Why a rule rejected a command. Append-only.

@@ -156,6 +156,12 @@ reasons! {
     PackageHold => "the hold of a package cannot be changed, reserved, used for an exchange or take blocked places",
     OneEveningAtATime => "the evenings of a season ticket can only be exchanged one at a time",
     TooManyReturns => "you must keep more than half of the evenings of a season ticket",
+    RenewalDeadlines => "the deadline for answers must be in the future, and the swap round cannot end before it",
+    RolloverSharesDate => "a package can only be rolled over into one with other showtimes",
+    RightTypeUnknown { name: Box<str> } => "the package has no ticket type {name} for this seat",
+    WishUnsuitable => "wished seats must be side by side, on sale in the package, and have as many wheelchair spaces as \
+        the present ones",
+    WishAlreadyMet => "a wish must be for other seats than the present ones",
 }
 
 reasons! {

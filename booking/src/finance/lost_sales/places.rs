@@ -202,7 +202,7 @@ fn end_holding(state: &mut State, cx: &mut Context, showtime: ShowtimeId, seat: 
 /// Frees a seat that staff had blocked, and released after the backup.
 fn take_from_block(state: &mut State, cx: &mut Context, showtime: ShowtimeId, seat: u32) {
     let Some(serial) = owner(state, showtime, seat, PlaceState::Blocked) else { return };
-    let found = state.blocks_of(showtime).find(|block| block.serial == serial && !block.reason.starts_with(REASON));
+    let found = state.all_blocks_of(showtime).find(|block| block.serial == serial && !block.reason.starts_with(REASON));
     let Some(block) = found.map(|block| block.id) else { return };
     blocks::remove_places(state, cx, &FromBlock { block, serial, seats: [seat].into(), areas: Box::default() });
     let transition = Transition { from: PlaceState::Blocked, to: PlaceState::Free };

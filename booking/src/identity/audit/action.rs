@@ -260,4 +260,10 @@ actions! {
     SeasonTicketReinstated = "season_ticket_reinstated",
     CardReplaced = "card_replaced",
     TransferUndone = "transfer_undone",
+    RenewalChanged = "renewal_changed",
+    SubscribersImported = "subscribers_imported",
+    RightAnswered = "right_answered",
+    SubscriptionCancelled = "subscription_cancelled",
+    RightsMoved = "rights_moved",
+    PackageWaitlistJoined = "package_waitlist_joined",
 }

@@ -60,7 +60,7 @@ impl Draft {
 }
 
 impl State {
-    pub(crate) fn event_title(&self, event: EventId) -> &str {
+    pub fn event_title(&self, event: EventId) -> &str {
         self.event(event).map_or("", |event| &event.details.title)
     }
 

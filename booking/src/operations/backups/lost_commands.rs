@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::reply::Reply;
 use crate::command::{
-    Actor, BackupChange, ChangeBackup, ChangeContact, ChangeCustomer, ChangeMerchant, ChangeWebhook, Command,
-    ContactChange, CustomerChange, EraseCustomer, FollowLink, ImportCustomers, MerchantChange, Payload as _,
-    RemovePasskey, RemoveSecondFactor, RepeatLost, Request, SetPassword, SetRole, WebhookChange,
+    Actor, BackupChange, CancelSubscription, ChangeBackup, ChangeContact, ChangeCustomer, ChangeMerchant,
+    ChangeWebhook, Command, ContactChange, CustomerChange, EraseCustomer, FollowLink, ImportCustomers, MerchantChange,
+    Payload as _, RemovePasskey, RemoveSecondFactor, RepeatLost, Request, SetPassword, SetRole, WebhookChange,
 };
 use crate::finance::lost_sales::search;
 use crate::identity::accounts::{LinkPurpose, User};
@@ -158,6 +158,9 @@ impl Command {
             let reset = SetPassword { user: user.id, password_index: 0, password, is_rehash: false, session: None };
             let passkeys = user.passkeys.iter().map(|key| RemovePasskey { user: user.id, id: key.id }.into_command());
             [reset.into_command()].into_iter().chain(passkeys).collect()
+        } else if let Self::CancelSubscription(c) = self {
+            // The search for lost sales finds its refund.
+            vec![CancelSubscription { refund: None, ..**c }.into_command()]
         } else if let Self::RemoveSecondFactor(c) = self {
             vec![RemoveSecondFactor { user: c.user, proof: None }.into_command()]
         } else {

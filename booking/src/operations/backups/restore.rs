@@ -104,6 +104,8 @@ impl Command {
             self,
             Self::PlaceHold(_)
                 | Self::HoldPackage(_)
+                | Self::HoldRight(_)
+                | Self::AnswerRight(_)
                 | Self::ChangeHold(_)
                 | Self::PlaceOrder(_)
                 | Self::ExchangeTickets(_)
@@ -125,6 +127,7 @@ pub(crate) fn check_open(state: &State, command: &Command) -> Result<(), Rejecti
             | Command::CancelOrder(_)
             | Command::RefundShowtime(_)
             | Command::WithdrawOrder(_)
+            | Command::CancelSubscription(_)
             | Command::DecideLostSale(_)
     );
     if refunds && state.replaced_by().is_some() {

@@ -45,8 +45,11 @@ pub(crate) fn place(
     linking::check_named(state, c.organization, *c.customer)?;
     let ticked = c.consent.as_deref().map(ConsentAnswer::at_checkout);
     ticked.iter().try_for_each(|answer| text::name("buyer.email", &c.buyer.email).and_then(|()| answer.check()))?;
-    let customer =
-        Added(c.customer.or_else(|| c.holds.iter().find_map(|hold| state.reservation(*hold)?.customer_for(&c.buyer))));
+    let of_hold = |hold: &HoldId| {
+        let reserved = state.reservation(*hold).and_then(|reservation| reservation.customer_for(&c.buyer));
+        reserved.or_else(|| state.renewing_customer(*hold))
+    };
+    let customer = Added(c.customer.or_else(|| c.holds.iter().find_map(of_hold)));
     state.require_in_memory([ArchiveKey::Order(c.id)])?;
     if state.orders.all.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());

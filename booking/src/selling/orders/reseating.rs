@@ -34,7 +34,9 @@ pub(crate) fn reseat(state: &mut State, cx: &mut Context, actor: Actor, c: &Rese
     let inventory = state.inventory(c.showtime).ok_or(Rejection::NotFound(Resource::Showtime))?;
     let plan = inventory.plan().clone();
     let mut moves = resolve_moves(state, c)?;
-    check_seats(inventory, &moves, c.allow_blocked)?;
+    check_seats(inventory, &moves, |owner| {
+        c.allow_blocked && state.blocks_of(c.showtime).any(|block| block.serial == owner)
+    })?;
     check_areas(inventory, &moves)?;
     moves.retain(|ticket_move| ticket_move.from != ticket_move.to);
     let blocked = seats_from_blocks(state, c, &moves);
@@ -103,7 +105,7 @@ fn resolve_moves(state: &State, c: &Reseat) -> Result<Vec<Move>, Rejection> {
 
 /// Checks that each target seat exists and is assigned only once. It must be free, vacated by another move, or blocked
 /// while `opens_blocks` is set.
-fn check_seats(inventory: &Inventory, moves: &[Move], opens_blocks: bool) -> Result<(), Rejection> {
+fn check_seats(inventory: &Inventory, moves: &[Move], opens_block: impl Fn(u64) -> bool) -> Result<(), Rejection> {
     let seats = |place: fn(&Move) -> TicketPlace| {
         moves.iter().filter_map(move |ticket_move| place(ticket_move).seats_and_areas().seats.next())
     };
@@ -116,7 +118,7 @@ fn check_seats(inventory: &Inventory, moves: &[Move], opens_blocks: bool) -> Res
         }
         let is_available = match cell.state() {
             PlaceState::Free => true,
-            PlaceState::Blocked => opens_blocks,
+            PlaceState::Blocked => opens_block(cell.owner()),
             PlaceState::Held | PlaceState::Sold => vacated.contains(&seat),
         };
         if !is_available {

@@ -9,11 +9,12 @@ use serde::{Deserialize, Serialize};
 use super::seats::Date;
 use super::shares::with_own_types;
 use super::substitutes::Chosen;
-use super::{PackageDates, PackageSeats, ResolvedPrice, SeasonSeat, SeatOutlook};
+use super::{Package, PackageDates, PackageSeats, ResolvedPrice, SeasonSeat, SeatOutlook};
+use crate::catalogue::plans::Plan;
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
 use crate::catalogue::prices::terms::{self, PackageShare};
 use crate::catalogue::prices::{Prices, quotas};
-use crate::catalogue::{Showtime, showtimes};
+use crate::catalogue::{Showtime, blocks, showtimes};
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Access, Actor, HoldPackage, Overrides, PlaceHold};
 use crate::finance::refunds::resale;
@@ -137,21 +138,29 @@ fn choose<'p>(
 }
 
 /// The places of one date, with its prices if they need a ticket type of the package's own.
-struct PricedDate {
-    showtime: Showtime,
-    places: PricedPlaces,
-    own_prices: Option<Prices>,
+pub(super) struct PricedDate {
+    pub(super) showtime: Showtime,
+    pub(super) places: PricedPlaces,
+    pub(super) own_prices: Option<Prices>,
+    pub(super) from_block: Option<Box<holds::FromBlock>>,
 }
 
-fn price_date(
+pub(super) fn places_on(
     seats: &PackageSeats<'_>,
+    date: &Date<'_>,
+    party: &[Chosen<'_>],
+) -> Result<Vec<TicketPlace>, Rejection> {
+    seats.places_on(date, party).map_err(|none| refusal(date.showtime.id, none, DateFault::NoSubstitute))
+}
+
+pub(super) fn price_date(
     date: &Date<'_>,
     all_prices: &[ResolvedPrice<'_>],
     party: &[Chosen<'_>],
     ids: &[SeasonSeat],
+    places: Vec<TicketPlace>,
 ) -> Result<PricedDate, Rejection> {
     let (showtime, details) = (date.showtime, &date.showtime.details);
-    let places = seats.places_on(date, party).map_err(|none| refusal(showtime.id, none, DateFault::NoSubstitute))?;
     let prices = with_own_types(&details.prices, all_prices);
     let unit = |((place, chosen), seat): ((TicketPlace, &Chosen<'_>), &SeasonSeat)| {
         let (tier, _) = showtime.tier_of(date.inventory.plan().category_of(place)?)?;
@@ -166,22 +175,40 @@ fn price_date(
     terms::price(&mut units.iter_mut().map(|unit| (unit, &*prices)).collect::<Vec<_>>(), &[]);
     let places = PricedPlaces::from_units(&units, showtime.prices_version, &prices, details.currency, details.plan);
     let has_own_type = units.iter().any(|unit| details.prices.ticket_type(unit.tier, unit.ticket_type).is_none());
-    Ok(PricedDate { showtime: showtime.clone(), places, own_prices: has_own_type.then(|| Cow::into_owned(prices)) })
+    Ok(PricedDate {
+        showtime: showtime.clone(),
+        places,
+        own_prices: has_own_type.then(|| Cow::into_owned(prices)),
+        from_block: None,
+    })
 }
 
-fn season_seat(seats: &PackageSeats<'_>, c: &HoldPackage, nth: u128, chosen: &Chosen<'_>) -> SeasonSeat {
-    let plan = seats.plan();
-    let (place, label) = match chosen.place {
-        TicketPlace::Seat(seat) => (plan.seats.get(seat as usize).map(|found| &found.id), plan.label(seat).into()),
+fn label(plan: &Plan, place: TicketPlace) -> String {
+    match place {
+        TicketPlace::Seat(seat) => plan.label(seat),
         TicketPlace::Area(area) => {
-            let found = plan.areas.get(usize::from(area));
-            (found.map(|found| &found.id), found.map(|found| found.name.clone()).unwrap_or_default())
+            plan.areas.get(usize::from(area)).map(|one| one.name.to_string()).unwrap_or_default()
         }
+    }
+}
+
+pub(super) fn season_seat(
+    seats: &PackageSeats<'_>,
+    package: &Package,
+    id: SeasonTicketId,
+    chosen: &Chosen<'_>,
+) -> SeasonSeat {
+    let (plan, label) = (seats.plan(), label(seats.plan(), chosen.place).into());
+    let place = match chosen.place {
+        TicketPlace::Seat(seat) => plan.seats.get(seat as usize).map(|found| &found.id),
+        TicketPlace::Area(area) => plan.areas.get(usize::from(area)).map(|found| &found.id),
     };
     let ResolvedPrice { tier, ticket_type, .. } = chosen.price;
     SeasonSeat {
-        id: SeasonTicketId(c.wanted.id.0 ^ nth),
-        package: c.package,
+        id,
+        package: package.id,
+        right: None,
+        is_continuing: package.details.is_continuing,
         venue: plan.venue,
         place: place.cloned().unwrap_or_default(),
         is_area: matches!(chosen.place, TicketPlace::Area(_)),
@@ -222,10 +249,13 @@ fn prepare(
         }
     }
     let party = choose(&dates, &seats, &prices, actor, (&c.wanted, overrides))?;
-    let ids: Vec<_> = (0..).zip(&party).map(|(nth, chosen)| season_seat(&seats, c, nth, chosen)).collect();
+    let ids: Vec<_> = (0..)
+        .zip(&party)
+        .map(|(nth, chosen)| season_seat(&seats, package, SeasonTicketId(c.wanted.id.0 ^ nth), chosen))
+        .collect();
     let mut evenings = Vec::with_capacity(seats.dates.len());
     for date in &seats.dates {
-        let one = price_date(&seats, date, &prices, &party, &ids)?;
+        let one = price_date(date, &prices, &party, &ids, places_on(&seats, date, &party)?)?;
         quotas::check(state, date.showtime, &[&one.places], None)?;
         resale::check_prices(state, [(date.showtime.id, &one.places)])?;
         evenings.push(one);
@@ -233,19 +263,33 @@ fn prepare(
     Ok((ids, evenings))
 }
 
-pub(crate) fn hold(state: &mut State, cx: &mut Context, actor: Actor, c: &HoldPackage) -> Result<Arc<Hold>, Rejection> {
-    for showtime in state.package(c.package).map(|package| package.details.showtimes.clone()).unwrap_or_default() {
+pub(super) fn expire_due(state: &mut State, cx: &mut Context, package: PackageId) {
+    for showtime in state.package(package).map(|package| package.details.showtimes.clone()).unwrap_or_default() {
         holds::expire_due(state, cx, showtime);
     }
-    let (mut seats, dates) = prepare(state, actor, c, cx.now_ms)?;
-    let link = PackageHold { package: c.package, first: c.wanted.id, dates: dates.len() as u8, seats: Box::default() };
+}
+
+pub(crate) fn hold(state: &mut State, cx: &mut Context, actor: Actor, c: &HoldPackage) -> Result<Arc<Hold>, Rejection> {
+    expire_due(state, cx, c.package);
+    let (seats, dates) = prepare(state, actor, c, cx.now_ms)?;
+    place(state, cx, (c.package, c.wanted.id), seats, dates)
+}
+
+pub(super) fn place(
+    state: &mut State,
+    cx: &mut Context,
+    (package, first): (PackageId, HoldId),
+    mut seats: Vec<SeasonSeat>,
+    dates: Vec<PricedDate>,
+) -> Result<Arc<Hold>, Rejection> {
+    let link = PackageHold { package, first, dates: dates.len() as u8, seats: Box::default() };
     if link.holds().any(|id| state.hold(id).is_some())
         || seats.iter().any(|seat| state.season_ticket(seat.id).is_some())
     {
         return Err(Conflict::HoldIdTaken.into());
     }
     let first = dates.first().map(|date| date.showtime.clone()).ok_or(Rejection::NotOnSale { from_ms: None })?;
-    for (id, PricedDate { showtime, mut places, own_prices }) in link.holds().zip(dates) {
+    for (id, PricedDate { showtime, mut places, own_prices, from_block }) in link.holds().zip(dates) {
         if let Some(prices) = own_prices {
             places.prices = showtimes::store_other_prices(state, cx, showtime.id, prices).0;
         }
@@ -256,13 +300,18 @@ pub(crate) fn hold(state: &mut State, cx: &mut Context, actor: Actor, c: &HoldPa
             idempotency_key: cx.idempotency_key.filter(|_| id == link.first),
             counts_for_quota: Added(showtime.details.prices.has_quotas().then_some(())),
             package: Added(Some(link.into())),
+            from_block,
             ..Hold::new(state, cx, id, &first, places)
         };
         let transition = Transition { from: PlaceState::Free, to: PlaceState::Held };
-        holds::move_places(state, cx, showtime.id, &hold.places, hold.serial, transition);
+        let unblocked = holds::unblocked_places(&hold.places, hold.from_block.as_deref());
+        state.move_places(cx, showtime.id, hold.serial, unblocked, transition);
+        if let Some(from) = &hold.from_block {
+            blocks::move_to_hold(state, cx, showtime.id, from, hold.serial);
+        }
         holds::insert(state, cx, hold);
     }
-    holds::find(state, c.wanted.id, None).cloned()
+    holds::find(state, link.first, None).cloned()
 }
 
 impl State {

@@ -6,12 +6,16 @@
 //! - `shares`: the package's prices at each date
 //! - `seats`, `substitutes`: the seats that are free on every date; other places where they are out of use
 //! - `holding`: one hold for each date, which begin and end together
-//! - `season_tickets`: the right to a seat, which follows its order
+//! - `season_tickets`: what a subscriber holds for one seat, which follows its order
+//! - `cancelling`: ending a continuing subscription
+//! - `renewal`: the claim to the same seats in the next season
 //! - `evenings`: the tickets of a season ticket, and the one that its card stands for
 
+pub(crate) mod cancelling;
 mod dates;
 mod evenings;
 pub(crate) mod holding;
+pub mod renewal;
 pub(crate) mod season_tickets;
 mod seats;
 mod shares;
@@ -23,6 +27,7 @@ use std::sync::Arc;
 use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 
+pub use cancelling::Cancellation;
 pub use dates::{DateStatus, PackageDates};
 pub use evenings::Evening;
 pub use holding::{DateFault, DateRefusal, PackageHold};
@@ -81,6 +86,8 @@ pub struct PackageDetails {
     pub exchanges: Option<ExchangeRule>,
     /// Whether subscribers may return evenings for resale.
     pub allows_resale: bool,
+    /// Whether it is sold as a contract that is renewed on invoice until the subscriber cancels it.
+    pub is_continuing: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -134,6 +141,8 @@ impl Package {
             return Err(Violation::PackageShowtimeTwice.into());
         } else if details.on_sale_from_ms.zip(details.on_sale_until_ms).is_some_and(|(from, until)| until <= from) {
             return Err(Violation::SaleEndsBeforeStart.into());
+        } else if details.is_continuing && state.invoice_settings(self.organization).is_none() {
+            return Err(Conflict::ContinuingWithoutInvoices.into());
         }
         for id in &details.showtimes {
             let showtime = state.showtime(*id).filter(|showtime| showtime.organization == self.organization);
@@ -174,6 +183,8 @@ fn check_unused(state: &mut State, cx: &mut Context, package: &Package) -> Resul
     }
     let mut held = showtimes.iter().flat_map(|id| state.active_holds(*id)).filter_map(|id| state.hold(id));
     let is_used = state.season_tickets_in(package.id).next().is_some()
+        || state.rights_in(package.id).next().is_some()
+        || state.is_renewal_busy(package.id)
         || held.any(|hold| hold.package.as_ref().is_some_and(|link| link.package == package.id));
     if is_used { Err(Conflict::PackageInUse.into()) } else { Ok(()) }
 }
@@ -201,6 +212,10 @@ pub(crate) fn update(state: &mut State, cx: &mut Context, c: &UpdatePackage) -> 
     if becomes_draft || !old.details.showtimes.iter().sorted().eq(new.details.showtimes.iter().sorted()) {
         check_unused(state, cx, &old)?;
     }
+    let is_renewing = state.renewal(c.id).is_some_and(|renewal| renewal.terms.is_some());
+    if is_renewing && new.details.is_continuing != old.details.is_continuing {
+        return Err(Conflict::RenewalOpen.into());
+    }
     // Staff can always stop the sale, even if the showtimes no longer fit the prices.
     if new.details == (PackageDetails { state: PackageState::Closed, ..old.details.clone() }) {
         state.packages.all.insert(&mut cx.journal, c.id, Arc::new(new));
@@ -213,6 +228,7 @@ pub(crate) fn delete(state: &mut State, cx: &mut Context, c: &DeletePackage) -> 
     let package = find(state, c.id, c.organization)?;
     check_unused(state, cx, &package)?;
     state.packages.all.remove(&mut cx.journal, c.id);
+    renewal::remove(state, cx, c.id);
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! Season tickets: a customer's right to one seat in a package, and its card. The record follows its order, and stays
+//! Season tickets: a customer's seat in a package, and its card. The record follows its order, and stays
 //! in memory when that is archived. Changing an evening never changes the seat.
 
 use std::collections::BTreeSet;
@@ -6,11 +6,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::catalogue::plans::Plan;
+use super::renewal::{keeping, rights};
+use crate::catalogue::plans::{Plan, attribute};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ReplaceCard, SetSeasonTicket};
 use crate::finance::refunds::{self, RefundCause};
-use crate::ids::{CustomerId, OrderId, OrganizationId, PackageId, SeasonTicketId, VenueId};
+use crate::ids::{CustomerId, OrderId, OrganizationId, PackageId, RightId, SeasonTicketId, VenueId};
 use crate::limits;
 use crate::selling::orders::{Order, OrderState, Ticket, TicketPlace};
 use crate::selling::wallets;
@@ -29,14 +30,22 @@ pub struct SeasonSeat {
     pub place: Box<str>,
     pub is_area: bool,
     pub label: Box<str>,
-    /// Bits of [`attribute`](crate::catalogue::plans::attribute).
+    /// Bits of [`attribute`].
     pub attributes: u8,
     /// The id and the name.
     pub tier: (Box<str>, Box<str>),
     pub ticket_type: (Box<str>, Box<str>),
+    /// The right that it renews.
+    pub right: Option<RightId>,
+    /// Whether the buyer agreed to have it renewed on invoice.
+    pub is_continuing: bool,
 }
 
 impl SeasonSeat {
+    pub const fn is_wheelchair_space(&self) -> bool {
+        self.attributes & attribute::WHEELCHAIR != 0
+    }
+
     /// Whether a place of some plan is this one.
     pub fn is_at(&self, plan: &Plan, place: TicketPlace) -> bool {
         let is_same = match place {
@@ -69,7 +78,10 @@ pub struct SeasonTicket {
     pub state: SeasonTicketState,
     /// How often the card was replaced. Only the newest admits.
     pub card_generation: u16,
+    /// Since when its holder has been a subscriber.
     pub since_ms: u64,
+    /// That of the order, which may be archived when the season ticket is renewed.
+    pub language: Option<Box<str>>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -81,7 +93,7 @@ pub(crate) struct SeasonTicketIndex {
     claims: ChunkMap<(PackageId, u128, SeasonTicketId), ()>,
 }
 
-fn seat_key(venue: VenueId, place: &str) -> u128 {
+pub(super) fn seat_key(venue: VenueId, place: &str) -> u128 {
     digest::hash((venue, place))
 }
 
@@ -122,6 +134,7 @@ fn was_given_up(state: &State, order: &Order, id: SeasonTicketId) -> bool {
 
 /// Brings the season tickets of an order into line with it.
 pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
+    keeping::follow_order(state, cx, order);
     if matches!(order.state, OrderState::Cancelled | OrderState::Failed) {
         return remove_with(state, cx, order);
     }
@@ -129,11 +142,11 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
     for seat in order.season_seats() {
         let old = state.season_ticket(seat.id).cloned();
         let was = old.as_ref().map(|old| old.state);
+        let is_erased = order.customer.is_none() && old.as_ref().is_some_and(|old| old.customer.is_some());
+        let is_given_up = !running.contains(&seat.id) && was_given_up(state, order, seat.id);
         let now = if order.state == OrderState::Pending {
             SeasonTicketState::Pending
-        } else if was == Some(SeasonTicketState::Ended)
-            || (!running.contains(&seat.id) && was_given_up(state, order, seat.id))
-        {
+        } else if was == Some(SeasonTicketState::Ended) || is_given_up || is_erased {
             SeasonTicketState::Ended
         } else {
             SeasonTicketState::Active
@@ -145,10 +158,15 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
                 order: order.id,
                 customer: *order.customer,
                 state: now,
-                card_generation: old.map_or(0, |old| old.card_generation),
-                since_ms: order.placed_at_ms,
+                card_generation: old.as_ref().map_or(0, |old| old.card_generation),
+                since_ms: old.map_or_else(|| state.subscriber_since_ms(seat, order), |old| old.since_ms),
+                language: order.buyer.language.clone(),
             };
             state.packages.season_tickets.insert(&mut cx.journal, seat.id, Arc::new(record));
+            rights::follow_customer(state, cx, seat.id);
+            if is_given_up && was != Some(SeasonTicketState::Ended) {
+                rights::follow_party(state, cx, seat.id);
+            }
         }
         wallets::follow_card(state, cx, seat.id);
     }
@@ -161,7 +179,7 @@ pub(crate) fn remove_with(state: &mut State, cx: &mut Context, order: &Order) {
 }
 
 /// Finds a season ticket that has been paid for. `organization` is `None` for a caller with the order's token.
-fn find(
+pub(super) fn find(
     state: &State,
     id: SeasonTicketId,
     organization: Option<OrganizationId>,
@@ -169,6 +187,11 @@ fn find(
     let found = state.season_ticket(id).filter(|found| organization.is_none_or(|own| own == found.organization));
     let found = found.ok_or(Rejection::NotFound(Resource::SeasonTicket))?;
     if found.state == SeasonTicketState::Pending { Err(Conflict::SeasonTicketUnpaid.into()) } else { Ok(found.clone()) }
+}
+
+pub(super) fn set_state(state: &mut State, cx: &mut Context, id: SeasonTicketId, new: SeasonTicketState) {
+    state.packages.season_tickets.update(&mut cx.journal, id, |record| record.state = new);
+    rights::follow_party(state, cx, id);
 }
 
 pub(crate) fn replace_card(state: &mut State, cx: &mut Context, c: &ReplaceCard) -> Result<(), Rejection> {
@@ -189,12 +212,12 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetSeasonTicket) -> R
         let order = refunds::find(state, record.order, None)?;
         if !with_evenings(&order).contains(&c.id) {
             return Err(Conflict::SeasonTicketRefunded.into());
-        } else if sharing.any(|other| state.is_claimed(other, *venue, place)) {
+        } else if sharing.any(|other| state.is_claimed(other, *venue, place, &BTreeSet::new())) {
             return Err(Conflict::SeasonSeatTaken.into());
         }
     }
     let now = if c.is_ended { SeasonTicketState::Ended } else { SeasonTicketState::Active };
-    state.packages.season_tickets.update(&mut cx.journal, c.id, |record| record.state = now);
+    set_state(state, cx, c.id, now);
     Ok(())
 }
 
@@ -234,6 +257,16 @@ impl State {
         self.season_tickets_under(&self.packages.season_tickets.index().by_organization, organization, from)
     }
 
+    /// The season tickets that were bought together with this one for the same package, and this one.
+    pub fn party_of(&self, record: &SeasonTicket) -> Vec<&Arc<SeasonTicket>> {
+        // The ids of the season tickets from one hold differ only in their lowest bits.
+        let mask = u128::from(limits::SEASON_TICKETS_PER_HOLD_MAX.next_power_of_two() - 1);
+        let near = self.season_tickets_in_from(record.seat.package, SeasonTicketId(record.seat.id.0 & !mask));
+        near.take_while(|one| one.seat.id.0 <= record.seat.id.0 | mask)
+            .filter(|one| one.order == record.order)
+            .collect()
+    }
+
     /// With those of the records that were merged into the customer.
     pub fn season_tickets_of_customer(&self, id: CustomerId) -> impl Iterator<Item = &Arc<SeasonTicket>> {
         let index = &self.packages.season_tickets.index().by_customer;
@@ -241,10 +274,17 @@ impl State {
         records.flat_map(move |record| self.season_tickets_under(index, record.id, SeasonTicketId(0)))
     }
 
-    /// Whether a season ticket in the package has the right to a seat.
-    pub(super) fn is_claimed(&self, package: PackageId, venue: VenueId, place: &str) -> bool {
+    /// Whether a season ticket or a right in the package claims a seat.
+    pub(super) fn is_claimed(
+        &self,
+        package: PackageId,
+        venue: VenueId,
+        place: &str,
+        exempt: &BTreeSet<RightId>,
+    ) -> bool {
         let key = seat_key(venue, place);
         let all = (package, key, SeasonTicketId(0))..=(package, key, SeasonTicketId(u128::MAX));
         self.packages.season_tickets.index().claims.range(all).next().is_some()
+            || self.rights_to(package, venue, place).any(|id| !exempt.contains(&id))
     }
 }

@@ -3,8 +3,9 @@
 //! A seat that is held or sold on one date cannot be had. One that is *out of use* on a date (blocked, without a price
 //! or not in that date's plan) is replaced there by a substitute, unless it is out of use on most dates in its venue.
 
+use std::borrow::Cow;
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::PackageDates;
@@ -12,7 +13,7 @@ use super::shares::matching_tier;
 use crate::catalogue::Showtime;
 use crate::catalogue::plan_migration::SeatMatcher;
 use crate::catalogue::plans::Plan;
-use crate::ids::{PackageId, PlanId, ShowtimeId};
+use crate::ids::{PackageId, PlanId, RightId, ShowtimeId};
 use crate::selling::inventory::{Cell, Inventory, PlaceState};
 use crate::selling::orders::TicketPlace;
 use crate::state::State;
@@ -34,7 +35,7 @@ pub(super) struct Date<'a> {
     /// Its position among all dates of the package.
     pub(super) nth: usize,
     pub(super) showtime: &'a Showtime,
-    pub(super) inventory: &'a Inventory,
+    pub(super) inventory: Cow<'a, Inventory>,
     is_in_home_venue: bool,
     /// For each tier of the home date, whether this date has a free place that could stand in for one of it.
     has_room: OnceCell<Vec<bool>>,
@@ -50,6 +51,8 @@ pub struct PackageSeats<'a> {
     matchers: BTreeMap<PlanId, SeatMatcher<'a>>,
     /// The packages whose season tickets may have a seat on one of these dates, each with the first such date.
     sharing: BTreeMap<PackageId, ShowtimeId>,
+    /// The rights whose claims do not count.
+    pub(super) exempt: BTreeSet<RightId>,
 }
 
 impl<'a> PackageSeats<'a> {
@@ -69,16 +72,23 @@ impl<'a> PackageSeats<'a> {
                 }
             }
             let (has_room, has_wheelchair_space) = Default::default();
-            dates.push(Date { nth, showtime, inventory, is_in_home_venue, has_room, has_wheelchair_space });
+            dates.push(Date {
+                nth,
+                showtime,
+                inventory: Cow::Borrowed(inventory),
+                is_in_home_venue,
+                has_room,
+                has_wheelchair_space,
+            });
         }
-        Some(Self { state, home, home_inventory, dates, matchers, sharing })
+        Some(Self { state, home, home_inventory, dates, matchers, sharing, exempt: BTreeSet::new() })
     }
 
     pub fn plan(&self) -> &'a Arc<Plan> {
         self.home_inventory.plan()
     }
 
-    fn in_home_venue(&self) -> impl Iterator<Item = &Date<'a>> {
+    pub(super) fn in_home_venue(&self) -> impl Iterator<Item = &Date<'a>> {
         self.dates.iter().filter(|date| date.is_in_home_venue)
     }
 
@@ -106,7 +116,7 @@ impl<'a> PackageSeats<'a> {
     }
 
     fn has_substitute(&self, date: &Date<'_>, place: TicketPlace) -> bool {
-        let (inventory, plan) = (date.inventory, date.inventory.plan());
+        let (inventory, plan) = (&date.inventory, date.inventory.plan());
         if self.plan().is_wheelchair_space(place) && !plan.seats.is_empty() {
             return *date.has_wheelchair_space.get_or_init(|| inventory.free_wheelchair_spaces() > 0);
         }
@@ -130,6 +140,14 @@ impl<'a> PackageSeats<'a> {
         dates.find(is_out_of_use).map(|date| date.showtime.id)
     }
 
+    /// A date on which the seat is a subscriber's. The evenings that they give up are sold singly, but it stays theirs.
+    pub(super) fn claim_to(&self, seat: u32) -> Option<ShowtimeId> {
+        let (venue, id) = (self.plan().venue, &self.plan().seats.get(seat as usize)?.id);
+        let mut claimed =
+            self.sharing.iter().filter(|(package, _)| self.state.is_claimed(**package, venue, id, &self.exempt));
+        claimed.next().map(|(_, date)| *date)
+    }
+
     pub fn outlook(&self, seat: u32) -> SeatOutlook {
         let (mut dates, mut out_of_use, mut first) = (0, 0, None);
         for date in self.in_home_venue() {
@@ -142,11 +160,8 @@ impl<'a> PackageSeats<'a> {
                 }
             }
         }
-        // The evenings that a subscriber gives up are sold singly, and the seat stays theirs.
-        let id = self.plan().seats.get(seat as usize).map_or("", |seat| &seat.id);
-        let claimed = self.sharing.iter().find(|(package, _)| self.state.is_claimed(**package, self.plan().venue, id));
-        match (claimed, first) {
-            (Some((_, date)), _) => SeatOutlook::Unavailable(PlaceState::Sold, *date),
+        match (self.claim_to(seat), first) {
+            (Some(date), _) => SeatOutlook::Unavailable(PlaceState::Sold, date),
             (None, Some(date)) if out_of_use * 2 > dates => SeatOutlook::Unavailable(PlaceState::Blocked, date),
             (None, first) => {
                 let usual = first.map_or(SeatOutlook::Free, |_| SeatOutlook::Substituted);

@@ -53,7 +53,7 @@ fn find(free: &Inventory, date: &Date<'_>, tier: Option<&str>, quantity: u32, sp
 }
 
 impl PackageSeats<'_> {
-    fn own_place(&self, date: &Date<'_>, place: TicketPlace) -> Option<TicketPlace> {
+    pub(super) fn own_place(&self, date: &Date<'_>, place: TicketPlace) -> Option<TicketPlace> {
         let is_in_use = |seat| self.state_on(date, seat) == PlaceState::Free;
         self.counterpart(date, place).filter(|_| !matches!(place, TicketPlace::Seat(seat) if !is_in_use(seat)))
     }
@@ -67,7 +67,7 @@ impl PackageSeats<'_> {
         moving: &[usize],
         tier: Option<&str>,
     ) -> Option<Vec<(usize, TicketPlace)>> {
-        let mut free = date.inventory.clone();
+        let mut free = Inventory::clone(&date.inventory);
         for place in places.iter().enumerate().filter_map(|(nth, place)| place.filter(|_| !moving.contains(&nth))) {
             mark_taken(&mut free, place);
         }

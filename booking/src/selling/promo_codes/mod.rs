@@ -175,7 +175,7 @@ fn check(state: &State, details: &VoucherDetails, organization: OrganizationId) 
 /// Checks that a newly assigned block exists. Releasing the block later does not make the voucher invalid.
 fn check_block(state: &State, block: Option<BlockId>, organization: OrganizationId) -> Result<(), Rejection> {
     match block {
-        Some(id) if state.block(id).is_none_or(|b| b.organization != organization) => {
+        Some(id) if state.block(id).is_none_or(|b| b.organization != organization || b.right.is_some()) => {
             Err(Rejection::NotFound(Resource::Block))
         }
         Some(_) | None => Ok(()),

@@ -1,12 +1,14 @@
 //! Invariants of packages: their holds end together, a season ticket has one ticket for each date that it was sold
-//! with, and no two season tickets claim one seat on one date.
+//! with, no two season tickets claim one seat on one date, and no two rights claim one seat.
 
 use std::collections::BTreeSet;
 
 use itertools::Itertools as _;
 
+use crate::catalogue::blocks::Block;
 use crate::selling::holds::{Hold, HoldState};
 use crate::selling::orders::{Order, OrderState};
+use crate::selling::packages::renewal::{RightState, SeatRight};
 use crate::selling::packages::{SeasonTicket, SeasonTicketState};
 use crate::state::State;
 use crate::store::table::Stored;
@@ -44,10 +46,31 @@ fn fault(state: &State, order: &Order) -> Option<&'static str> {
     }
 }
 
+fn check_rights(state: &State, broken: &mut Vec<String>) {
+    for (id, block) in Block::scan(state) {
+        let right = block.right.map(|right| state.seat_right(right));
+        if right.is_some_and(|right| right.is_none_or(|right| !right.state.is_undecided())) {
+            broken.push(format!("{id} keeps places for a right that is decided"));
+        }
+    }
+    let mut claims = BTreeSet::new();
+    for (id, right) in SeatRight::scan(state) {
+        if state.package(right.package).is_none() || right.customer.is_some_and(|id| state.customer(id).is_none()) {
+            broken.push(format!("{id} has lost its package or its customer"));
+        }
+        let is_seated = right.state.is_undecided() && right.state != RightState::Placing;
+        let mut seats = right.seats.iter().filter(|seat| is_seated && !seat.is_area);
+        if !seats.all(|seat| claims.insert((right.package, seat.venue, &seat.place))) {
+            broken.push(format!("{id} and another right claim one seat"));
+        }
+    }
+}
+
 pub(super) fn check(state: &State) -> Vec<String> {
     let torn = Hold::scan(state).filter(|(_, hold)| is_torn(state, hold));
     let mut broken: Vec<_> = torn.map(|(id, _)| format!("{id} differs from the other dates of its package")).collect();
     broken.extend(Order::scan(state).filter_map(|(id, order)| Some(format!("{id}: {}", fault(state, order)?))));
+    check_rights(state, &mut broken);
     let mut claims = BTreeSet::new();
     for (id, record) in SeasonTicket::scan(state) {
         if state.package(record.seat.package).is_none() {

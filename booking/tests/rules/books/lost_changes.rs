@@ -30,7 +30,7 @@ impl BoxOffice {
     }
 
     /// Returns a restored copy that has read the log of what `change` did here.
-    fn losing(&mut self, change: impl FnOnce(&mut Self)) -> Self {
+    pub(super) fn losing(&mut self, change: impl FnOnce(&mut Self)) -> Self {
         let mut new = self.successor();
         self.fixture.log = Some(Vec::new());
         change(self);

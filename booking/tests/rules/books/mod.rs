@@ -24,6 +24,7 @@ mod random;
 mod receipts;
 mod reconciliation;
 mod register;
+mod renewal;
 mod resale;
 mod reservations;
 mod restores;
@@ -104,19 +105,24 @@ impl BoxOffice {
         let mut office = Self { fixture: Fixture::with_rules(rules), clerk: CLERK, last_id: 100, is_strict: true };
         for showtime in [1, 2] {
             let showtime = office.fixture.open(showtime, &plan);
-            office.reprice(showtime, |prices| {
-                prices.tiers[0].fees = 253;
-                prices.taxes.push(Tax {
-                    name: "VAT".into(),
-                    rate: 700,
-                    included: true,
-                    on_tickets: true,
-                    on_fees: true,
-                    kind: Added(None),
-                });
-            });
+            office.add_vat(showtime);
         }
         office
+    }
+
+    /// Also adds the fee of the first tier.
+    fn add_vat(&mut self, showtime: ShowtimeId) {
+        self.reprice(showtime, |prices| {
+            prices.tiers[0].fees = 253;
+            prices.taxes.push(Tax {
+                name: "VAT".into(),
+                rate: 700,
+                included: true,
+                on_tickets: true,
+                on_fees: true,
+                kind: Added(None),
+            });
+        });
     }
 
     fn next_id(&mut self) -> u128 {

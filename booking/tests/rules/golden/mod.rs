@@ -72,6 +72,7 @@ mod queues;
 mod reconciliation;
 mod rejections;
 mod renamed;
+mod renewal;
 mod repayments;
 mod roles;
 mod runs;
@@ -310,6 +311,7 @@ fn block() -> Block {
         areas: [FLOOR].into(),
         reason: "r".into(),
         created_at_ms: 1,
+        right: Added(None),
     }
 }
 
@@ -549,7 +551,7 @@ fn bytes_that_reach_the_disk_never_change() {
     for record in added_fields::records().into_iter().chain(roles::records()).chain(corrections::records()) {
         pinned.pin("Record", &record);
     }
-    for pin in [archive::pin, lost_changes::pin, customers::pin, packages::pin] {
+    for pin in [archive::pin, lost_changes::pin, customers::pin, packages::pin, renewal::pin] {
         pin(&mut pinned);
     }
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {

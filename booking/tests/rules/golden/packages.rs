@@ -5,7 +5,7 @@ use booking::command::{
     CreatePackage, DeletePackage, HoldPackage, ReplaceCard, SetSeasonTicket, UndoTransfer, UpdatePackage,
 };
 use booking::finance::lost_sales::contents::OrderContents;
-use booking::ids::{CustomerId, PackageId, SeasonTicketId, TicketId};
+use booking::ids::{CustomerId, PackageId, RightId, SeasonTicketId, TicketId};
 use booking::selling::orders::{Order, TicketPlace};
 use booking::selling::packages::{
     DateFault, DateRefusal, Package, PackageDetails, PackageHold, PackageState, SeasonSeat, SeasonTicket,
@@ -27,7 +27,7 @@ fn details(state: PackageState) -> PackageDetails {
     PackageDetails { state, weights: [(SHOW, 3)].into(), exchanges: Some(EXCHANGE_RULE), ..details }
 }
 
-fn seat() -> SeasonSeat {
+pub(super) fn seat() -> SeasonSeat {
     SeasonSeat {
         id: SEASON_TICKET,
         package: PACKAGE,
@@ -38,6 +38,8 @@ fn seat() -> SeasonSeat {
         attributes: 1,
         tier: ("a".into(), "b".into()),
         ticket_type: ("c".into(), "d".into()),
+        right: Some(RightId(0x63)),
+        is_continuing: true,
     }
 }
 
@@ -78,8 +80,9 @@ pub(super) fn pin(pinned: &mut Pinned) {
     pinned.pin("RecordKey", &RecordKey::SeasonTicket(SEASON_TICKET));
     for state in [SeasonTicketState::Pending, SeasonTicketState::Active, SeasonTicketState::Ended] {
         let (organization, order, customer) = (ORG, ORDER, Some(CustomerId(1)));
+        let (card_generation, since_ms, language) = (2, 3, Some("de".into()));
         let record =
-            SeasonTicket { seat: seat(), organization, order, customer, state, card_generation: 2, since_ms: 3 };
+            SeasonTicket { seat: seat(), organization, order, customer, state, card_generation, since_ms, language };
         pinned.pin("Record", &Record::SeasonTicket(record.into()));
     }
     for fault in [DateFault::Taken, DateFault::TooFew(1), DateFault::NoSubstitute] {

@@ -105,5 +105,6 @@ pub(super) fn resources() -> Vec<Resource> {
         Resource::Customer,
         Resource::Package,
         Resource::SeasonTicket,
+        Resource::SeatRight,
     ]
 }

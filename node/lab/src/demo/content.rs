@@ -43,6 +43,16 @@ pub(super) struct DemoPackage {
     pub(super) events: Vec<String>,
     /// The remaining fields, in the API's format.
     pub(super) details: serde_json::Map<String, Value>,
+    pub(super) next_season: DemoSeason,
+}
+
+/// The package that is in renewal.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct DemoSeason {
+    /// The events that get one more showtime for it, by title, each with a day and a time as in `plays`.
+    pub(super) plays: BTreeMap<String, String>,
+    pub(super) details: serde_json::Map<String, Value>,
 }
 
 #[derive(Debug, Deserialize)]

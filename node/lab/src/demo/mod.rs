@@ -6,6 +6,7 @@ mod clerk;
 mod content;
 mod monitoring;
 mod posters;
+mod renewal;
 mod sales;
 mod seed;
 

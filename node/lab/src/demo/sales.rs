@@ -11,7 +11,7 @@ use super::HISTORY_DAYS;
 pub(super) const PROMO_CODE: &str = "WELCOME10";
 const TICKETS_PER_ORDER: u64 = 10;
 const GIFT_CENTS: i64 = 5_000;
-const FIRST_NAMES: [&str; 7] = ["Ilse", "Tobias", "Selin", "Henrik", "Marlene", "Kerem", "Paula"];
+pub(super) const FIRST_NAMES: [&str; 7] = ["Ilse", "Tobias", "Selin", "Henrik", "Marlene", "Kerem", "Paula"];
 const LAST_NAMES: [&str; 6] = ["Haberl", "Brandl", "Aydemir", "Petersen", "Novotny", "Whitlock"];
 
 #[derive(Debug, Clone, Copy)]

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 
 use anyhow::Context as _;
 use client::{Address, RestClient, items, text};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::HISTORY_DAYS;
 use super::content::{self, DemoEvent, DemoOrganization, DemoTier, DemoVenue};
+use super::renewal::{self, Seasons};
 use super::sales::{PROMO_CODE, SalesPlan};
 use super::{OtherOrganization, posters};
 use crate::local::clock::LaggingClock;
@@ -63,6 +64,8 @@ pub(super) async fn seed(
             pictures: RestClient::new(address.clone(), Some(key)).with_header("content-type", "image/webp"),
             now_s,
             waitlists: Vec::new(),
+            next_season: Vec::new(),
+            seasons: None,
         };
         let plan = seeder.seed(organization).await.with_context(|| organization.name.clone())?;
         seeders.push((seeder, plan));
@@ -77,6 +80,9 @@ pub(super) async fn seed(
         for (showtime, people) in std::mem::take(&mut seeder.waitlists) {
             seeder.fill_waitlist(&showtime, people).await?;
         }
+        if let Some(seasons) = &seeder.seasons {
+            seasons.renew(&mut seeder.rest, now_s).await.context("the renewal")?;
+        }
     }
     Ok(others)
 }
@@ -88,6 +94,9 @@ struct Seeder {
     now_s: u64,
     /// The showtimes that will sell out, with the number of people who then wait for tickets.
     waitlists: Vec<(String, usize)>,
+    /// The showtimes of the package that is in renewal.
+    next_season: Vec<String>,
+    seasons: Option<Seasons>,
 }
 
 impl Seeder {
@@ -117,12 +126,20 @@ impl Seeder {
             }
         }
         if let Some(package) = &organization.package {
-            let mut body = package.details.clone();
-            body.insert("showtimes".to_owned(), season.into());
-            let key = idempotency_key("package", &organization.name);
-            plan.add_subscribers(&text(&self.rest.post_with_key("/api/v1/packages", &body.into(), &key).await?, "id"));
+            let this = self.create_package(package.details.clone(), season).await?;
+            let (mut details, showtimes) = (package.next_season.details.clone(), std::mem::take(&mut self.next_season));
+            details.insert("on_sale_from".to_owned(), renewal::time(self.now_s, renewal::NEW_SUBSCRIBERS_DAY).into());
+            plan.add_subscribers(&this);
+            self.seasons = Some(Seasons { this, next: self.create_package(details, showtimes).await? });
         }
         Ok(plan)
+    }
+
+    async fn create_package(&mut self, mut body: Map<String, Value>, showtimes: Vec<String>) -> anyhow::Result<String> {
+        body.insert("showtimes".to_owned(), showtimes.into());
+        let body = Value::from(body);
+        let key = idempotency_key("package", &text(&body, "name"));
+        Ok(text(&self.rest.post_with_key("/api/v1/packages", &body, &key).await?, "id"))
     }
 
     async fn save_settings(&mut self, id: &str, organization: &DemoOrganization) -> anyhow::Result<()> {
@@ -227,14 +244,34 @@ impl Seeder {
             let from = format!("{}T{time}:00Z", client::date_after_days(self.now_s, day));
             showtime.insert("on_sale_from".to_owned(), from.into());
         }
-        let plays = event.plays.iter().filter_map(|play| content::day_and_time(play));
+        let minutes = event.minutes.unwrap_or(90 + 30 * (n % 3));
+        let showtimes = self.create_showtimes(&id, &showtime, &event.plays, minutes).await?;
+        if let Some(play) =
+            organization.package.as_ref().and_then(|package| package.next_season.plays.get(&event.title))
+            && let Some(fields) = showtime.as_object_mut()
+        {
+            fields.insert("on_sale_from".to_owned(), renewal::time(self.now_s, renewal::SINGLE_TICKETS_DAY).into());
+            let later = self.create_showtimes(&id, &showtime, std::slice::from_ref(play), minutes).await?;
+            self.next_season.extend(later);
+        }
+        self.rest.patch(&format!("/api/v1/events/{id}"), &json!({"state": "published"})).await?;
+        Ok(showtimes)
+    }
+
+    async fn create_showtimes(
+        &mut self,
+        event: &str,
+        showtime: &Value,
+        plays: &[String],
+        minutes: usize,
+    ) -> anyhow::Result<Vec<String>> {
+        let key = idempotency_key("showtimes", &format!("{event}{}", plays.first().map_or("", String::as_str)));
+        let plays = plays.iter().filter_map(|play| content::day_and_time(play));
         let plays: Vec<String> =
             plays.map(|(day, time)| format!("{}T{time}", client::date_after_days(self.now_s, day))).collect();
-        let minutes = event.minutes.unwrap_or(90 + 30 * (n % 3));
         let series = json!({"showtime": showtime, "extra": plays, "duration_minutes": minutes});
-        let path = format!("/api/v1/events/{id}/showtimes/series");
-        let created = self.rest.post_with_key(&path, &series, &idempotency_key("showtimes", &event.title)).await?;
-        self.rest.patch(&format!("/api/v1/events/{id}"), &json!({"state": "published"})).await?;
+        let created =
+            self.rest.post_with_key(&format!("/api/v1/events/{event}/showtimes/series"), &series, &key).await?;
         Ok(items(&created, "showtimes").iter().map(|showtime| text(showtime, "id")).collect())
     }
 

@@ -2,7 +2,7 @@
 //!
 //! - `reference`: what a ticket should cost, worked out without the product's code
 //! - `story`, `random`: customers, staff and time act, and the laws are checked after each step
-//! - `subscriptions`: the house's package, and its sale
+//! - `subscriptions`: the house's package, with its sale, renewal and cancellation
 //! - `money`, `provider`, `world`: the actions that only move money, and what everybody really has
 //! - `restore`: the story goes back to a backup, and staff work through the lost sales
 //! - `examples`: single cases with their fair amounts

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use booking::finance::books::report::{GroupBy, RowKey};
+use booking::selling::packages::renewal::RightState;
 use booking::state::invariants;
 use booking::{RULES_VERSION, rules_version};
 use seeded::Rng;
@@ -10,6 +11,7 @@ use seeded::Rng;
 use super::money::MoneyAction;
 use super::restore::{Sources, Tally};
 use super::story::{Action, Story};
+use super::subscriptions::PACKAGE;
 use crate::random::env_number;
 
 const STORIES: u64 = 1_500;
@@ -122,7 +124,7 @@ fn a_restore_changes_nothing_once_staff_have_done_what_the_pages_ask() {
 
 #[test]
 fn the_laws_of_prices_and_money_hold() {
-    let mut met = BTreeSet::new();
+    let (mut met, mut renewed, mut cancelled) = (BTreeSet::new(), 0, 0);
     for seed in 0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES) {
         let story = tell(RULES_VERSION, seed, &steps(RULES_VERSION, seed));
         if let Some(law) = story.broken.keys().next() {
@@ -134,10 +136,15 @@ fn the_laws_of_prices_and_money_hold() {
         assert_eq!(invariants::check(story.house.state()), [""; 0], "seed {seed}");
         let report = story.house.office.report(GroupBy::Tax);
         assert!(!report.rows.contains_key(&RowKey::Rate(0)), "seed {seed} has an amount without its tax");
+        for right in story.house.state().rights_in(PACKAGE) {
+            renewed += usize::from(matches!(right.state, RightState::Kept(_)));
+            cancelled += usize::from(matches!(right.state, RightState::Cancelled(_)));
+        }
         for actions in story.bookings.values().map(|booking| &booking.actions) {
             met.extend(actions.iter().flat_map(|one| actions.iter().map(|other| (*one, *other))));
         }
     }
+    assert!(renewed > 50 && cancelled > 10, "only {renewed} were renewed, and {cancelled} of those cancelled");
     let pairs = SALES.into_iter().chain(LATER).flat_map(|one| LATER.map(|other| (one, other)));
     assert_eq!(pairs.filter(|pair| !met.contains(pair)).collect::<Vec<_>>(), [], "these never met on one order");
 }

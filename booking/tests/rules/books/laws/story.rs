@@ -147,11 +147,11 @@ impl Story {
         house.add_code("ONEFREE", each(Discount::Share(10_000)), |code| code.max_tickets = Some(1));
         house.add_code("FIXED", each(Discount::Fixed(euros(FIXED_PRICE))), |code| code.max_uses_per_buyer = Some(1));
         house.add_code("CLUB", None, |code| code.unlocks = true);
+        let (cancelled, bookings, tickets, charges, requested, broken) = Default::default();
+        let world = World::new(&mut house);
         if house.has_terms() {
             house.add_package(&tariff);
         }
-        let (cancelled, bookings, tickets, charges, requested, broken) = Default::default();
-        let world = World::new(&mut house);
         house.office.fixture.log = Some(Vec::new());
         Self {
             house,
@@ -360,6 +360,8 @@ impl Story {
             let reseat =
                 Reseat { organization: SHOP, showtime: showtime(date), plan: PLAN, moves, allow_blocked: false };
             return self.house.apply(CLERK, reseat);
+        } else if let Some(seat) = order.season_seats().first().filter(|_| action == Action::Refund && rng.one_in(2)) {
+            return self.house.cancel_subscription(seat.id);
         } else if action == Action::Refund {
             let refund = self.house.refund_request(Actor::Buyer, order.id, &ids[..ids.len().min(2)]);
             return self.house.apply(Actor::Buyer, refund);

@@ -1,18 +1,26 @@
-//! The house's package of all dates, and its sale.
+//! The house's continuing package of all dates: its sale, its renewal and its cancellation.
 
-use booking::command::{Access, CreatePackage, HoldPackage, Overrides, PlaceHold};
-use booking::ids::{HoldId, OrderId, PackageId};
+use booking::command::rejection::Resource;
+use booking::command::{
+    Access, CancelSubscription, ChangeRenewal, CreatePackage, HoldPackage, HoldRight, ImportSubscribers, Overrides,
+    PlaceHold, RenewalChange,
+};
+use booking::customers::CustomerDetails;
+use booking::ids::{HoldId, OrderId, PackageId, RefundId, SeasonTicketId};
+use booking::limits::DAY_MS;
+use booking::selling::orders::TicketPlace;
+use booking::selling::packages::renewal::{ImportedSubscriber, RenewalTerms};
 use booking::selling::packages::{PackageDetails, PackagePrice};
 use booking::{Actor, Rejection};
 use seeded::Rng;
 
 use super::reference::Tariff;
 use super::story::{Booking, CUSTOMERS, Story, charged, random_kinds};
-use super::{ADULT, CHILD, DATES, House, SEATED, STANDING, TYPES, date_and_kind, showtime};
-use crate::books::CLERK;
+use super::{ADULT, CHILD, DATES, House, SEATED, STANDING, TYPES, buyer, date_and_kind, showtime};
+use crate::books::{CLERK, PLAN};
 use crate::fixture::{self, SHOP};
 
-const PACKAGE: PackageId = PackageId(1);
+pub(super) const PACKAGE: PackageId = PackageId(1);
 
 impl House {
     pub(super) fn add_package(&mut self, tariff: &Tariff) {
@@ -24,24 +32,59 @@ impl House {
             price: tariff.package_price(kind),
         };
         let prices = [(SEATED, ADULT), (SEATED, CHILD), (STANDING, ADULT), (STANDING, CHILD)].map(price).into();
-        let details = PackageDetails { prices, ..fixture::package_details((0..DATES).map(showtime).collect()) };
+        let details = PackageDetails {
+            prices,
+            is_continuing: true,
+            ..fixture::package_details((0..DATES).map(showtime).collect())
+        };
         self.apply(CLERK, CreatePackage { id: PACKAGE, organization: SHOP, details }).unwrap();
+        let answer_by_ms = self.office.fixture.now_ms + 90 * DAY_MS;
+        let change =
+            RenewalChange::Terms(RenewalTerms { answer_by_ms, swaps_until_ms: answer_by_ms, offer_ms: 2 * DAY_MS });
+        self.apply(CLERK, ChangeRenewal { organization: SHOP, package: PACKAGE, change }).unwrap();
+    }
+
+    /// Gives the customer a right to the wanted seats, and holds it.
+    fn hold_right(&mut self, by: Actor, customer: usize, wanted: &PlaceHold) -> Result<(), Rejection> {
+        let (buyer, since_ms) = (buyer(customer), Some(u64::from(self.next_seat)));
+        let details = CustomerDetails { name: buyer.name, emails: [buyer.email].into(), ..CustomerDetails::default() };
+        let row = |seat: &u32| {
+            let (place, ticket_type) = (TicketPlace::Seat(*seat), TYPES[ADULT].into());
+            ImportedSubscriber { details: details.clone(), place, repeat: 0, ticket_type, since_ms, language: None }
+        };
+        let rows = wanted.seats.iter().map(row).collect();
+        self.apply(CLERK, ImportSubscribers { organization: SHOP, package: PACKAGE, plan: PLAN, rows, is_last: true })?;
+        self.office.advance(0);
+        let right = self.state().rights_in(PACKAGE).find(|right| Some(right.since_ms) == since_ms);
+        let right = right.ok_or(Rejection::NotFound(Resource::SeatRight))?.id;
+        self.apply(by, HoldRight { id: wanted.id, right, organization: (by == CLERK).then_some(SHOP) })
+    }
+
+    pub(super) fn cancel_subscription(&mut self, season_ticket: SeasonTicketId) -> Result<(), Rejection> {
+        let refund = Some(RefundId(self.office.next_id()));
+        self.apply(Actor::Buyer, CancelSubscription { season_ticket, organization: None, refund })
     }
 }
 
 impl Story {
-    /// Sells one or two season tickets, online or at the desk, and sometimes a single ticket with them.
+    /// Sells or renews one or two season tickets, online or at the desk, and sometimes a single ticket with them.
     pub(super) fn subscribe(&mut self, rng: &mut Rng) -> Result<OrderId, Rejection> {
         let (customer, by, seats) = (rng.index(CUSTOMERS), rng.choose(&[Actor::Buyer, CLERK]), 1 + rng.index(2));
         self.house.voucher = rng.one_in(4).then(|| self.some_voucher(rng)).flatten();
-        let wanted = self.house.wanted(0, &random_kinds(rng, seats, None), None);
+        let is_renewal = rng.one_in(3);
+        let kinds = if is_renewal { vec![(SEATED, ADULT); seats] } else { random_kinds(rng, seats, None) };
+        let wanted = self.house.wanted(0, &kinds, None);
         // The ids of the other dates' holds differ from this one in their lowest bits.
         let mut wanted = PlaceHold { id: HoldId(wanted.id.0 << 32), ..wanted };
         if by == CLERK {
             wanted = wanted.with_access(Access::Staff { organization: SHOP, overrides: Overrides::default() });
         }
         let mut holds = vec![wanted.id];
-        self.house.apply(by, HoldPackage { package: PACKAGE, wanted })?;
+        if is_renewal {
+            self.house.hold_right(by, customer, &wanted)?;
+        } else {
+            self.house.apply(by, HoldPackage { package: PACKAGE, wanted })?;
+        }
         if rng.one_in(3) {
             let single = self.house.wanted(rng.index(DATES), &random_kinds(rng, 1, None), None);
             holds.push(self.house.hold(by, single)?);

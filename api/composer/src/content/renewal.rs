@@ -1,0 +1,37 @@
+//! The e-mails about a subscriber's seats in the next season.
+
+use booking::State;
+use booking::selling::packages::renewal::{News, RightMessage};
+use documents::renewal::Notice;
+
+use super::{Banner, Card, EmailContent};
+use crate::{Composer, Links};
+
+pub(super) fn content(
+    composer: &Composer,
+    state: &State,
+    about: &RightMessage,
+    links: Links,
+    now_ms: u64,
+) -> Option<EmailContent> {
+    let right = state.seat_right(about.right)?;
+    let Notice { texts, organizer, subject, paragraphs, package, seats, dates } =
+        Notice::new(state, right, about.news, now_ms)?;
+    let code = if links == Links::Shown { composer.signer.right_code(right.id) } else { "…".to_owned() };
+    let button = if seats.is_empty() { texts.renewal.view } else { texts.renewal.button };
+    let link = (about.news != News::Lapsed).then(|| (button, format!("{}/renew#{code}", composer.base_url)));
+    let card =
+        (!seats.is_empty()).then(|| Card { title: package.clone(), lines: [seats, dates].concat(), ..Card::default() });
+    Some(EmailContent {
+        language: texts.language,
+        from: organizer,
+        subject,
+        banner: Banner { title: package, ..Banner::default() },
+        before: paragraphs,
+        cards: card.into_iter().collect(),
+        after: link.iter().map(|_| texts.renewal.private.to_owned()).collect(),
+        link,
+        has_button_first: true,
+        ..EmailContent::default()
+    })
+}

@@ -1,0 +1,174 @@
+//! `/api/v1/packages/{package}/subscriber-imports`. The staff pages read the CSV or Excel file, and send its rows as JSON.
+
+use std::collections::BTreeMap;
+
+use axum::extract::State as AxumState;
+use booking::catalogue::plans::Plan;
+use booking::command::{ImportSubscribers, Payload as _};
+use booking::customers::CustomerDetails;
+use booking::customers::importing::RowOutcome;
+use booking::ids::PackageId;
+use booking::selling::orders::TicketPlace;
+use booking::selling::packages::renewal::{self, ImportedSubscriber};
+use booking::{Reply, limits};
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::rollover::OutcomeJson;
+use super::{await_work, home_plan, on_copy, own_package, refused};
+use crate::app::App;
+use crate::customers::import::{PREVIEWED_MAX, RowJson};
+use crate::customers::view::DetailsJson;
+use crate::http::idempotency;
+use crate::http::outcome::Written;
+use crate::http::problem::{Kind, Problem};
+use crate::http::read_request::Id;
+use crate::http::response::ApiResponse;
+use crate::http::write_request::LargeWriteRequest;
+use crate::selling::imports::seats::SeatIndex;
+
+/// One seat. The rows of one customer make a party.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = ImportedSubscriber)]
+struct RowBody {
+    details: DetailsJson,
+    /// The seat's ID or full label, or the name of an area.
+    #[serde(default)]
+    place: String,
+    #[serde(default)]
+    section: String,
+    #[serde(default)]
+    row: String,
+    #[serde(default)]
+    seat: String,
+    /// Its name or ID. By default the tier's usual type.
+    #[serde(default)]
+    ticket_type: String,
+    /// Since when they have subscribed: `2009`, `2009/10` or `2009-09-01`. By default today.
+    #[serde(default)]
+    since: String,
+    /// A BCP 47 language tag.
+    language: Option<String>,
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = SubscriberImport)]
+pub(crate) struct ImportBody {
+    /// Up to 500, or 20,000 for a preview.
+    subscribers: Vec<RowBody>,
+    #[serde(default)]
+    preview: bool,
+    /// Set it on every batch but the last, so that no substitute takes the seat of a later row.
+    #[serde(default)]
+    more: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = SubscriberImportResult)]
+struct ResultJson {
+    /// In the order of the request.
+    rows: Vec<RowJson>,
+    #[serde(flatten)]
+    outcome: OutcomeJson,
+}
+
+/// Noon in UTC, which is the same day nearly everywhere. Days before 1970 count as its first.
+fn parse_since(text: &str, now_ms: u64) -> Option<u64> {
+    let of_year = || {
+        let (year, next) = text.split_once(['/', '-', '–']).unwrap_or((text, ""));
+        let year: i16 = year.trim().parse().ok()?;
+        let is_season =
+            next.is_empty() || next.trim().parse().is_ok_and(|next: i16| next == year + 1 || next == (year + 1) % 100);
+        Date::new(year, 1, 1).ok().filter(|_| is_season)
+    };
+    let date = text.parse::<Date>().ok().or_else(of_year).filter(|date| date.year() >= 1900)?;
+    let ms = date.at(12, 0, 0, 0).in_tz("UTC").ok()?.timestamp().as_millisecond();
+    Some(u64::try_from(ms).unwrap_or(0)).filter(|ms| *ms <= now_ms + limits::DAY_MS)
+}
+
+impl RowBody {
+    fn parse(self, plan: &Plan, index: &SeatIndex, now_ms: u64) -> Result<ImportedSubscriber, Problem> {
+        let wrong = |reason, detail: &'static str| Kind::RuleViolated.detail(detail).with("reason", reason);
+        let place = index.find(plan, [&self.place, &self.section, &self.row, &self.seat]);
+        let since = Some(self.since.trim()).filter(|text| !text.is_empty()).map(|text| parse_since(text, now_ms));
+        Ok(ImportedSubscriber {
+            details: self.details.into_details(&CustomerDetails::default())?,
+            place: place.ok_or_else(|| wrong("place", "the seating plan has no such seat"))?,
+            repeat: 0,
+            ticket_type: self.ticket_type.into(),
+            since_ms: since
+                .map(|ms| ms.ok_or_else(|| wrong("since", "expected a year or a date in the past")))
+                .transpose()?,
+            language: self.language.as_deref().map(str::trim).filter(|tag| !tag.is_empty()).map(Box::from),
+        })
+    }
+}
+
+/// The rows that can be read, and for each row of the request its refusal if it cannot.
+fn parse_all(bodies: Vec<RowBody>, plan: &Plan, now_ms: u64) -> (Vec<ImportedSubscriber>, Vec<Option<RowJson>>) {
+    let (index, mut rows, mut refusals, mut in_area) = (SeatIndex::new(plan), Vec::new(), Vec::new(), BTreeMap::new());
+    for parsed in bodies.into_iter().map(|body| body.parse(plan, &index, now_ms)) {
+        refusals.push(parsed.as_ref().err().map(RowJson::refused));
+        let Ok(mut row) = parsed else { continue };
+        if let TicketPlace::Area(area) = row.place {
+            let CustomerDetails { name, emails, phone, .. } = &row.details;
+            let count = in_area.entry((area, name.clone(), emails.clone(), phone.clone())).or_insert(0);
+            (row.repeat, *count) = (*count, *count + 1);
+        }
+        rows.push(row);
+    }
+    (rows, refusals)
+}
+
+#[utoipa::path(post, path = "/api/v1/packages/{package}/subscriber-imports", tag = "Packages", summary = "Import subscribers",
+    description = "Gives subscribers from another system their seat rights in the package of the coming season. \
+        Customers are recognised as in their own import. A refused row does not stop the others, and a file can be \
+        imported twice.", request_body = ImportBody,
+    responses((status = 200, description = "The result of each row, and the outcome", body = ResultJson)))]
+pub(crate) async fn create(
+    AxumState(app): AxumState<App>,
+    Id(package): Id<PackageId>,
+    LargeWriteRequest(request): LargeWriteRequest,
+) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    app.must_have_memory()?;
+    let ImportBody { subscribers, preview, more } = request.json()?;
+    let max = if preview { PREVIEWED_MAX } else { limits::IMPORTED_CUSTOMERS_MAX };
+    if !(1..=max).contains(&subscribers.len()) {
+        return Err(Problem::malformed("body", "/subscribers", &format!("expected 1 to {max} rows")));
+    }
+    let (own, now_ms) = (own_package(&app, organization, package).await?, app.now_ms());
+    let home = home_plan(&app.cluster.state(), &own, now_ms)?;
+    let plan = home.id;
+    let (rows, refusals) = app.finance.report_pool.run(move || parse_all(subscribers, &home, now_ms)).await?;
+    let batch = |rows: &[_], is_last| ImportSubscribers { organization, package, plan, rows: rows.to_vec(), is_last };
+    let batches = rows.chunks(limits::IMPORTED_SUBSCRIBERS_MAX).map(|rows| batch(rows, false));
+    let batches: Vec<_> = batches.chain((!more).then(|| batch(&[], true))).collect();
+    let mut outcomes: Vec<RowOutcome> = Vec::new();
+    if !preview {
+        // A row that is sent again changes nothing, so the batches need no key of the caller's.
+        for batch in batches.iter().cloned() {
+            let result =
+                app.cluster.propose(organization, request.command_request(idempotency::minted(), batch)).await?;
+            let written = Written::new(result)?;
+            app.catch_up(written.index).await?;
+            outcomes.extend(written.reply);
+        }
+        await_work(&app, package).await;
+    }
+    let result = on_copy(&app, move |copy, at| {
+        let commands = batches.into_iter().map(ImportSubscribers::into_command);
+        for reply in if preview { renewal::preview(copy, at, package, commands) } else { Vec::new() } {
+            if let Reply::ImportedCustomers(batch) = reply.map_err(|rejection| refused(&rejection))? {
+                outcomes.extend(batch);
+            }
+        }
+        let mut outcomes = outcomes.iter().map(|outcome| RowJson::new(outcome, preview));
+        let rows = refusals.into_iter().filter_map(|refusal| refusal.or_else(|| outcomes.next())).collect();
+        Ok(ResultJson { rows, outcome: OutcomeJson::new(copy, package, true, at.1)? })
+    });
+    ApiResponse::ok(&result.await?)
+}

@@ -1,0 +1,459 @@
+//! A seat right as JSON.
+
+use booking::State;
+use booking::catalogue::Showtime;
+use booking::ids::{CustomerId, EventId, OrderId, OrganizationId, PackageId, RightId, ShowtimeId};
+use booking::selling::orders::TicketPlace;
+use booking::selling::packages::renewal::{Obstacle, Offers, Origin, RightOffer, RightState, SeatRight, Wish};
+use booking::selling::packages::{Package, PackageDates, SeasonSeat, SeasonTicket};
+use documents::renewal::subscriber_name;
+use documents::showtime_view::ShowtimeView;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::app::App;
+use crate::http::caller::Caller;
+use crate::json::money::MoneyJson;
+use crate::json::time::Time;
+use crate::selling::packages::season_tickets::SeatJson;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = SeatRightState)]
+pub(super) enum StateJson {
+    Draft,
+    Open,
+    Moving,
+    Ordered,
+    Kept,
+    Paused,
+    Ended,
+    Lapsed,
+    Cancelled,
+    Impossible,
+    Waiting,
+}
+
+impl StateJson {
+    pub(super) const ALL: [Self; 11] = [
+        Self::Draft,
+        Self::Open,
+        Self::Moving,
+        Self::Ordered,
+        Self::Kept,
+        Self::Paused,
+        Self::Ended,
+        Self::Lapsed,
+        Self::Cancelled,
+        Self::Impossible,
+        Self::Waiting,
+    ];
+
+    pub(super) const fn new(state: &RightState) -> Self {
+        match state {
+            RightState::Placing | RightState::Draft => Self::Draft,
+            RightState::Open => Self::Open,
+            RightState::Moving(_) => Self::Moving,
+            RightState::Ordered(_) => Self::Ordered,
+            RightState::Kept(_) => Self::Kept,
+            RightState::Paused => Self::Paused,
+            RightState::Ended => Self::Ended,
+            RightState::Lapsed => Self::Lapsed,
+            RightState::Cancelled(_) => Self::Cancelled,
+            RightState::Impossible(_) => Self::Impossible,
+            RightState::Waiting(_) => Self::Waiting,
+        }
+    }
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = SeatRightOrigin)]
+enum OriginJson {
+    Season,
+    Pause,
+    Import,
+    Waitlist,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = RightSeat)]
+pub(super) struct RightSeatJson {
+    #[serde(flatten)]
+    seat: SeatJson,
+    /// The seat's number in the home plan.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    number: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    price: Option<MoneyJson>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = Wish)]
+struct WishJson {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    places: Option<Vec<String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tier: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    section: Option<String>,
+    label: String,
+    /// What the party would pay more. Absent if that depends on the seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    difference: Option<MoneyJson>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = WantedSeats)]
+struct WantedJson {
+    quantity: u32,
+    accessible: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tier: Option<String>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = RightObstacle)]
+struct ObstacleJson {
+    /// `out_of_use`, `taken`, `no_price`, or `no_substitute` with the date.
+    reason: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    showtime: Option<ShowtimeId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    starts_at: Option<Time>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    zone: Option<String>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = RightSubstitutes)]
+struct SubstitutesJson {
+    #[schema(value_type = String)]
+    showtime: ShowtimeId,
+    starts_at: Time,
+    zone: String,
+    labels: Vec<String>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = RightDate)]
+struct DateJson {
+    #[schema(value_type = String)]
+    showtime: ShowtimeId,
+    #[schema(value_type = String)]
+    event: EventId,
+    title: String,
+    starts_at: Time,
+    zone: String,
+    venue_name: String,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = RightOrder)]
+struct OrderJson {
+    #[schema(value_type = String)]
+    id: OrderId,
+    /// For the subscriber, and for staff with the scope `sell`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    token: Option<String>,
+}
+
+/// What the caller can do with it now.
+#[derive(Debug, Default, Serialize, ToSchema)]
+#[schema(as = RightChoices)]
+#[expect(clippy::struct_excessive_bools, reason = "the choices are independent of each other")]
+struct ChoicesJson {
+    hold: bool,
+    keep: bool,
+    #[serde(rename = "move")]
+    wish: bool,
+    pause: bool,
+    end: bool,
+    undo: bool,
+    bring_back: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = SeatRight)]
+pub(crate) struct RightJson {
+    #[schema(value_type = String)]
+    id: RightId,
+    #[schema(value_type = String)]
+    organization: OrganizationId,
+    #[schema(value_type = String)]
+    package: PackageId,
+    package_name: String,
+    name: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    email: Option<String>,
+    /// Staff only; absent after an anonymous sale.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    customer: Option<CustomerId>,
+    /// Only for staff with the scope `sell`. The subscriber's link is `/renew#` with this code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    language: Option<String>,
+    origin: OriginJson,
+    /// Since when they have subscribed, or waited.
+    since: Time,
+    state: StateJson,
+    seats: Vec<RightSeatJson>,
+    /// The labels of the seats that the party had before, if those were others.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    former: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    price: Option<MoneyJson>,
+    /// The same seats as single tickets.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    single_price: Option<MoneyJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    answer_by: Option<Time>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    swaps_until: Option<Time>,
+    /// Whether it is renewed on invoice without an answer.
+    continues: bool,
+    /// It should have been renewed on invoice, but could not be ordered. The desk must sell it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    overdue: bool,
+    /// It was ordered on invoice, but the invoice lacks a detail, such as the address. Staff must issue it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    uninvoiced: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    wishes: Option<Vec<WishJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    wanted: Option<WantedJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    obstacle: Option<ObstacleJson>,
+    /// The dates on which the party sits elsewhere.
+    substitutes: Vec<SubstitutesJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    order: Option<OrderJson>,
+    can: ChoicesJson,
+    /// Not in the list of a package.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    dates: Option<Vec<DateJson>>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = NextSeatRight)]
+pub(crate) struct NextRightJson {
+    #[schema(value_type = String)]
+    right: RightId,
+    package_name: String,
+    state: StateJson,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    answer_by: Option<Time>,
+    code: String,
+}
+
+impl NextRightJson {
+    pub(crate) fn after(app: &App, state: &State, record: &SeasonTicket) -> Option<Self> {
+        let right =
+            state.rights_after(record).filter(|right| state.is_invited(right)).max_by_key(|right| right.package)?;
+        Some(Self {
+            right: right.id,
+            package_name: state.package_name(right.package).to_owned(),
+            state: StateJson::new(&right.state),
+            answer_by: state.renewal(right.package)?.terms.map(|terms| Time(right.deadline_ms(terms))),
+            code: app.tokens.right(right.id).to_string(),
+        })
+    }
+}
+
+fn email<'s>(state: &'s State, right: &SeatRight) -> Option<&'s str> {
+    state.customer(right.customer?)?.details.emails.first().map(|email| &**email)
+}
+
+pub(super) fn needs_letter(state: &State, right: &SeatRight) -> bool {
+    matches!(right.state, RightState::Placing | RightState::Draft | RightState::Open) && email(state, right).is_none()
+}
+
+pub(super) fn lacks_invoice(state: &State, right: &SeatRight) -> bool {
+    matches!(right.state, RightState::Kept(order)
+        if state.unpaid(right.organization, order) > 0 && state.invoices_of(order).next().is_none())
+}
+
+/// Makes the JSON of any number of rights in one package.
+pub(crate) struct RightViews<'a> {
+    state: &'a State,
+    package: &'a Package,
+    dates: PackageDates<'a>,
+    pub(super) offers: Option<Offers<'a>>,
+    now_ms: u64,
+}
+
+impl<'a> RightViews<'a> {
+    pub(crate) fn new(state: &'a State, package: PackageId, now_ms: u64) -> Option<Self> {
+        let package = state.package(package)?;
+        let (dates, offers) = (PackageDates::new(state, package, now_ms), Offers::new(state, package, now_ms));
+        Some(Self { state, package, dates, offers, now_ms })
+    }
+
+    pub(super) fn money(&self, amount: i64) -> MoneyJson {
+        MoneyJson::new(amount, self.package.details.currency)
+    }
+
+    pub(super) fn seat(&self, seat: &SeasonSeat, price: Option<i64>) -> RightSeatJson {
+        let place = self.offers.as_ref().and_then(|offers| offers.locate(seat));
+        let number = if let Some(TicketPlace::Seat(number)) = place { Some(number) } else { None };
+        RightSeatJson { seat: SeatJson::new(seat), number, price: price.map(|price| self.money(price)) }
+    }
+
+    pub(super) fn offer(&self, right: &SeatRight) -> Option<RightOffer> {
+        self.offers.as_ref()?.of(right)
+    }
+
+    pub(super) fn seats(&self, right: &SeatRight, offer: Option<&RightOffer>) -> Vec<RightSeatJson> {
+        let price = |nth: usize| offer?.seats.get(nth).map(|(_, price)| *price);
+        right.seats.iter().enumerate().map(|(nth, seat)| self.seat(seat, price(nth))).collect()
+    }
+
+    fn wish_label(&self, wish: &Wish) -> Option<String> {
+        let home = ShowtimeView::current(self.state, self.dates.home()?.id)?;
+        let parts: Vec<String> = match wish {
+            Wish::Seats(ids) => ids.iter().filter_map(|id| Some(home.plan.label(home.plan.seat_number(id)?))).collect(),
+            Wish::Within { tier, section } => {
+                let tier = home.prices().tiers.iter().find(|one| Some(&one.id) == tier.as_ref()).map(|one| &one.name);
+                let section = home.plan.sections.iter().find(|one| Some(&one.id) == section.as_ref());
+                tier.into_iter().chain(section.map(|one| &one.name)).map(ToString::to_string).collect()
+            }
+        };
+        Some(parts.join(" · "))
+    }
+
+    fn wish(&self, right: &SeatRight, wish: &Wish, price: Option<i64>) -> WishJson {
+        let (places, tier, section) = match wish {
+            Wish::Seats(ids) => (Some(ids.iter().map(ToString::to_string).collect()), None, None),
+            Wish::Within { tier, section } => {
+                (None, tier.as_deref().map(str::to_owned), section.as_deref().map(str::to_owned))
+            }
+        };
+        let wished = self.offers.as_ref().and_then(|offers| offers.price_with(right, wish));
+        let difference = wished.zip(price).map(|(wished, price)| self.money(wished - price));
+        WishJson { places, tier, section, label: self.wish_label(wish).unwrap_or_default(), difference }
+    }
+
+    fn obstacle(&self, obstacle: Obstacle) -> ObstacleJson {
+        let (reason, date) = match obstacle {
+            Obstacle::OutOfUse => ("out_of_use", None),
+            Obstacle::Taken => ("taken", None),
+            Obstacle::NoPrice => ("no_price", None),
+            Obstacle::NoSubstitute(id) => ("no_substitute", self.state.showtime(id)),
+        };
+        let (starts_at, zone) =
+            date.map(|date| (Time(date.details.starts_at_ms), date.details.zone.to_string())).unzip();
+        ObstacleJson { reason, showtime: date.map(|date| date.id), starts_at, zone }
+    }
+
+    fn substitutes(&self, (showtime, places): &(ShowtimeId, Vec<TicketPlace>)) -> Option<SubstitutesJson> {
+        let view = ShowtimeView::current(self.state, *showtime)?;
+        let (starts_at, zone) = (Time(view.showtime.details.starts_at_ms), view.showtime.details.zone.to_string());
+        Some(SubstitutesJson {
+            showtime: *showtime,
+            starts_at,
+            zone,
+            labels: places.iter().map(|one| view.label(*one)).collect(),
+        })
+    }
+
+    fn date(&self, date: &Showtime) -> DateJson {
+        let venue = self.dates.venue_of(date).and_then(|id| self.state.venue(id));
+        DateJson {
+            showtime: date.id,
+            event: date.event,
+            title: self.state.event_title(date.event).to_owned(),
+            starts_at: Time(date.details.starts_at_ms),
+            zone: date.details.zone.to_string(),
+            venue_name: venue.map(|venue| venue.details.name.to_string()).unwrap_or_default(),
+        }
+    }
+
+    /// Without what opens the right or its order.
+    pub(crate) fn for_staff(&self, right: &SeatRight) -> RightJson {
+        let (state, offer) = (self.state, self.offer(right));
+        let terms = state.renewal(right.package).and_then(|renewal| renewal.terms);
+        let (mut order, mut wishes, mut wanted, mut obstacle) = Default::default();
+        let mut price = offer.as_ref().map(RightOffer::price);
+        match &right.state {
+            RightState::Ordered(id) => order = Some(*id),
+            RightState::Kept(id) | RightState::Cancelled(id) => (order, price) = (Some(*id), Some(right.quoted)),
+            RightState::Moving(all) => wishes = Some(all.iter().map(|wish| self.wish(right, wish, price)).collect()),
+            RightState::Waiting(one) => {
+                let tier = one.tier.as_deref().map(str::to_owned);
+                wanted = Some(WantedJson { quantity: one.quantity, accessible: one.spaces, tier });
+            }
+            RightState::Impossible(why) => obstacle = Some(self.obstacle(*why)),
+            RightState::Placing
+            | RightState::Draft
+            | RightState::Open
+            | RightState::Paused
+            | RightState::Ended
+            | RightState::Lapsed => {}
+        }
+        // The figures of an offer are for the dates that are left, which says nothing about an earlier order.
+        let current = offer.as_ref().filter(|offer| Some(offer.price()) == price);
+        RightJson {
+            id: right.id,
+            organization: right.organization,
+            package: right.package,
+            package_name: self.package.details.name.to_string(),
+            name: subscriber_name(state, right),
+            email: email(state, right).map(str::to_owned),
+            customer: right.customer.and_then(|id| Some(state.customer(id)?.id)),
+            code: None,
+            language: right.language.as_deref().map(str::to_owned),
+            origin: match right.origin {
+                Origin::Season(_) => OriginJson::Season,
+                Origin::Pause => OriginJson::Pause,
+                Origin::Import => OriginJson::Import,
+                Origin::Waitlist => OriginJson::Waitlist,
+            },
+            since: Time(right.since_ms),
+            state: StateJson::new(&right.state),
+            seats: self.seats(right, current),
+            former: right.former.iter().map(ToString::to_string).collect(),
+            price: price.map(|price| self.money(price)),
+            single_price: current.map(|offer| self.money(offer.single_price)),
+            answer_by: terms.map(|terms| Time(right.deadline_ms(terms))),
+            swaps_until: terms.map(|terms| Time(terms.swaps_until_ms)),
+            continues: right.continues(state),
+            overdue: right.is_overdue(),
+            uninvoiced: lacks_invoice(state, right),
+            wishes,
+            wanted,
+            obstacle,
+            substitutes: offer
+                .iter()
+                .flat_map(|one| &one.substitutes)
+                .filter_map(|one| self.substitutes(one))
+                .collect(),
+            order: order.map(|id| OrderJson { id, token: None }),
+            can: ChoicesJson::default(),
+            dates: None,
+        }
+    }
+
+    pub(super) fn for_caller(&self, app: &App, caller: &Caller, right: &SeatRight, with_dates: bool) -> RightJson {
+        let (mut json, sells) = (self.for_staff(right), caller.can_sell(right.organization));
+        json.dates = with_dates.then(|| self.dates.included().map(|(_, date)| self.date(date)).collect());
+        json.customer = json.customer.filter(|_| caller.can_read_orders(right.organization));
+        json.code = sells.then(|| app.tokens.right(right.id).to_string());
+        if sells || caller.seat_right() == Some(right.id) {
+            let can = self.state.choices(right, sells, self.now_ms);
+            let (hold, keep, wish, pause) = (can.hold, can.keep_on_invoice, can.wish, can.pause);
+            json.can =
+                ChoicesJson { hold, keep, wish, pause, end: can.end, undo: can.undo, bring_back: can.bring_back };
+            if let Some(order) = &mut json.order {
+                let hold = self.state.order(order.id).and_then(|found| found.access_holds().next());
+                order.token = hold.map(|hold| app.tokens.hold(hold));
+            }
+        }
+        json
+    }
+}

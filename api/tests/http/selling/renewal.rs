@@ -1,0 +1,287 @@
+//! Renewal: the import, the rollover, what a right's code opens, the swap round, e-mails and letters.
+
+use std::sync::Arc;
+
+use booking::limits::DAY_MS;
+use raft::{Clock as _, ManualClock, SystemClock};
+use serde_json::{Value, json};
+
+use super::packages::{Season, call, get, package_of};
+use crate::identity::owners::notices;
+use crate::messages::mailings::tick;
+use crate::support::{Fixture, Node, TestResponse, id, showtime};
+
+const NONE: &Value = &Value::Null;
+
+/// A running season, and the package of the next, whose two dates cost 60.00.
+struct House {
+    node: Node,
+    clock: Arc<ManualClock>,
+    season: Season,
+    next: String,
+    dates: Vec<String>,
+}
+
+fn row(name: &str, place: &str, since: &str) -> Value {
+    let details = json!({"name": name, "emails": [format!("{name}@example.org")], "postal_address": "Ring 2"});
+    json!({"details": details, "place": place, "since": since})
+}
+
+fn counts(outcome: &Value) -> Value {
+    json!([outcome["kept"], outcome["substituted"], outcome["moved"], outcome["impossible"]])
+}
+
+impl House {
+    async fn start() -> Self {
+        let clock = Arc::new(ManualClock::new(SystemClock.wall_ms()));
+        let node = Node::start_at(clock.clone()).await;
+        let (fixture, mut dates) = (Fixture::build(&node).await, Vec::new());
+        for month in [9, 10] {
+            let mut body = showtime(&fixture.plan);
+            body["starts_at"] = json!(format!("2099-{month:02}-01T19:00:00Z"));
+            dates.push(id(&call(&node, "POST", &format!("events/{}/showtimes", fixture.event), &body)
+                .await
+                .expect(201)));
+        }
+        let mut next = package_of(&dates, 6_000);
+        (next["name"], next["on_sale_from"]) = (json!("Autumn"), json!("2099-06-01T00:00:00Z"));
+        let (season, next) =
+            (Season::create(&node, &fixture).await, id(&call(&node, "POST", "packages", &next).await.expect(201)));
+        Self { node, clock, season, next, dates }
+    }
+
+    async fn send(&self, method: &str, resource: &str, body: &Value) -> TestResponse {
+        let response = call(&self.node, method, &format!("packages/{}/{resource}", self.next), body).await;
+        tick(&self.node).await;
+        response
+    }
+
+    async fn import(&self, rows: &[Value]) -> Value {
+        self.send("POST", "subscriber-imports", &json!({"subscribers": rows})).await.expect(200)
+    }
+
+    async fn open(&self) {
+        let after = |days: u64| {
+            jiff::Timestamp::from_millisecond((self.clock.wall_ms() + days * DAY_MS).cast_signed()).unwrap().to_string()
+        };
+        self.send("PUT", "renewal", &json!({"answer_by": after(3), "swaps_until": after(9)})).await.expect(200);
+    }
+
+    async fn wait_days(&self, days: u64) {
+        for _ in 0..days {
+            self.clock.advance(DAY_MS);
+            tick(&self.node).await;
+        }
+    }
+
+    async fn right(&self, name: &str) -> Value {
+        let all = get(&self.node, &format!("seat-rights?package={}", self.next)).await;
+        all["items"].as_array().unwrap().iter().find(|right| right["name"] == name).unwrap().clone()
+    }
+
+    async fn with_code(&self, right: &Value, method: &str, path: &str, body: &Value) -> TestResponse {
+        let token = format!("urt_{}", right["code"].as_str().unwrap());
+        self.node.with_token(&token, method, &format!("/api/v1/{path}"), body).await
+    }
+
+    async fn answer(&self, name: &str, body: &Value) -> TestResponse {
+        let right = self.right(name).await;
+        self.with_code(&right, "POST", &format!("seat-rights/{}/answer", id(&right)), body).await
+    }
+
+    async fn last_mail(&self, subject: &str) -> String {
+        notices(&self.node, subject).await.pop().unwrap_or_else(|| panic!("no e-mail about {subject}")).1
+    }
+}
+
+#[tokio::test]
+async fn an_import_names_each_bad_row_and_its_preview_changes_nothing() {
+    let house = House::start().await;
+    let spelt_out =
+        json!({"details": row("ada", "", "")["details"], "section": "HALL", "row": "Reihe 1", "seat": "02"});
+    let rows = [
+        row("ada", "1-1", "2009/10"),
+        row("ben", "9-9", ""),
+        row("cem", "1-1", ""),
+        row("dan", "1-5", "last year"),
+        json!({"details": {"name": "Eve", "emails": ["eve"]}, "place": "1-6"}),
+        spelt_out,
+        row("fay", "Floor", "1965-09-01"),
+        row("fay", "Floor", ""),
+    ];
+    let results = |result: &Value| {
+        Value::from_iter(
+            result["rows"].as_array().unwrap().iter().map(|one| one.get("reason").unwrap_or(&one["outcome"]).clone()),
+        )
+    };
+    let expected = |good| json!([good, "place", "right-seat-taken", "since", "/emails/0", good, good, good]);
+    let preview =
+        house.send("POST", "subscriber-imports", &json!({"subscribers": rows, "preview": true})).await.expect(200);
+    assert_eq!((results(&preview), counts(&preview)), (expected("created"), json!([2, 0, 0, 0])));
+    assert_eq!(get(&house.node, "customers").await["items"], json!([]));
+
+    assert_eq!(results(&house.import(&rows).await), expected("created"));
+    assert_eq!(results(&house.import(&rows).await), expected("unchanged"));
+    let first = get(&house.node, &format!("seat-rights?package={}&limit=1", house.next)).await;
+    let path = format!("seat-rights?package={}&cursor={}", house.next, first["next_cursor"].as_str().unwrap());
+    let (fay, ada) = (&first["items"][0], &get(&house.node, &path).await["items"][0]);
+    assert_eq!(json!([fay["name"], fay["seats"][1]["area"], ada["seats"][1]["place"]]), json!(["fay", "GA", "1-2"]));
+    assert_eq!(json!([ada["since"], ada["price"]["amount"]]), json!(["2009-01-01T12:00:00.000Z", 12_000]));
+}
+
+#[tokio::test]
+async fn a_subscriber_is_rolled_over_invited_and_keeps_the_seats_with_only_a_code() {
+    let house = House::start().await;
+    let (node, (old, _)) = (&house.node, house.season.sell(&house.node, &["1-1", "1-2"]).await);
+    call(node, "POST", &format!("showtimes/{}/blocks", house.dates[1]), &json!({"places": ["1-1"], "reason": "Pit"}))
+        .await
+        .expect(201);
+    let preview =
+        house.send("POST", "rollover", &json!({"from": house.season.package, "preview": true})).await.expect(200);
+    assert_eq!(
+        (counts(&preview), &preview["exceptions"][0]["substitutes"][0]["showtime"]),
+        (json!([0, 1, 0, 0]), &json!(house.dates[1]))
+    );
+    assert_eq!(house.send("GET", "renewal", NONE).await.expect(200)["counts"]["draft"]["rights"], 0);
+    house.send("POST", "rollover", &json!({"from": house.season.package})).await.expect(200);
+    house.import(&[row("ben", "2-9", "")]).await;
+    let (ada, ben) = (house.right("Ada").await, house.right("ben").await);
+    house.with_code(&ada, "GET", "seat-rights", NONE).await.expect(404);
+
+    house.open().await;
+    let (code, mails) = (ada["code"].as_str().unwrap(), notices(node, "Your seats for Autumn").await);
+    let text = &mails.iter().find(|(to, _)| to == "ada@example.org").unwrap().1;
+    assert!(
+        [&format!("/renew#{code}"), "Row 1, Seats 1 and 2", "€120.00 for 2 dates", "release"]
+            .iter()
+            .all(|part| text.contains(part)),
+        "{text}"
+    );
+    assert_eq!(get(node, &format!("season-tickets?order={}", id(&old))).await["items"][0]["renewal"]["code"], code);
+    let typed = json!({"code": code.to_lowercase().replace('-', "").replace('0', "O")});
+    let own = house.with_code(&typed, "GET", "seat-rights", NONE).await.expect(200)["items"][0].take();
+    assert_eq!(
+        json!([own["id"], own["customer"], own["can"]["hold"], own["can"]["keep"]]),
+        json!([ada["id"], null, true, false])
+    );
+    let wrong = json!({"code": format!("{}{}", &code[..23], if code.ends_with('A') { 'B' } else { 'A' })});
+    house.with_code(&wrong, "GET", "seat-rights", NONE).await.problem(401, "token-invalid");
+    for (method, path) in [("GET", ""), ("POST", "/holds")] {
+        house.with_code(&ada, method, &format!("seat-rights/{}{path}", id(&ben)), NONE).await.expect(404);
+    }
+    house.with_code(&ada, "GET", &format!("seat-rights?package={}", house.next), NONE).await.expect(403);
+    node.buyer("POST", &format!("/api/v1/showtimes/{}/holds", house.dates[0]), &json!({"places": ["1-2"]}))
+        .await
+        .problem(409, "seats-taken");
+
+    let hold = house.with_code(&ada, "POST", &format!("seat-rights/{}/holds", id(&ada)), NONE).await.expect(201);
+    let body =
+        json!({"holds": [id(&hold)], "buyer": {"name": "Ada"}, "payment": {"method": "box_office", "kind": "cash"}});
+    let order = call(node, "POST", "orders", &body).await.expect(201);
+    let kept = house.with_code(&ada, "GET", &format!("seat-rights/{}", id(&ada)), NONE).await.expect(200);
+    node.with_token(kept["order"]["token"].as_str().unwrap(), "GET", &format!("/api/v1/orders/{}", id(&order)), NONE)
+        .await
+        .expect(200);
+    let renewal = house.send("GET", "renewal", NONE).await.expect(200);
+    assert_eq!(
+        json!([renewal["phase"], renewal["renewed"]["amount"], renewal["map"]]),
+        json!(["renewal", 12_000, "kk................u."])
+    );
+    assert_eq!(house.send("DELETE", "renewal", NONE).await.expect(409)["reason"], "renewal-open");
+}
+
+#[tokio::test]
+async fn those_without_an_email_address_get_a_letter_and_the_desk_answers_for_them() {
+    let house = House::start().await;
+    let by_post = json!({"details": {"name": "Öz", "postal_address": "Ring 2"}, "place": "1-1", "language": "de"});
+    house.import(&[by_post, row("ben", "1-2", "")]).await;
+    house.send("GET", "letters", NONE).await.expect(409);
+    house.open().await;
+    assert_eq!(house.send("GET", "renewal", NONE).await.expect(200)["letters"], 1);
+    for (query, pages) in [("", 1), ("?all=true", 2)] {
+        let file = house.send("GET", &format!("letters{query}"), NONE).await.body;
+        assert!(String::from_utf8_lossy(&file).contains(&format!("/Count {pages}")), "{query}");
+    }
+    let path = format!("seat-rights/{}/answer", id(&house.right("Öz").await));
+    assert_eq!(call(&house.node, "POST", &path, &json!({"decision": "pause"})).await.expect(200)["state"], "paused");
+    assert_eq!(get(&house.node, "audit?action=right_answered").await["items"].as_array().unwrap().len(), 1);
+}
+
+#[tokio::test]
+async fn the_swap_round_is_applied_as_previewed_and_lapsed_seats_go_to_the_waitlist() {
+    let house = House::start().await;
+    let people = [("ada", "1-1", "2001"), ("ben", "1-2", "2002"), ("cem", "1-3", "2003"), ("dan", "1-4", "2004")];
+    house.import(&people.map(|(name, place, since)| row(name, place, since))).await;
+    house.open().await;
+    let eve = call(&house.node, "POST", "customers", &row("eve", "", "")["details"]).await.expect(201);
+    house.send("POST", "waitlist", &json!({"customer": eve["id"], "quantity": 1})).await.expect(201);
+    for (name, place) in [("ada", "1-2"), ("ben", "1-1"), ("cem", "1-1")] {
+        house.answer(name, &json!({"decision": "move", "wishes": [{"places": [place]}]})).await.expect(200);
+    }
+    let early = house.send("POST", "swaps", &json!({"preview": true})).await.expect(200);
+    let ring = &early["chains"][0];
+    assert_eq!(
+        json!([ring["kind"], ring["moves"][0]["to"][0]["place"], early["staying"][0]["name"]]),
+        json!(["ring", "1-2", "cem"])
+    );
+    assert_eq!(house.send("POST", "swaps", &json!({})).await.expect(409)["reason"], "swaps-too-early");
+    house
+        .answer("cem", &json!({"decision": "move", "wishes": [{"places": ["1-1"]}, {"places": ["1-4"]}]}))
+        .await
+        .expect(200);
+
+    house.wait_days(2).await;
+    assert!(house.last_mail("Reminder").await.contains("Hello dan"));
+    house.wait_days(2).await;
+    assert!(house.last_mail("released").await.contains("Hello dan"));
+    assert_eq!(
+        house.send("POST", "swaps", &json!({"plan": early["plan"]})).await.expect(409)["reason"],
+        "swaps-changed"
+    );
+    let preview = house.send("POST", "swaps", &json!({"preview": true})).await.expect(200);
+    let applied = house.send("POST", "swaps", &json!({"plan": preview["plan"]})).await.expect(200);
+    assert_eq!((&applied["chains"], &applied["closed"]), (&preview["chains"], &json!(true)));
+    for (name, place) in [("ada", "1-2"), ("ben", "1-1"), ("cem", "1-4")] {
+        assert_eq!(house.right(name).await["seats"][0]["place"], place);
+    }
+    assert_eq!(notices(&house.node, "Your new seats").await.len(), 3);
+    assert!(house.last_mail("We have seats for you").await.contains("Hello eve"));
+
+    let path = format!("seat-rights/{}/offer", id(&house.right("dan").await));
+    assert_eq!(call(&house.node, "POST", &path, &json!({})).await.expect(409)["reason"], "right-seat-taken");
+    let as_child = json!({"places": ["2-10"], "ticket_types": {"2-10": "child"}});
+    assert_eq!(call(&house.node, "POST", &path, &as_child).await.expect(422)["reason"], "right-type-unknown");
+    assert_eq!(call(&house.node, "POST", &path, &json!({"places": ["2-10"]})).await.expect(200)["state"], "open");
+}
+
+#[tokio::test]
+async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_link() {
+    let house = House::start().await;
+    let (node, path, continuing) = (&house.node, format!("packages/{}", house.next), json!({"continuing": true}));
+    assert_eq!(call(node, "PATCH", &path, &continuing).await.expect(409)["reason"], "continuing-without-invoices");
+    let seller = json!({"name": "House", "address": "Ring 1", "tax_id": "DE123456789"});
+    let settings =
+        json!({"seller": seller, "prefix": "", "footer": "VAT exempt", "due_days": 14, "tax_rounding": "per_rate"});
+    call(node, "PUT", "invoice-settings", &settings).await.expect(200);
+    call(node, "PATCH", &path, &continuing).await.expect(200);
+    house.import(&[row("ada", "1-1", "")]).await;
+    house.open().await;
+    assert!(house.last_mail("Your seats").await.contains("send you an invoice"));
+    house.wait_days(4).await;
+    assert!(house.last_mail("Your invoice").await.contains("€60.00"));
+    assert!(house.last_mail("Your tickets").await.contains("until you cancel it"));
+
+    let order = house.right("ada").await["order"].take();
+    let own = get(node, &format!("season-tickets?order={}", id(&order))).await["items"][0].take();
+    let (token, path) = (order["token"].as_str().unwrap(), format!("/api/v1/season-tickets/{}/cancellation", id(&own)));
+    node.buyer("POST", &path, &json!({"at": "now"})).await.expect(401);
+    let preview = node.with_token(token, "POST", &path, &json!({"at": "now", "preview": true})).await.expect(200);
+    assert_eq!(
+        json!([preview["evenings"], preview["refund"]["amount"], preview["owed_back"]["amount"]]),
+        json!([2, 6_000, 0])
+    );
+    assert_eq!(house.right("ada").await["state"], "kept");
+    assert_eq!(node.with_token(token, "POST", &path, &json!({"at": "now"})).await.expect(200), preview);
+    assert_eq!(house.right("ada").await["state"], "cancelled");
+    assert!(house.last_mail("You’ve cancelled Autumn").await.contains("We received your cancellation"));
+}

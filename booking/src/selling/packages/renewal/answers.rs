@@ -1,0 +1,107 @@
+//! What subscribers decide, or the desk for them.
+
+use serde::{Deserialize, Serialize};
+
+use super::rights::{self, Origin};
+use super::seating::Seating;
+use super::{News, RenewalTerms, RightState, SeatMove, SeatRight, Wish, keeping, moving, waitlist, wishes};
+use crate::command::rejection::{Conflict, Rejection};
+use crate::command::{Actor, AnswerRight};
+use crate::selling::packages::holding;
+use crate::state::{Context, State};
+
+/// Keeping the seats and paying at once is a hold instead. Append-only.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Answer {
+    /// Keeps the seats in a continuing package, on invoice.
+    Continue,
+    /// Asks for other seats in the swap round. The best wish comes first.
+    Move(Vec<Wish>),
+    Pause,
+    /// Also leaves the waitlist.
+    End,
+    /// Takes an answer back.
+    Undo,
+}
+
+/// What can be done with a right. Seats that it has given up may have gone nevertheless.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "the choices are independent of each other")]
+pub struct Choices {
+    pub hold: bool,
+    pub keep_on_invoice: bool,
+    pub wish: bool,
+    pub pause: bool,
+    pub end: bool,
+    pub undo: bool,
+    pub bring_back: bool,
+}
+
+impl State {
+    pub fn choices(&self, right: &SeatRight, is_staff: bool, now_ms: u64) -> Choices {
+        use RightState::{Cancelled, Ended, Kept, Lapsed, Moving, Open, Ordered, Paused};
+        let terms = self.renewal(right.package).and_then(|renewal| renewal.terms);
+        let (is_open, has_seats) = (matches!(right.state, Open | Moving(_)), !right.seats.is_empty());
+        let takes_wishes = |terms: RenewalTerms| {
+            terms.answer_by_ms < terms.swaps_until_ms
+                && now_ms < if is_staff { terms.swaps_until_ms } else { terms.answer_by_ms }
+        };
+        let is_in_time = terms.is_some_and(|terms| now_ms < right.deadline_ms(terms));
+        Choices {
+            hold: is_open,
+            keep_on_invoice: is_open && self.package(right.package).is_some_and(|one| one.details.is_continuing),
+            wish: is_open && terms.is_some_and(takes_wishes) && right.seats.iter().all(|seat| !seat.is_area),
+            pause: is_open && (is_staff || !matches!(right.origin, Origin::Pause | Origin::Waitlist)),
+            end: !matches!(right.state, Ordered(_) | Kept(_) | Ended | Lapsed | Cancelled(_)),
+            undo: matches!(right.state, Moving(_))
+                || (matches!(right.state, Paused | Ended) && has_seats && is_in_time),
+            bring_back: is_staff && has_seats && matches!(right.state, Paused | Ended | Lapsed | Cancelled(_)),
+        }
+    }
+}
+
+pub(super) fn give_up(state: &mut State, cx: &mut Context, right: &SeatRight) {
+    if matches!(right.state, RightState::Open | RightState::Moving(_) | RightState::Paused) {
+        right.notify(state, cx, News::Ended);
+    }
+    right.clone().enter(state, cx, RightState::Ended);
+    waitlist::offer_seats_of(state, cx, right);
+}
+
+fn undo(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: RenewalTerms) -> Result<(), Rejection> {
+    if !matches!(right.state, RightState::Moving(_)) {
+        holding::expire_due(state, cx, right.package);
+        let own = SeatMove::new(&right, Vec::new());
+        right = moving::reseat(state, cx, right.package, &[own])?.pop().ok_or(Conflict::RightNotOpen)?;
+        right.notify(state, cx, News::Invited);
+    } else if right.deadline_ms(terms) <= cx.now_ms {
+        right.offer(state, cx, News::Offered);
+        return Ok(());
+    }
+    right.schedule(terms, cx.now_ms);
+    right.enter(state, cx, RightState::Open);
+    Ok(())
+}
+
+pub(crate) fn answer(state: &mut State, cx: &mut Context, actor: Actor, c: &AnswerRight) -> Result<(), Rejection> {
+    let right = rights::find(state, c.right, c.organization)?;
+    let can = state.choices(&right, c.organization.is_some(), cx.now_ms);
+    match (&c.answer, state.renewal(right.package).and_then(|renewal| renewal.terms)) {
+        (Answer::Continue, _) if can.keep_on_invoice => keeping::order_on_invoice(state, cx, actor, &right)?,
+        (Answer::Move(wishes), _) if can.wish => {
+            wishes::check_wishes(&Seating::of(state, &right, cx.now_ms)?, &right, wishes)?;
+            right.end_hold(state, cx);
+            right.enter(state, cx, RightState::Moving(wishes.as_slice().into()));
+        }
+        (Answer::Pause, _) if can.pause => {
+            right.notify(state, cx, News::Paused);
+            right.enter(state, cx, RightState::Paused);
+        }
+        (Answer::End, _) if can.end => give_up(state, cx, &right),
+        (Answer::Undo, Some(terms)) if can.undo => undo(state, cx, right, terms)?,
+        (Answer::Move(_), _) if can.hold => return Err(Conflict::WishesTooLate.into()),
+        (Answer::Pause, _) if can.hold => return Err(Conflict::PauseNotAllowed.into()),
+        _ => return Err(Conflict::RightNotOpen.into()),
+    }
+    Ok(())
+}

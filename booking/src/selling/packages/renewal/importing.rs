@@ -1,0 +1,106 @@
+//! Imports subscribers from another system as rights in the package of the coming season. Each row is one seat, and the
+//! rows of one customer make a party. A file can be imported twice.
+
+use serde::{Deserialize, Serialize};
+
+use super::rights::Origin;
+use super::seating::Seating;
+use super::{FIRST, Renewal, RightState, SeatRight, Work, rollover};
+use crate::command::rejection::{Rejection, Resource, Violation};
+use crate::command::{ImportSubscribers, text};
+use crate::customers::CustomerDetails;
+use crate::customers::importing::{self, ImportedCustomer, RowOutcome};
+use crate::ids::RightId;
+use crate::selling::orders::TicketPlace;
+use crate::selling::packages::{self, Package, SeasonSeat};
+use crate::state::{Context, State};
+use crate::store::digest;
+use crate::{Added, limits};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ImportedSubscriber {
+    pub details: CustomerDetails,
+    /// In the home plan.
+    pub place: TicketPlace,
+    /// How many earlier rows gave this customer a place in the same area.
+    pub repeat: u32,
+    /// The id or the name; empty for the tier's usual type.
+    pub ticket_type: Box<str>,
+    /// `None` counts as today.
+    pub since_ms: Option<u64>,
+    pub language: Option<Box<str>>,
+}
+
+fn type_id(seating: &Seating<'_>, row: &ImportedSubscriber) -> Result<Box<str>, Rejection> {
+    seating.party(&[(row.place, "")])?;
+    let wanted = row.ticket_type.trim().to_lowercase();
+    let is_named = |name: &str| wanted.is_empty() || name.to_lowercase() == wanted;
+    let mut types = seating.prices_at(row.place).map(|price| &price.ticket_type);
+    let found = types.find(|one| is_named(&one.id) || is_named(&one.name));
+    Ok(found.ok_or_else(|| Violation::RightTypeUnknown { name: row.ticket_type.clone() })?.id.clone())
+}
+
+fn import_row(
+    state: &mut State,
+    cx: &mut Context,
+    package: &Package,
+    row: &ImportedSubscriber,
+) -> Result<RowOutcome, Rejection> {
+    text::at_most("ticket_type", &row.ticket_type, limits::NAME_CHARS_MAX)?;
+    text::at_most("language", row.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
+    let mut seating = Seating::new(state, package, cx.now_ms)?;
+    seating.seats.plan().category_of(row.place).ok_or(Rejection::NotFound(Resource::Place))?;
+    let known = importing::known_customer(state, package.organization, &row.details).map(|customer| customer.id);
+    let theirs =
+        || known.into_iter().flat_map(|id| state.rights_of_customer(id)).filter(|one| one.package == package.id);
+    let is_same = |seat: &&SeasonSeat| seat.is_at(seating.seats.plan(), row.place);
+    let has_place = theirs().flat_map(|right| &right.seats).filter(is_same).nth(row.repeat as usize).is_some();
+    if let Some(customer) = known.filter(|_| has_place) {
+        return Ok(RowOutcome::Unchanged(customer));
+    }
+    let is_open_party = |right: &SeatRight| {
+        (right.origin == Origin::Import && matches!(right.state, RightState::Placing | RightState::Draft))
+            && right.seats.len() < limits::SEASON_TICKETS_PER_HOLD_MAX as usize
+    };
+    let (party, ticket_type) = (theirs().find(|right| is_open_party(right)).cloned(), type_id(&seating, row)?);
+    let mut members = party.as_deref().map(|party| seating.members(party)).transpose()?.unwrap_or_default();
+    members.push((row.place, &ticket_type));
+    if let Some(party) = &party {
+        seating.set_aside(party);
+    }
+    let seated = seating.seat_partly(&members)?;
+
+    let customer = ImportedCustomer { details: row.details.clone(), consents: Vec::new(), is_partial: Added(None) };
+    let (customer, _) = importing::complete(state, cx, package.organization, &customer)?;
+    let since_ms = row.since_ms.map_or(cx.now_ms, |since_ms| since_ms.min(cx.now_ms));
+    let id = RightId(digest::hash((package.id, customer, state.next_serial())));
+    let new = || SeatRight::new(id, (package.organization, package.id), Origin::Import, since_ms);
+    let mut right = party.as_deref().cloned().unwrap_or_else(new);
+    right.release(state, cx);
+    right.is_continuing = package.details.is_continuing;
+    (right.customer, right.since_ms) = (Some(customer), right.since_ms.min(since_ms));
+    (right.seats, right.language) = (seated.seats.clone(), right.language.or_else(|| row.language.clone()));
+    rollover::secure(state, cx, right, Some(seated));
+    Ok(RowOutcome::Created(customer))
+}
+
+pub(crate) fn import(
+    state: &mut State,
+    cx: &mut Context,
+    c: &ImportSubscribers,
+) -> Result<Box<[RowOutcome]>, Rejection> {
+    text::count("subscribers", c.rows.len(), 0, limits::IMPORTED_SUBSCRIBERS_MAX)?;
+    let package = packages::find(state, c.package, c.organization)?;
+    let mut renewal = Renewal::of(state, &package);
+    renewal.check_idle()?;
+    if Seating::new(state, &package, cx.now_ms)?.seats.plan().id != c.plan {
+        return Err(Rejection::PlanChanged);
+    }
+    let import = |row| import_row(state, cx, &package, row).unwrap_or_else(RowOutcome::Refused);
+    let outcomes = c.rows.iter().map(import).collect();
+    if c.is_last {
+        renewal.work = Some(Work::Review(FIRST));
+    }
+    renewal.store(state, cx);
+    Ok(outcomes)
+}

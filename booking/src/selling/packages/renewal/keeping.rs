@@ -1,0 +1,177 @@
+//! Turns a right into an order. Its hold takes the places from the right's blocks, and so gives them back there if
+//! nobody pays.
+
+use std::sync::Arc;
+
+use itertools::Itertools as _;
+
+use super::seating::{Seating, seats_and_areas};
+use super::{RightState, SeatRight, rights};
+use crate::Added;
+use crate::command::rejection::{Conflict, Rejection};
+use crate::command::{Actor, DeskPaymentInput, HoldRight, IssueInvoice, Pay, PlaceOrder, TenderInput};
+use crate::finance::books::invoices::{self, Party};
+use crate::finance::books::order_postings;
+use crate::finance::books::tenders::Method;
+use crate::finance::refunds::resale;
+use crate::ids::{HoldId, OrderId, SeasonTicketId};
+use crate::selling::holds::{self, FromBlock, Hold};
+use crate::selling::orders::{self, Buyer, Order, OrderState, TicketPlace};
+use crate::selling::packages::holding::{self, PricedDate};
+use crate::selling::packages::seats::Date;
+use crate::selling::packages::{PackageState, SeasonSeat, SeasonTicketState};
+use crate::state::{Context, State};
+use crate::store::digest;
+
+/// Those of the places that are in the right's block.
+fn from_block(state: &State, right: &SeatRight, date: &Date<'_>, places: &[TicketPlace]) -> Option<Box<FromBlock>> {
+    let (block, (seats, mut areas)) = (state.block(right.block_id(date.showtime.id))?, seats_and_areas(places));
+    areas.iter_mut().for_each(|one| one.quantity = one.quantity.min(block.places_in(one.area)));
+    let seats = seats.into_iter().filter(|seat| block.seats.contains(seat)).collect();
+    let areas = areas.into_iter().filter(|one| one.quantity > 0).collect();
+    Some(FromBlock { block: block.id, serial: block.serial, seats, areas }.into())
+}
+
+fn prepare(
+    state: &State,
+    right: &SeatRight,
+    id: HoldId,
+    now_ms: u64,
+) -> Result<(Vec<SeasonSeat>, Vec<PricedDate>), Rejection> {
+    let mut seating = Seating::of(state, right, now_ms)?;
+    let is_changing = seating.dates.included().any(|(_, date)| date.pending.is_some());
+    if is_changing
+        || seating.dates.package.details.state == PackageState::Draft
+        || seating.dates.check_published().is_err()
+    {
+        return Err(Rejection::NotOnSale { from_ms: None });
+    }
+    seating.set_aside(right);
+    let members = seating.members(right)?;
+    // A restore may have given its seats to a lost sale.
+    seating.check_free(&members)?;
+    let party = seating.party(&members)?;
+    let with_id = |(nth, seat)| SeasonSeat { id: SeasonTicketId(id.0 ^ nth), right: Some(right.id), ..seat };
+    let seats: Vec<_> = (0..).zip(seating.season_seats(&party)).map(with_id).collect();
+    let mut evenings = Vec::with_capacity(seating.seats.dates.len());
+    for date in &seating.seats.dates {
+        // A date that was postponed at the rollover may lack substitutes.
+        let places = seating
+            .blocked_on(right, date, &party)
+            .map_or_else(|| holding::places_on(&seating.seats, date, &party), Ok)?;
+        let from_block = from_block(state, right, date, &places);
+        let one = holding::price_date(date, &seating.prices, &party, &seats, places)?;
+        resale::check_prices(state, [(date.showtime.id, &one.places)])?;
+        evenings.push(PricedDate { from_block, ..one });
+    }
+    Ok((seats, evenings))
+}
+
+/// Whether an order that a restore has lost renews it, and staff have not dealt with that yet.
+pub(super) fn is_kept_by_lost_sale(state: &State, right: &SeatRight) -> bool {
+    let orders = state.open_lost_sales().filter_map(|sale| sale.order.as_ref());
+    orders.flat_map(|lost| lost.order.season_seats()).any(|seat| seat.right == Some(right.id))
+}
+
+fn hold_seats(state: &mut State, cx: &mut Context, right: &SeatRight, id: HoldId) -> Result<Arc<Hold>, Rejection> {
+    if !matches!(right.state, RightState::Open | RightState::Moving(_)) {
+        return Err(Conflict::RightNotOpen.into());
+    } else if is_kept_by_lost_sale(state, right) {
+        return Err(Conflict::RightInLostSale.into());
+    }
+    holding::expire_due(state, cx, right.package);
+    // Somebody who comes back from the checkout goes on with the same hold.
+    if let Some(hold) = right.active_hold(state) {
+        return Ok(hold.clone());
+    }
+    let (seats, dates) = prepare(state, right, id, cx.now_ms)?;
+    let hold = holding::place(state, cx, (right.package, id), seats, dates)?;
+    state.renewals.rights.update(&mut cx.journal, right.id, |right| right.hold = Some(id));
+    Ok(hold)
+}
+
+pub(crate) fn hold(state: &mut State, cx: &mut Context, c: &HoldRight) -> Result<Arc<Hold>, Rejection> {
+    let right = rights::find(state, c.right, c.organization)?;
+    hold_seats(state, cx, &right, c.id)
+}
+
+/// Orders the seats on invoice, for a subscription that continues.
+pub(super) fn order_on_invoice(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    right: &SeatRight,
+) -> Result<(), Rejection> {
+    let customer = right.customer.and_then(|id| state.customer(id)).cloned().ok_or(Conflict::RightWithoutCustomer)?;
+    let (details, organization, language) = (&customer.details, right.organization, right.language.clone());
+    let order = OrderId::mint(cx.now_ms, digest::hash((right.id, cx.at.index, cx.at.offset)));
+    let hold = hold_seats(state, cx, right, HoldId(order.0))?;
+    let (name, email) = (details.name.clone(), details.emails.first().cloned().unwrap_or_default());
+    let phone = Some(details.phone.clone()).filter(|phone| !phone.is_empty());
+    let tenders = vec![TenderInput { method: Method::Invoice, amount: None, reference: Box::default() }];
+    let dates = hold.package.iter().flat_map(|link| link.holds()).filter_map(|id| state.hold(id));
+    let is_free = dates.map(|date| date.places.total()).sum::<i64>() == 0;
+    let place = PlaceOrder {
+        id: order,
+        organization: Some(organization),
+        holds: vec![hold.id],
+        buyer: Buyer { name: name.clone(), email, phone, language },
+        pay: if is_free { Pay::Comp } else { Pay::Desk(DeskPaymentInput { tenders, cash_step: 1 }.into()) },
+        voucher: None,
+        answers: Vec::new(),
+        beyond_limit: true,
+        waiver: Added(None),
+        customer: Added(Some(customer.id)),
+        consent: Added(None),
+    };
+    if let Err(rejection) = orders::placing::place(state, cx, actor, &place) {
+        holds::end(state, cx, hold.id, holds::HoldState::Released);
+        return Err(rejection);
+    }
+    // The invoice asks for what the ledger has as unpaid.
+    order_postings::post_order(state, cx, order, None);
+    let address = details.profile.postal_address.clone();
+    let buyer = Party { name, address, tax_id: Box::default(), country: Added(None) };
+    let (language, purchase_order, exemption_reason) = Default::default();
+    // An invoice that lacks a detail is left to staff, whose list of rights shows it.
+    invoices::issue(
+        state,
+        cx,
+        &IssueInvoice { organization, order, buyer, language, purchase_order, exemption_reason },
+    )
+    .ok();
+    Ok(())
+}
+
+/// Brings the rights that an order renews into line with it. It runs before the order's season tickets follow.
+pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
+    let is_new =
+        |seat: &&SeasonSeat| state.season_ticket(seat.id).is_none_or(|one| one.state == SeasonTicketState::Pending);
+    let ids: Vec<_> = order.season_seats().iter().filter(is_new).filter_map(|seat| seat.right).dedup().collect();
+    for id in ids {
+        let Some(mut right) = state.seat_right(id).map(|right| SeatRight::clone(right)) else { continue };
+        match order.state {
+            OrderState::Cancelled | OrderState::Failed => {
+                let terms = state.renewal(right.package).and_then(|renewal| renewal.terms);
+                if let Some(terms) = terms.filter(|_| right.state == RightState::Ordered(order.id)) {
+                    right.schedule(terms, cx.now_ms);
+                    right.enter(state, cx, RightState::Open);
+                }
+            }
+            OrderState::Pending if matches!(right.state, RightState::Open | RightState::Moving(_)) => {
+                right.enter(state, cx, RightState::Ordered(order.id));
+            }
+            // A late payment, or a sale that is restored, also keeps a right that has lapsed meanwhile.
+            OrderState::Paid | OrderState::PartlyRefunded if !matches!(right.state, RightState::Kept(_)) => {
+                let is_own = |id| order.season_seat(id).is_some_and(|seat| seat.right == Some(right.id));
+                let shares = order.first_parts().iter().flat_map(|part| part.places.shares());
+                right.quoted = shares
+                    .filter(|(_, share, _)| is_own(share.season_ticket))
+                    .map(|(.., line)| line.unit_total())
+                    .sum();
+                right.enter(state, cx, RightState::Kept(order.id));
+            }
+            OrderState::Pending | OrderState::Paid | OrderState::PartlyRefunded | OrderState::Refunded => {}
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Makes rights from the subscribers of the season before. A right's id follows from where it came from, so a second
+//! rollover adds only those who are missing, and tries again for those who were impossible.
+
+use std::sync::Arc;
+
+use itertools::Itertools as _;
+
+use super::rights::Origin;
+use super::seating::{Seated, Seating, best_seats};
+use super::{Obstacle, Rank, Renewal, RightState, SeatRight};
+use crate::ids::{RightId, SeasonTicketId};
+use crate::selling::orders::TicketPlace;
+use crate::selling::packages::{SeasonTicket, SeasonTicketState};
+use crate::state::{Context, State};
+use crate::store::digest;
+
+/// Blocks the right's own places where they are free, and leaves anything else to `settle`.
+pub(super) fn secure(state: &mut State, cx: &mut Context, mut right: SeatRight, seated: Option<Seated>) {
+    let is_whole = |seated: &Seated| seated.places.iter().all(|(_, places)| places.len() == seated.seats.len());
+    let new = if seated.as_ref().is_some_and(is_whole) { RightState::Draft } else { RightState::Placing };
+    if let Some(seated) = seated {
+        right.occupy(state, cx, seated);
+    }
+    right.enter(state, cx, new);
+}
+
+fn add(state: &mut State, cx: &mut Context, right: SeatRight) {
+    let is_known = state.seat_right(right.id).is_some_and(|known| !matches!(known.state, RightState::Impossible(_)));
+    if !is_known {
+        let seating = Seating::of(state, &right, cx.now_ms).ok();
+        let seated = seating.and_then(|seating| seating.seat_partly(&seating.members(&right).ok()?).ok());
+        secure(state, cx, right, seated);
+    }
+}
+
+/// Rolls over the party that begins with the season ticket `from` or the next. Returns where to go on.
+pub(super) fn next_party(
+    state: &mut State,
+    cx: &mut Context,
+    renewal: &Renewal,
+    from: SeasonTicketId,
+) -> Option<SeasonTicketId> {
+    let is_first =
+        |one: &&Arc<SeasonTicket>| state.party_of(one).first().is_some_and(|first| first.seat.id == one.seat.id);
+    let first = state.season_tickets_in_from(renewal.follows?, from).find(is_first)?.clone();
+    let running = state.party_of(&first).into_iter().filter(|one| one.state == SeasonTicketState::Active);
+    let seats: Box<[_]> = running.map(|one| one.seat.clone()).collect();
+    if !seats.is_empty() {
+        let id = RightId(digest::hash((renewal.package, first.seat.id)));
+        let new =
+            SeatRight::new(id, (renewal.organization, renewal.package), Origin::Season(first.seat.id), first.since_ms);
+        let (customer, language, is_continuing) = (first.customer, first.language.clone(), first.seat.is_continuing);
+        add(state, cx, SeatRight { customer, language, seats, is_continuing, ..new });
+    }
+    Some(SeasonTicketId(first.seat.id.0.checked_add(1)?))
+}
+
+/// The same for those who have no season tickets to stand for them, because they paused or are still waiting.
+pub(super) fn next_right(state: &mut State, cx: &mut Context, renewal: &Renewal, from: Rank) -> Option<Rank> {
+    let goes_on = |old: &&Arc<SeatRight>| matches!(old.state, RightState::Paused | RightState::Waiting(_));
+    let old = state.rights_in_from(renewal.follows?, from).find(goes_on)?.clone();
+    let id = RightId(digest::hash((renewal.package, old.id)));
+    let new = SeatRight::new(id, (renewal.organization, renewal.package), Origin::Pause, old.since_ms);
+    let new = SeatRight { customer: old.customer, language: old.language.clone(), ..new };
+    if old.state == RightState::Paused {
+        add(state, cx, SeatRight { seats: old.seats.clone(), is_continuing: old.is_continuing, ..new });
+    } else if state.seat_right(id).is_none()
+        && old.customer.is_some_and(|id| !state.is_waiting_for(renewal.package, id))
+    {
+        SeatRight { origin: Origin::Waitlist, ..new }.enter(state, cx, old.state.clone());
+    }
+    Some(after(old.rank()))
+}
+
+pub(super) const fn after((since_ms, id): Rank) -> Rank {
+    (since_ms, RightId(id.0.saturating_add(1)))
+}
+
+/// The party's own seats with substitutes, or else the best others in its price tier.
+fn find_seats(seating: &Seating<'_>, right: &SeatRight) -> Result<Seated, Obstacle> {
+    let obstacle = match seating.members(right).and_then(|members| seating.seat(&members)) {
+        Err(obstacle @ (Obstacle::OutOfUse | Obstacle::Taken)) => obstacle,
+        result => return result,
+    };
+    let tier = right.seats.first().and_then(|seat| seating.home_tier((&seat.tier.0, &seat.tier.1)));
+    let ((free, showtime), tier) = (seating.on_offer(), tier.ok_or(Obstacle::NoPrice)?);
+    let best = |tier| best_seats((&free, &showtime), right.size(), (tier, None));
+    // A wheelchair space matters more than the price tier.
+    let seats = best(Some(tier)).or_else(|| best(None).filter(|_| right.size().1 > 0)).ok_or(obstacle)?;
+    seating.seat(&seating.members_at(right, &seats.into_iter().map(TicketPlace::Seat).collect_vec()))
+}
+
+/// Finds what a right that is `Placing` still needs.
+pub(super) fn settle(state: &mut State, cx: &mut Context, mut right: SeatRight) {
+    let seated = Seating::of(state, &right, cx.now_ms).map_err(|_| Obstacle::NoPrice).and_then(|mut seating| {
+        seating.set_aside(&right);
+        find_seats(&seating, &right)
+    });
+    right.release(state, cx);
+    let new = seated.map_or_else(RightState::Impossible, |seated| {
+        right.occupy(state, cx, seated);
+        RightState::Draft
+    });
+    right.enter(state, cx, new);
+}

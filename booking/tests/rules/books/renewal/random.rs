@@ -1,0 +1,294 @@
+//! Subscribers, buyers, staff and time act at random over three seasons. Between them, customers are merged and erased,
+//! and orders archived.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use booking::command::{CancelSubscription, ChangeCustomer, CustomerChange, EraseCustomer, Pay, RenewalChange};
+use booking::ids::{CustomerId, RefundId, RightId};
+use booking::limits::DAY_MS;
+use booking::selling::inventory::PlaceState;
+use booking::selling::orders::TicketPlace;
+use booking::selling::packages::SeasonTicketState;
+use booking::selling::packages::renewal::{Answer, News, Offers, Origin, RightState, SeatRight, Wish};
+use booking::state::invariants;
+use itertools::Itertools as _;
+use seeded::Rng;
+
+use super::{DATES, SEASON_MS, SEATS, Theatre, date, email, package, price, row, wish};
+use crate::fixture::{SHOP, SHOW_START_MS};
+use crate::random::env_number;
+
+const STORIES: u64 = 60;
+const STEPS: usize = 70;
+
+struct Story {
+    theatre: Theatre,
+    rng: Rng,
+    people: usize,
+    /// The seniority of everybody who has ever had a season ticket or a right from the import, by their address.
+    since: BTreeMap<String, u64>,
+    /// The seats that staff have blocked on each date.
+    blocked: BTreeMap<(usize, usize), u32>,
+    seen: BTreeMap<&'static str, u32>,
+}
+
+impl Story {
+    fn somebody_new(&mut self) -> String {
+        self.people += 1;
+        format!("p{}", self.people)
+    }
+
+    fn some_seats(&mut self, count: u32) -> Vec<u32> {
+        let first = self.rng.below_u32(3) * 10 + self.rng.below_u32(11 - count);
+        (first..first + count).collect()
+    }
+
+    fn some_customer(&mut self) -> Option<CustomerId> {
+        let address = email(&format!("p{}", 1 + self.rng.index(self.people)));
+        Some(self.theatre.state().customer_by_email(SHOP, &address)?.id)
+    }
+
+    fn subscribe(&mut self) -> Option<&'static str> {
+        let (name, count) = (self.somebody_new(), 1 + self.rng.below_u32(2));
+        let seats = self.some_seats(count);
+        let order = self.theatre.subscribe(&name, &seats).ok()?;
+        self.since.insert(email(&name).into(), order.placed_at_ms);
+        Some("subscribed")
+    }
+
+    fn change_customers(&mut self) -> Option<&'static str> {
+        let (id, other) = (self.some_customer()?, self.some_customer()?);
+        if self.rng.one_in(3) {
+            self.theatre.apply(EraseCustomer { organization: SHOP, id }).ok().map(|_| "erased")
+        } else {
+            let change = CustomerChange::Merge(other);
+            self.theatre.apply(ChangeCustomer { organization: SHOP, id, change }).ok().map(|_| "merged")
+        }
+    }
+
+    fn answer(&mut self, right: &SeatRight) -> Option<&'static str> {
+        let size = u32::try_from(right.seats.len()).unwrap().max(1);
+        let (answer, what) = match self.rng.index(9) {
+            0 => (Answer::Pause, "paused"),
+            1 => (Answer::End, "ended"),
+            2 | 3 => (Answer::Undo, "undone"),
+            4 => (Answer::Continue, "continued"),
+            _ => {
+                let others = self.theatre.rights();
+                let theirs = self.theatre.seats(&others[self.rng.index(others.len())]);
+                let tier = Wish::Within { tier: Some(self.rng.choose(&["front", "back"]).into()), section: None };
+                let first = if theirs.len() == right.seats.len() { wish(&theirs) } else { tier };
+                (Answer::Move(vec![first, wish(&self.some_seats(size))]), "wished")
+            }
+        };
+        self.theatre.answer(right.id, answer).ok().map(|()| what)
+    }
+
+    fn keep(&mut self, right: &SeatRight) -> Option<&'static str> {
+        let hold = self.theatre.hold(right.id);
+        assert_eq!(
+            hold.is_ok(),
+            matches!(right.state, RightState::Open | RightState::Moving(_)),
+            "{hold:?} for {right:?}"
+        );
+        let pay = if self.rng.one_in(2) { Pay::Cash } else { self.theatre.office.pay_online() };
+        let order = self.theatre.order("typed", hold.ok().filter(|_| self.rng.percent(85))?, pay).unwrap();
+        assert_eq!(order.total.amount, self.theatre.seats(right).into_iter().map(price).sum::<i64>());
+        if order.online().is_some() && self.rng.percent(70) {
+            self.theatre.office.capture(order.id, order.total.amount).unwrap();
+        }
+        Some("kept")
+    }
+
+    fn swap(&mut self) -> Option<&'static str> {
+        let terms = self.theatre.state().renewal(package(self.theatre.season))?.terms?;
+        let before = Some(self.theatre.rights()).filter(|_| terms.answer_by_ms <= self.theatre.now_ms())?;
+        let has_moved = self.theatre.run_swaps().iter().any(Result::is_ok);
+        for old in before.iter().filter(|old| !matches!(old.state, RightState::Waiting(_))) {
+            let new = self.theatre.state().seat_right(old.id).unwrap();
+            let seats = self.theatre.seats(new).into_iter().sorted().collect_vec();
+            let is_met = |one: &Wish| match one {
+                Wish::Seats(_) => *one == wish(&seats),
+                Wish::Within { tier, .. } => new.seats.iter().all(|seat| Some(&seat.tier.0) == tier.as_ref()),
+            };
+            let is_wished = matches!(&old.state, RightState::Moving(wishes) if wishes.iter().any(is_met));
+            let is_together = seats.len() == old.seats.len() && seats.iter().tuple_windows().all(|(a, b)| a + 1 == *b);
+            assert!(new.seats == old.seats || (is_wished && is_together), "{old:?} got {seats:?}");
+        }
+        has_moved.then_some("swapped")
+    }
+
+    fn step(&mut self) -> Option<&'static str> {
+        let rights = self.theatre.rights();
+        let (right, nth, seat) =
+            (rights.get(self.rng.index(rights.len())), self.rng.index(DATES), self.rng.below_u32(SEATS));
+        match self.rng.index(20) {
+            0..=4 => self.answer(right?),
+            5..=8 => self.keep(right?),
+            9..=11 => {
+                self.theatre.wait_days((1 + self.rng.below(4)) * DAY_MS);
+                None
+            }
+            12 => self.theatre.sell_single(nth, seat).ok().map(|_| "sold singly"),
+            13 => self.subscribe(),
+            14 | 15 => self.swap(),
+            16 => self.theatre.offer(right.filter(|one| !one.state.is_undecided())?, &[]).ok().map(|()| "brought back"),
+            17 => {
+                let name = self.somebody_new();
+                self.theatre.join_waitlist(&name, 1 + self.rng.below_u32(2));
+                None
+            }
+            18 => self.change_customers(),
+            _ => {
+                let all = self
+                    .theatre
+                    .state()
+                    .season_tickets_in(package(self.theatre.season - self.rng.index(2)))
+                    .collect_vec();
+                let season_ticket = all.get(self.rng.index(all.len()))?.seat.id;
+                let refund = self.rng.one_in(2).then(|| RefundId(self.theatre.office.next_id()));
+                self.theatre
+                    .apply(CancelSubscription { season_ticket, organization: None, refund })
+                    .ok()
+                    .map(|_| "cancelled")
+            }
+        }
+    }
+
+    /// The places that each undecided right has on each date.
+    fn claims(&self) -> BTreeMap<RightId, Vec<(usize, u32)>> {
+        let (theatre, state) = (&self.theatre, self.theatre.state());
+        let offers = Offers::new(state, state.package(package(theatre.season)).unwrap(), theatre.now_ms()).unwrap();
+        let waiting = |right: &&SeatRight| {
+            matches!(right.state, RightState::Draft | RightState::Open | RightState::Moving(_))
+                && right.active_hold(state).is_none()
+        };
+        let places = |right: &SeatRight| {
+            let substitutes = offers.of(right).unwrap().substitutes;
+            let on = |nth: usize| match substitutes.iter().find(|(id, _)| *id == date(theatre.season, nth)) {
+                Some((_, places)) => places
+                    .iter()
+                    .map(|place| if let TicketPlace::Seat(seat) = place { *seat } else { panic!() })
+                    .collect(),
+                None => theatre.seats(right),
+            };
+            (right.id, (0..DATES).flat_map(|nth| on(nth).into_iter().map(move |seat| (nth, seat))).collect())
+        };
+        state.rights_in(package(theatre.season)).map(|right| &**right).filter(waiting).map(places).collect()
+    }
+
+    fn check(&self) {
+        let (theatre, claims) = (&self.theatre, self.claims());
+        assert_eq!(invariants::check(theatre.state()), [""; 0]);
+        let of_staff = self
+            .blocked
+            .iter()
+            .filter(|((season, _), _)| *season == theatre.season)
+            .map(|((_, nth), seat)| (*nth, *seat));
+        let expected = claims.into_values().flatten().chain(of_staff).sorted().collect_vec();
+        let all = (0..DATES).cartesian_product(0..SEATS);
+        let blocked = all.filter(|(nth, seat)| theatre.on_each_date(*seat)[*nth] == PlaceState::Blocked).collect_vec();
+        assert_eq!(
+            blocked, expected,
+            "each undecided right has a place of its own on each date, and nothing else is kept"
+        );
+        for right in
+            theatre.rights().iter().filter(|right| right.state == RightState::Lapsed && right.customer.is_some())
+        {
+            assert!(theatre.news(right.id).contains(&News::Reminder), "{right:?} lapsed without a reminder");
+        }
+    }
+
+    /// Who should be asked, from the records of the season that ends: their seats and their seniority.
+    fn subscribers(&self) -> BTreeSet<(Vec<Box<str>>, u64)> {
+        let state = self.theatre.state();
+        let running =
+            state.season_tickets_in(package(self.theatre.season)).filter(|one| one.state == SeasonTicketState::Active);
+        let parties = running.into_group_map_by(|one| one.order).into_values();
+        let parties =
+            parties.map(|party| (party.iter().map(|one| one.seat.label.clone()).sorted().collect(), party[0].since_ms));
+        let paused = state.rights_in(package(self.theatre.season)).filter(|right| right.state == RightState::Paused);
+        parties
+            .chain(paused.map(|one| (one.seats.iter().map(|seat| seat.label.clone()).sorted().collect(), one.since_ms)))
+            .collect()
+    }
+
+    fn begin_season(&mut self) {
+        let over_ms = SHOW_START_MS + self.theatre.season as u64 * SEASON_MS + 60 * DAY_MS;
+        self.theatre.wait(over_ms - self.theatre.now_ms());
+        self.theatre.wait_days(25 * DAY_MS);
+        let archived = self.theatre.state().orders_len() - self.theatre.office.archive_later();
+        *self.seen.entry("archived").or_default() += u32::try_from(archived).unwrap();
+        for _ in 0..3 {
+            let what = self.change_customers();
+            self.count(what);
+        }
+        let expected = self.subscribers();
+        self.theatre.season += 1;
+        for nth in 0..DATES {
+            let seat = self.rng.below_u32(SEATS);
+            self.theatre.block(nth, &[seat]).unwrap();
+            self.blocked.insert((self.theatre.season, nth), seat);
+        }
+        if self.rng.one_in(3) {
+            self.theatre.roll_over();
+            self.theatre.change(RenewalChange::Discard).unwrap();
+        }
+        for _ in 0..=self.rng.index(2) {
+            self.theatre.roll_over();
+        }
+        let rights = self.theatre.rights().into_iter().filter(|right| right.origin != Origin::Waitlist).collect_vec();
+        let had = |right: &SeatRight| {
+            let now = right.seats.iter().map(|seat| seat.label.clone());
+            if right.former.is_empty() {
+                now.sorted().collect()
+            } else {
+                right.former.iter().cloned().sorted().collect()
+            }
+        };
+        assert_eq!(
+            rights.iter().map(|right| (had(right), right.since_ms)).sorted().collect_vec(),
+            Vec::from_iter(expected)
+        );
+        for right in &rights {
+            let customer =
+                self.theatre.state().customer(right.customer.expect("nobody who was erased is asked")).unwrap();
+            let own = customer.details.emails.iter().map(|address| self.since.get(&**address)).collect_vec();
+            assert!(own.contains(&Some(&right.since_ms)) || own.contains(&None), "{right:?} has lost its seniority");
+        }
+        let (name, seat) = (self.somebody_new(), self.rng.below_u32(SEATS));
+        self.theatre.import(vec![row(&name, seat, 7)]);
+        self.since.insert(email(&name).into(), 7);
+        self.theatre.open();
+    }
+
+    fn count(&mut self, what: Option<&'static str>) {
+        *self.seen.entry(what.unwrap_or("nothing")).or_default() += 1;
+    }
+}
+
+#[test]
+fn no_right_is_lost_doubled_or_sold_over_three_seasons() {
+    let mut seen = BTreeMap::new();
+    for seed in 0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES) {
+        println!("seed {seed}");
+        let mut theatre = Theatre::new(3, |_, package| package.is_continuing = seed.is_multiple_of(2));
+        theatre.office.is_strict = false;
+        let (rng, (since, blocked)) = (Rng::new(seed, 4), Default::default());
+        let mut story = Story { theatre, rng, people: 0, since, blocked, seen };
+        for _ in 0..14 {
+            story.theatre.wait(1_000);
+            story.subscribe();
+        }
+        for _ in 1..3 {
+            story.begin_season();
+            for _ in 0..STEPS {
+                story.check();
+                let what = story.step();
+                story.count(what);
+            }
+        }
+        seen = story.seen;
+    }
+    assert!(seen.len() == 15 && seen.values().all(|count| *count >= 10), "too little was tried: {seen:?}");
+}
