@@ -18,6 +18,7 @@ const FILES = {
   'transfer.mjs': 'transfer',
   'exchanges.mjs': 'exchanges',
   'subscribing.mjs': 'subscribing',
+  'renewing.mjs': 'renewing',
   'gifts.mjs': 'gifts',
   'legal.mjs': 'legal',
   'waitlist.mjs': 'waitlist',

@@ -29,6 +29,7 @@
     gift: () => import('./pages/gift/Shop.svelte'),
     subscriptions: () => import('./pages/Subscriptions.svelte'),
     subscription: () => import('./pages/Subscriptions.svelte'),
+    renew: () => import('./pages/Renew.svelte'),
     withdraw: () => import('./pages/Withdraw.svelte'),
     find: () => import('./pages/Find.svelte'),
     figures: () => import('./pages/figures/Figures.svelte'),
@@ -50,9 +51,9 @@
   let main: HTMLElement | undefined = $state();
 
   /** Pages about a thing say themselves whose it is. */
-  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift', 'subscription', 'withdraw'];
+  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift', 'subscription', 'renew', 'withdraw'];
   /** Pages that are as wide as the window. */
-  const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'subscription'];
+  const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'subscription', 'renew'];
   const whole = $derived(WHOLE.includes(route.page));
   /** The seating plan has the window for itself: its page has a head of its own. */
   const alone = $derived(route.page === 'seats');

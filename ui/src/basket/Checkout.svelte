@@ -95,7 +95,10 @@
   });
   onMount(() => {
     void provider.load(organization);
-    void details.prefill(lines.map(({ hold }) => hold.showtime));
+    void details.prefill(
+      lines.map(({ hold }) => hold.showtime),
+      lines.find(({ item }) => item.renewal)?.item.renewal,
+    );
     // Loaded now, because a node with another build may answer later.
     import('../pages/Order.svelte').catch(() => undefined);
     // The margin makes everything above the screen count as seen, so a jump past the heading is noticed too.

@@ -11,7 +11,7 @@
   import Poster from '../parts/Poster.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import WaitlistLink from '../parts/WaitlistLink.svelte';
-  import { seatsLink } from '../router.svelte';
+  import { renewalLink, seatsLink } from '../router.svelte';
   import { leftText, readQuotas } from '../seats/quotas';
   import { byNumber, inWords, rowsOf, seatNotes } from '../show/rows';
   import type { BasketContents, Line } from './contents.svelte';
@@ -23,6 +23,8 @@
   /** A longer name has a line of its own, so that the type and the cross stay together. */
   const SHORT_MAX = 5;
   const { hold, title, season } = $derived(line);
+  const { renewal } = $derived(line.item);
+  const choosingLink = $derived(renewal ? renewalLink(renewal.code) : seatsLink(line.item.showtime));
   const tickets = $derived([...line.tickets].sort((a, b) => byNumber(a.label, b.label)));
   const { showtime, event, venue } = $derived(line.show);
   const zone = $derived(showtime.zone ?? 'UTC');
@@ -196,8 +198,8 @@
             </p>{/if}
           {@render refusal()}
           <div class="row">
-            <a class="button quiet small" href={seatsLink(line.item.showtime)}>
-              {tell(hold.places.length ? 'change.seats' : 'change.tickets')}
+            <a class="button quiet small" href={choosingLink}>
+              {renewal ? say('back.renewal') : tell(hold.places.length ? 'change.seats' : 'change.tickets')}
             </a>
             <button
               class="button quiet small"
@@ -211,22 +213,32 @@
           </div>
         {:else}
           <div role="alert">
-            <h3>{tell(hold.state === 'expired' ? 'lapsed.expired' : `lapsed.released${kind}`)}</h3>
+            <h3>
+              {tell(
+                renewal ? 'lapsed.renewal' : hold.state === 'expired' ? 'lapsed.expired' : `lapsed.released${kind}`,
+              )}
+            </h3>
             <p class="small">
-              {tell(hold.state === 'expired' ? `lapsed.expired.more${kind}` : 'lapsed.released.more')}
+              {tell(
+                renewal
+                  ? 'lapsed.renewal.more'
+                  : hold.state === 'expired'
+                    ? `lapsed.expired.more${kind}`
+                    : 'lapsed.released.more',
+              )}
             </p>
           </div>
           {@render refusal()}
           <div class="row">
             <button class="button main small" type="button" onclick={() => thenFocus(contents.holdAgain(line))}>
-              {tell(`lapsed.same${kind}`)}
+              {tell(renewal ? 'lapsed.renewal.again' : `lapsed.same${kind}`)}
             </button>
-            {#if hold.places.length}
+            {#if hold.places.length && !renewal}
               <button class="button small" type="button" onclick={() => thenFocus(contents.holdAgain(line, true))}>
                 {tell('lapsed.similar')}
               </button>
             {/if}
-            <a class="button quiet small" href={seatsLink(line.item.showtime)}>{say('choose.again')}</a>
+            <a class="button quiet small" href={choosingLink}>{say(renewal ? 'back.renewal' : 'choose.again')}</a>
             <button
               class="button quiet small"
               type="button"

@@ -14,6 +14,7 @@ import {
   dropItem,
   extendHold,
   type Hold,
+  holdRenewal,
   isWorthShowing,
   loadHold,
   releaseHold,
@@ -234,15 +235,17 @@ export class BasketContents {
   holdAgain(line: Line, similar = false): Promise<boolean> {
     return this.change(line, async () => {
       if (line.isActive) return;
-      const [{ showtime }, { voucher }, { season }] = [line.item, line.hold, line];
+      const [{ showtime, renewal }, { voucher }, { season }] = [line.item, line.hold, line];
       const same = season?.places ?? requestFor(line.tickets);
       const best = similar ? alike(season?.seats ?? line.hold.places) : undefined;
       const body = { ...(best ? { best_available: best, areas: same.areas } : same), ...(voucher ? { voucher } : {}) };
       if (line.unanswered.body !== JSON.stringify(body)) line.unanswered = { body: JSON.stringify(body), key: drawn() };
       try {
-        const hold = await placeHold(showtime, body as Schemas['HoldBody'], line.unanswered.key);
+        const hold = await (renewal
+          ? holdRenewal(renewal)
+          : placeHold(showtime, body as Schemas['HoldBody'], line.unanswered.key));
         dropItem(line.item);
-        line.item = { ...describe(line.show, season), hold: hold.id, token: hold.token ?? '' };
+        line.item = { ...describe(line.show, season), hold: hold.id, token: hold.token ?? '', renewal };
         saveItem(line.item, hold);
         [line.hold, line.isRemoved, line.removedTicket] = [hold, false, undefined];
         line.unanswered = { body: '', key: '' };

@@ -1,7 +1,7 @@
 //! What the buyer types at the checkout. It is kept for this tab until the order is placed, so it survives a reload,
 //! Back, and a visit to other pages.
 import { client, given } from '../api/client';
-import { allWaiting, type Buyer, isSignedIn, rememberBuyer, rememberedBuyer } from '../api/kept';
+import { allWaiting, type Buyer, isSignedIn, type KeptRenewal, rememberBuyer, rememberedBuyer } from '../api/kept';
 import { store, stored, visit } from '../api/storage';
 import { ofEntry } from '../api/waitlist';
 import type { Answers } from '../parts/questions';
@@ -32,14 +32,16 @@ export class Details {
     });
   }
 
-  /** Fills in what is still empty from the buyer's place on a waitlist for these performances, or from their account. */
-  async prefill(showtimes: string[]): Promise<void> {
+  /** Fills in what is still empty from the buyer's renewal, their place on a waitlist for these performances, or their account. */
+  async prefill(showtimes: string[], renewal: KeptRenewal | undefined): Promise<void> {
     if (this.buyer.name && this.buyer.email) return;
     const waiting = allWaiting().find(({ showtime }) => showtimes.includes(showtime));
     try {
-      const known = waiting
-        ? (await given(client.GET('/api/v1/waitlist/{entry}', ofEntry(waiting.entry, waiting.token)))).buyer
-        : isSignedIn() && (await given(client.GET('/api/v1/account')));
+      const known = renewal
+        ? await (await import('../subscriptions/renewal/api')).readRight(renewal.code)
+        : waiting
+          ? (await given(client.GET('/api/v1/waitlist/{entry}', ofEntry(waiting.entry, waiting.token)))).buyer
+          : isSignedIn() && (await given(client.GET('/api/v1/account')));
       if (!known) return;
       this.buyer.name ||= known.name ?? '';
       this.buyer.email ||= known.email ?? '';

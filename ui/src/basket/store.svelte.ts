@@ -2,7 +2,7 @@
 //! kept in browser storage, so it survives a reload and is the same in every tab. The cluster's answer always wins.
 import { client, given, type Schemas } from '../api/client';
 import { cluster } from '../api/clock';
-import { allKept, forget, holdToken, keep, type Kept, queueTicket } from '../api/kept';
+import { allKept, forget, holdToken, keep, type Kept, type KeptRenewal, queueTicket, renewalCode } from '../api/kept';
 import { problemOf } from '../api/problem';
 import { peopleIn } from './tickets';
 
@@ -126,6 +126,16 @@ export const requestHold = (id: string, body: Schemas['HoldBody'], headers: Reco
   id.startsWith('pkg_')
     ? given(client.POST('/api/v1/packages/{package}/holds', { params: { path: { package: id } }, headers, body }))
     : given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: id } }, headers, body }));
+
+/** Holds the seats that are kept for a subscriber. Asking again returns the same hold. */
+export const holdRenewal = ({ right, code }: KeptRenewal): Promise<Hold> =>
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any
+  given(
+    (client as any).POST('/api/v1/seat-rights/{right}/holds', {
+      params: { path: { right } },
+      headers: renewalCode(code),
+    }),
+  );
 
 /** Replaces the hold's places in one step. Places that stay are never released, and a refusal changes nothing. */
 export async function changeHold(item: BasketItem, body: Schemas['HoldBody']): Promise<Hold> {

@@ -3,7 +3,7 @@
   import { here } from '../router.svelte';
   import { problemOf } from '../api/problem';
   import { say } from '../i18n/words.svelte';
-  import { home, wear } from '../parts/brand.svelte';
+  import { home, ofHouse, wear } from '../parts/brand.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
   import { readOffer, readOffers } from '../subscriptions/offer';
@@ -35,6 +35,7 @@
     <p class="say">{tell(found.length ? 'season.lead' : 'season.none')}</p>
     {#if found.length}<OfferList offers={found} heading="h2" />
     {:else}<p><a class="button main" href={home()}>{say('back.programme')}</a></p>{/if}
+    <p class="rule">{tell('season.already')} <a href="/renew{ofHouse()}">{tell('season.renew.code')}</a></p>
   {:else}
     <Title text={found.name} />
     <OfferPage offer={found} />

@@ -5,8 +5,9 @@
   import { say } from '../i18n/words.svelte';
   import { AISLE, COMPANION, FREE, HELD, type House, type Money, NO_TIER, RESTRICTED, type Row, type Shows, SOLD, WHEELCHAIR } from './house';
 
-  type Props = { house: House; section: number; mine: ReadonlySet<number>; shows: Shows; version: number; ontoggle: (seat: number) => void; onfocus: (seat: number) => void; onsection: (section: number) => void; ontell: (text: string) => void; any?: boolean };
-  let { house, section, mine, shows, version, ontoggle, onfocus, onsection, ontell, any = false }: Props = $props();
+  /** With `isPlanOnly`, nothing is said of what is available. */
+  type Props = { house: House; section: number; mine: ReadonlySet<number>; shows: Shows; version: number; ontoggle: (seat: number) => void; onfocus: (seat: number) => void; onsection: (section: number) => void; ontell: (text: string) => void; any?: boolean; isPlanOnly?: boolean };
+  let { house, section, mine, shows, version, ontoggle, onfocus, onsection, ontell, any = false, isPlanOnly = false }: Props = $props();
   /** Rows that Page Up and Page Down pass. */
   const PAGE = 5;
   /** Seats that are in the page at once, about: each is looked at anew whenever one is sold. Larger sections are listed in parts. */
@@ -58,6 +59,7 @@
   const parts = $derived(numbered.flatMap((s) => partsOf(s).map((rows, part, { length }) => ({ section: s.index, part, rows, name: length > 1 ? `${s.name} ${rows[0]?.label}–${rows.at(-1)?.label}` : s.name }))));
   function free({ rows, name }: { rows: Row[]; name: string }): string {
     void version;
+    if (isPlanOnly) return name;
     const { free, from } = freeIn(rows);
     if (free && from) return `${name}: ${say('free.n', { n: free })}, ${say('price.from', { price: money(from) })}`;
     // What is only not of the prices that are shown is not sold out.
@@ -93,7 +95,7 @@
     const tier = house.tiers[house.tier[i] as number];
     const state = now & MINE ? 'seat.mine' : (['seat.free', 'seat.held', 'seat.sold', 'seat.blocked'] as const)[(now >> 2) & 3];
     const notes = [[WHEELCHAIR, 'seat.wheelchair'], [COMPANION, 'seat.companion'], [RESTRICTED, 'seat.restricted'], [AISLE, 'seat.aisle']] as const;
-    return [say('seat.name', { row: house.rowOf[i] ?? '', seat: house.numbers[i] ?? '' }), tier?.types[0] ? money(tier.types[0].total) : '', say(state ?? 'seat.blocked'), ...notes.filter(([bit]) => attributes & bit).map(([, key]) => say(key))].filter(Boolean).join(', ');
+    return [say('seat.name', { row: house.rowOf[i] ?? '', seat: house.numbers[i] ?? '' }), tier?.types[0] ? money(tier.types[0].total) : '', isPlanOnly ? '' : say(state ?? 'seat.blocked'), ...notes.filter(([bit]) => attributes & bit).map(([, key]) => say(key))].filter(Boolean).join(', ');
   };
   /** Told by the page when a seat changed: the one in focus is always spoken of. */
   export function changed(seat: number): void {
@@ -169,7 +171,7 @@
         {#each parts as one (`${one.section} ${one.part}`)}<option value="{one.section} {one.part}">{free(one)}</option>{/each}
       </select>
     </label>
-    <label class="check"><input type="checkbox" bind:checked={onlyFree} /> {say('list.onlyfree')}</label>
+    {#if !isPlanOnly}<label class="check"><input type="checkbox" bind:checked={onlyFree} /> {say('list.onlyfree')}</label>{/if}
   </div>
   <p class="small dim" id="list-hint">{say('list.hint')}</p>
   <div class="grid-scroll">

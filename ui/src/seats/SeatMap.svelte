@@ -22,8 +22,9 @@
   /** Above a seat there is room to tell of it from so many pixels on. */
   const TIP_ROOM = 130;
 
-  type Props = { house: House; mine: ReadonlySet<number>; shows: (tier: number, attributes: number) => boolean; status?: Status; ontoggle: (seat: number) => void; onsection: (section: number) => void; onarea?: (area: number) => void; any?: boolean; chosenLabel?: string; chosenIn?: (area: number) => number; isThumbnail?: boolean };
-  let { house, mine, shows, status, ontoggle, onsection, onarea, any = false, chosenLabel = '', chosenIn = () => 0, isThumbnail = false }: Props = $props();
+  /** With `isPlanOnly`, nothing is said of what is available. */
+  type Props = { house: House; mine: ReadonlySet<number>; shows: (tier: number, attributes: number) => boolean; status?: Status; ontoggle: (seat: number) => void; onsection: (section: number) => void; onarea?: (area: number) => void; any?: boolean; chosenLabel?: string; chosenIn?: (area: number) => number; isThumbnail?: boolean; isPlanOnly?: boolean };
+  let { house, mine, shows, status, ontoggle, onsection, onarea, any = false, chosenLabel = '', chosenIn = () => 0, isThumbnail = false, isPlanOnly = false }: Props = $props();
 
   let box: HTMLElement | undefined = $state();
   let element: HTMLCanvasElement | undefined = $state();
@@ -216,7 +217,7 @@
     {@const of = told(tip.seat)}
     {@const name = seatNamed(house.labels[tip.seat] ?? '')}
     <div class="tip" class:below={tip.top < TIP_ROOM} style:left="{tip.left}px" style:top="{tip.top}px" aria-hidden="true">
-      <strong><Exact text={name.seat} /></strong><br />{#if name.section}<Exact text={name.section} /><br />{/if}{#if of.tier?.types[0]}<Exact text={money(of.tier.types[0].total)} />{' · '}{/if}{of.state}
+      <strong><Exact text={name.seat} /></strong><br />{#if name.section}<Exact text={name.section} /><br />{/if}{#if of.tier?.types[0]}<Exact text={money(of.tier.types[0].total)} />{/if}{#if !isPlanOnly}{of.tier?.types[0] ? ' · ' : ''}{of.state}{/if}
       {#if (house.attributes[tip.seat] ?? 0) & RESTRICTED}<br />{say('seat.restricted')}{/if}
       {#if (house.attributes[tip.seat] ?? 0) & WHEELCHAIR}<br />{say('seat.wheelchair')}{/if}
     </div>

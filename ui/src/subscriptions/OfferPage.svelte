@@ -8,13 +8,14 @@
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import { printOn } from '../parts/paper.svelte';
-  import Poster from '../parts/Poster.svelte';
   import { seatsLink } from '../router.svelte';
   import { letters } from '../show/letters';
-  import { datesLine, latecomerLine, priceLine, savingLine, typeOf, venuesLine, whenOf } from './describe';
+  import Dates from './Dates.svelte';
+  import { datesLine, latecomerLine, priceLine, savingLine, typeOf, venuesLine } from './describe';
   import { bandsOf, includedDates, type Offer, postersOf, savingOf } from './offer';
   import Opening from './Opening.svelte';
   import Perks from './Perks.svelte';
+  import { refundRule, renewalRule } from './rules';
   import Wall from './Wall.svelte';
   import { tell } from './words';
 
@@ -47,7 +48,7 @@
         <p class="price"><b><Exact text={priceLine(offer)} /></b> <span class="small">{savingLine(offer)}</span></p>
       {/if}
       {#if isOpen}{@render choose()}{:else}<p><Opening {offer} /></p>{/if}
-      <p class="small">{tell('season.once')}</p>
+      <p class="small" data-renews>{renewalRule(offer)}</p>
     </div>
   </div>
 </section>
@@ -56,23 +57,7 @@
   <section>
     <h2>{tell('season.your', { n: included.length || offer.dates.length })}</h2>
     {#if latecomerLine(offer)}<p class="note" data-latecomer>{latecomerLine(offer)}</p>{/if}
-    <ol class="plain dates">
-      {#each [...included, ...offer.dates.filter((date) => !included.includes(date))] as date (date.showtime)}
-        {@const image = date.images?.[0]}
-        <li class:out={date.status !== 'included'}>
-          {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 44rem) 22vw, 5rem" />{/if}
-          <div class="small">
-            <time datetime={date.starts_at}><Exact text={whenOf(date)} /></time>
-            <h3><a href="/e/{date.event}">{date.title}</a></h3>
-            {#if date.summary}<p class="dim">{date.summary}</p>{/if}
-            {#if date.status !== 'included'}<p class="tag">{tell(`season.out.${date.status}`)}</p>
-            {:else if date.other_venue}<p class="tag warn">
-                {tell('season.elsewhere', { venue: date.venue_name ?? '' })}
-              </p>{/if}
-          </div>
-        </li>
-      {/each}
-    </ol>
+    <Dates dates={[...included, ...offer.dates.filter((date) => !included.includes(date))]} />
   </section>
   {#if description.length > SHORT_MAX}
     <section>
@@ -114,9 +99,17 @@
     <section>
       <h2>{tell('season.perks')}</h2>
       <Perks {offer} />
-      <p class="small dim">{tell('season.final')}</p>
+      <p class="small dim">{refundRule(offer)}</p>
     </section>
   {/if}
+  <section>
+    <h2>{tell('season.already')}</h2>
+    <p class="row">
+      <a class="button small" href="/renew?of={offer.organization}">{tell('season.renew.code')}</a>
+      {#if offer.continuing}<a class="button small" href="/find">{tell('season.cancel')}</a>{/if}
+    </p>
+    {#if offer.continuing}<p class="small dim">{tell('season.cancel.where')}</p>{/if}
+  </section>
 </div>
 
 <style>
@@ -143,8 +136,7 @@
     font: 750 var(--t-xl) / 1.2 var(--display);
   }
   .sections,
-  .sections section,
-  .dates {
+  .sections section {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-content: start;
@@ -159,34 +151,6 @@
   }
   h2 {
     font-size: var(--t-2xl);
-  }
-  .dates li {
-    display: flex;
-    align-items: center;
-    gap: var(--s4);
-    line-height: 1.4;
-  }
-  .dates div {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    justify-items: start;
-    gap: 2px;
-  }
-  .dates :global(.poster) {
-    flex: none;
-    inline-size: 80px;
-    aspect-ratio: 4 / 5;
-    object-fit: cover;
-    border-radius: var(--r-paper);
-  }
-  .out :global(.poster) {
-    opacity: 0.45;
-  }
-  time {
-    font-weight: 600;
-  }
-  h3 a:not(:hover) {
-    text-decoration: none;
   }
   .about {
     white-space: pre-line;
@@ -241,18 +205,6 @@
     .wall {
       order: 2;
       margin: var(--s5) calc(-1 * var(--gutter) - 2rem) var(--s7) 0;
-    }
-    .dates {
-      grid-template-columns: repeat(4, minmax(0, 1fr));
-      gap: var(--s6) var(--s5);
-    }
-    .dates li {
-      flex-direction: column;
-      align-items: stretch;
-      gap: var(--s3);
-    }
-    .dates :global(.poster) {
-      inline-size: 100%;
     }
   }
 </style>

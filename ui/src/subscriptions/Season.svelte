@@ -8,8 +8,10 @@
   import type { OpenOrder } from '../pages/order/open-order.svelte';
   import Exact from '../parts/Exact.svelte';
   import { byNumber } from '../show/rows';
+  import Cancel from './Cancel.svelte';
   import Card from './Card.svelte';
   import { whenOf } from './describe';
+  import Invitation from './Invitation.svelte';
   import NightRow from './NightRow.svelte';
   import { allowanceOf, countToCome, nightsOf } from './nights';
   import { tell } from './words';
@@ -28,6 +30,7 @@
   const tickets = $derived(
     open.seasonTickets.filter((ticket) => ticket.package === id).sort((a, b) => byNumber(a.label, b.label)),
   );
+  const renewal = $derived(tickets.find((ticket) => ticket.renewal)?.renewal);
   const minute = $derived(Math.floor(now() / MINUTE_MS) * MINUTE_MS);
   const { coming, past } = $derived(nightsOf(tickets, minute));
   const toCome = $derived(countToCome(coming));
@@ -79,7 +82,9 @@
 
 {#if tickets[0]}
   <article aria-label={tickets[0].package_name} data-season={id}>
+    {#if renewal}<Invitation {renewal} zone={tickets[0].evenings[0]?.zone ?? 'UTC'} />{/if}
     <Card {open} {tickets} {href} now={minute} />
+    <Cancel {open} {tickets} />
     {#if href}
       <details>
         <summary>{toCome ? tell('season.coming.change', { n: toCome }) : tell('season.over')}</summary>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../api/client';
   import type { Offer } from './offer';
-  import { exchangeRule, returnRule } from './rules';
+  import { exchangeRule, refundRule, renewalRule, returnRule } from './rules';
   import { tell } from './words';
 
   let { hold, offer }: { hold: Schemas['Hold']; offer: Offer } = $props();
@@ -13,8 +13,8 @@
 
 <p class="small" data-season-terms>
   <strong>{offer.name}:</strong>
-  {tell('season.once')}
-  {tell('season.final')}
+  {#if offer.continuing}<strong>{renewalRule(offer)}</strong>{:else}{renewalRule(offer)}{/if}
+  {refundRule(offer)}
   {#if offer.exchanges}{exchangeRule(offer.exchanges, offer)}{/if}
   {returnRule(offer)}
   {#if changed}<strong>{tell('season.terms.other', { n: changed })}</strong>{/if}

@@ -1,6 +1,6 @@
 // A subscription in words.
 import type { Schemas } from '../api/client';
-import { date, dayKey, list, money, time } from '../i18n/format';
+import { date, dayAndTime, dayKey, list, money, time } from '../i18n/format';
 import { inLanguage } from '../parts/brand.svelte';
 import { inWords } from '../show/rows';
 import { headline, includedDates, type Offer } from './offer';
@@ -10,6 +10,13 @@ type Dated = { starts_at: string; zone: string };
 
 export const whenOf = ({ starts_at, zone }: Dated): string =>
   `${date(starts_at, zone, { weekday: 'short', day: 'numeric', month: 'long' })}, ${time(starts_at, zone)}`;
+
+/** Midnight is given as the last minute of the day before, so that nobody counts on one more day. */
+export function deadline(at: string | null | undefined, zone: string): string {
+  if (!at) return '';
+  const before = new Date(Date.parse(at) - 1).toISOString();
+  return dayAndTime(dayKey(before, zone) === dayKey(at, zone) ? at : before, zone);
+}
 
 /** "8 dates, 21 Sept 2027 to 25 Apr 2028". */
 export function datesLine(dates: Dated[]): string {

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { ownPlaces } from '../seats/cart';
 import { bandsOf, headline, mostReturns, type Offer, postersOf, savingOf, tiersOfOffer } from './offer';
+import renewDe from './renewal/renew-de.json';
+import renewEn from './renewal/renew-en.json';
+import renewTr from './renewal/renew-tr.json';
 import de from './season-de.json';
 import en from './season-en.json';
 import tr from './season-tr.json';
@@ -75,8 +78,13 @@ test('a subscription’s own places are those of its season tickets, not its fir
   });
 });
 
-test.each([de, tr])('a translation has every text with its values', (words) => {
+test.each([
+  [de, en],
+  [tr, en],
+  [renewDe, renewEn],
+  [renewTr, renewEn],
+])('a translation has every text with its values', (words, english) => {
   const values = (all: object) =>
     Object.entries(all).map(([key, text]) => [key, ...(String(text).match(/\{\w+\}/g) ?? []).sort()]);
-  expect(values(words)).toEqual(values(en));
+  expect(values(words)).toEqual(values(english));
 });

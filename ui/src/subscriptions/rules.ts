@@ -1,4 +1,4 @@
-// What a subscriber may do with a date, as sentences for the subscription's page and the checkout.
+// What a subscriber has agreed to and may do, as sentences for the subscription's page and the checkout.
 import type { Schemas } from '../api/client';
 import { exchangeTerms } from '../legal/exchange-terms';
 import { mostReturns, type Offer } from './offer';
@@ -10,3 +10,8 @@ export const exchangeRule = (rule: Schemas['ExchangeRule'], { prices }: Offer): 
 
 export const returnRule = (offer: Offer): string =>
   mostReturns(offer) ? tell('season.perk.give.more', { n: mostReturns(offer) }) : '';
+
+export const renewalRule = ({ continuing }: Offer): string => tell(continuing ? 'season.continuing' : 'season.once');
+
+export const refundRule = ({ continuing }: Offer): string =>
+  tell(continuing ? 'season.continuing.refund' : 'season.final');

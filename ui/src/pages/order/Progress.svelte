@@ -1,12 +1,13 @@
 <!-- How an order's payment stands, and what the buyer can do while it is not paid. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { allKept } from '../../api/kept';
   import { money, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { here } from '../../router.svelte';
+  import { here, renewalLink } from '../../router.svelte';
   import type { OpenOrder } from './open-order.svelte';
 
   /** `again` is where the buyer can start over. */
@@ -16,6 +17,7 @@
   const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const { paying } = $derived(open);
   const payment = $derived(order.payments[0]);
+  const renewal = $derived(allKept().find((one) => one.order === order.id && one.renewal)?.renewal);
   const ofGift = $derived(order.gift ? paying : undefined);
 
   const cancel = () =>
@@ -55,5 +57,10 @@
   </div>
 {:else if order.state === 'failed' || order.state === 'cancelled'}
   <p>{paying?.endOf(order) ?? say(`order.${order.state}.more`)}</p>
-  <p><a class="button main" href={again}>{say('choose.again')}</a></p>
+  {#if renewal}<p>{say('order.renewal')}</p>{/if}
+  <p>
+    <a class="button main" href={renewal ? renewalLink(renewal.code) : again}>
+      {say(renewal ? 'back.renewal' : 'choose.again')}
+    </a>
+  </p>
 {/if}

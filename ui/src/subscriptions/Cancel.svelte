@@ -1,0 +1,139 @@
+<!-- Cancelling a continuing subscription. German law prescribes the two steps and the words on their buttons. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { given, type Schemas } from '../api/client';
+  import { now } from '../api/now.svelte';
+  import { money } from '../i18n/format';
+  import { receivedAt } from '../legal/dates';
+  import type { OpenOrder } from '../pages/order/open-order.svelte';
+  import Exact from '../parts/Exact.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
+  import { Work } from '../parts/work.svelte';
+  import { placesLine } from './describe';
+  import type { SeasonTicket } from './nights';
+  import { untyped } from './renewal/api';
+  import { tell } from './words';
+
+  type At = 'now' | 'season_end';
+  type Figures = { seats: string[]; evenings: number; refund: Schemas['Money']; owed_back: Schemas['Money'] };
+  let { open, tickets }: { open: OpenOrder; tickets: SeasonTicket[] } = $props();
+  const id = $props.id();
+  const work = new Work();
+  const ticket = $derived(tickets.find(({ continuing, state }) => continuing && state === 'active'));
+  /** What cancelling today would come to. */
+  let preview: Figures | undefined = $state.raw();
+  let done: (Figures & { at: At; received: string }) | undefined = $state.raw();
+  let at: At = $state('season_end');
+  let focused: HTMLElement | undefined = $state();
+
+  function request(season_ticket: string, body: { at: At; preview?: boolean }): Promise<Figures> {
+    const params = { path: { season_ticket } };
+    return given(
+      untyped.POST('/api/v1/season-tickets/{season_ticket}/cancellation', { params, headers: open.headers, body }),
+    );
+  }
+  /** Each step replaces the button that led to it. */
+  async function step(what: () => Promise<unknown>): Promise<void> {
+    if (work.busy) return;
+    await work.do(what);
+    await tick();
+    if (!work.problem) focused?.focus();
+  }
+  const ask = (of: string) => step(async () => (preview = await request(of, { at: 'now', preview: true })));
+  function cancel(event: SubmitEvent, of: string): void {
+    event.preventDefault();
+    const chosen = at;
+    void step(async () => {
+      [done, preview] = [
+        { ...(await request(of, { at: chosen })), at: chosen, received: new Date(now()).toISOString() },
+        undefined,
+      ];
+      await open.load();
+    });
+  }
+</script>
+
+{#snippet figures({ refund, owed_back }: Figures)}
+  {#if owed_back.amount}<Filled text={tell('season.cancel.back')} sum={money(owed_back)} />{/if}
+  {#if refund.amount > owed_back.amount}
+    <Filled text={tell('season.cancel.unpaid')} sum={money({ ...refund, amount: refund.amount - owed_back.amount })} />
+  {/if}
+{/snippet}
+
+{#if done}
+  <p class="note good" tabindex="-1" bind:this={focused} data-cancelled>
+    <strong>{tell(`season.cancel.done.${done.at}`)}</strong>
+    {@render figures(done)}
+    <Filled text={tell('season.cancel.done.at')} when={receivedAt(done.received)} />
+    {tell('season.cancel.done.more')}
+  </p>
+{:else if ticket && preview}
+  {@const seats = placesLine(preview.seats.map((label) => ({ label })))}
+  <form class="panel stack no-print" aria-labelledby={id} onsubmit={(event) => cancel(event, ticket.id)}>
+    <h2 {id} tabindex="-1" bind:this={focused}>{tell('season.cancel.ask')}</h2>
+    <p class="small">
+      <strong>{ticket.package_name}</strong><br />{ticket.name} · <Exact text={ticket.booking_reference} /><br />
+      <Exact text={seats} />
+    </p>
+    <fieldset class="field stack">
+      <legend>{tell('season.cancel.when')}</legend>
+      <label class="check">
+        <input type="radio" bind:group={at} name={id} value="season_end" />
+        <span>
+          <strong>{tell('season.cancel.season_end')}</strong> <small>{tell('season.cancel.season_end.more')}</small>
+        </span>
+      </label>
+      {#if preview.evenings}
+        <label class="check">
+          <input type="radio" bind:group={at} name={id} value="now" />
+          <span>
+            <strong>{tell('season.cancel.now')}</strong>
+            <small>{tell('season.cancel.now.more', { n: preview.evenings })} {@render figures(preview)}</small>
+          </span>
+        </label>
+      {/if}
+    </fieldset>
+    <p class="small">{tell('season.cancel.more')}</p>
+    <div class="row">
+      <button class="button main" disabled={work.busy}>{tell('season.cancel.do')}</button>
+      <button class="button" type="button" onclick={() => step(async () => (preview = undefined))}>
+        {tell('season.cancel.not')}
+      </button>
+    </div>
+  </form>
+{:else if ticket && !open.keptAt}
+  <div class="row no-print">
+    <p class="small dim">{tell('season.continues')}</p>
+    <button class="button small" type="button" bind:this={focused} onclick={() => ask(ticket.id)}>
+      {tell('season.cancel')}
+    </button>
+  </div>
+{/if}
+{#if work.problem}<ProblemBox problem={work.problem} />{/if}
+
+<style>
+  form {
+    margin-block: var(--s4);
+  }
+  form p {
+    margin-block-end: 0;
+  }
+  [tabindex] {
+    outline: none;
+  }
+  .row p {
+    flex: 1 1 14rem;
+    margin: 0;
+  }
+  .field .check input {
+    inline-size: 1.4em;
+    min-block-size: 0;
+    padding: 0;
+  }
+  small {
+    display: block;
+    font-size: var(--t-s);
+    line-height: 1.4;
+  }
+</style>

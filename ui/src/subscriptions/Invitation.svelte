@@ -1,0 +1,33 @@
+<!-- Leads from this season's tickets to the renewal for the next. -->
+<script lang="ts">
+  import Filled from '../parts/Filled.svelte';
+  import { renewalLink } from '../router.svelte';
+  import { deadline } from './describe';
+  import type { SeasonTicket } from './nights';
+  import { tell } from './words';
+
+  let { renewal, zone }: { renewal: NonNullable<SeasonTicket['renewal']>; zone: string } = $props();
+  const isOpen = $derived(renewal.state === 'open');
+</script>
+
+<div class="note row no-print" class:warn={isOpen} data-renewal>
+  <p class="small">
+    <strong>{tell(isOpen ? 'season.renew' : 'season.renew.next', { name: renewal.package_name })}</strong>
+    {#if isOpen && renewal.answer_by}
+      <br /><Filled text={tell('season.renew.by')} when={deadline(renewal.answer_by, zone)} />
+    {/if}
+  </p>
+  <a class="button small" class:main={isOpen} href={renewalLink(renewal.code)}>{tell('season.renew.go')}</a>
+</div>
+
+<style>
+  div {
+    position: relative;
+    margin-block-start: 0;
+  }
+  p {
+    flex: 1 1 14rem;
+    max-inline-size: none;
+    margin: 0;
+  }
+</style>

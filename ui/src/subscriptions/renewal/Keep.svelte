@@ -1,0 +1,83 @@
+<!-- The price of the seats on offer, and keeping them: through the checkout, or on invoice if the subscription continues. -->
+<script lang="ts">
+  import { list, money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { grouped } from '../../parts/grouped';
+  import SaleTerms from '../../parts/SaleTerms.svelte';
+  import { typeOf } from '../describe';
+  import { refundRule, renewalRule } from '../rules';
+  import type { Right } from './api';
+  import type { Renewal } from './renewal.svelte';
+  import { tell } from './words';
+
+  let { renewal, right, dates }: { renewal: Renewal; right: Right; dates: number } = $props();
+  const { price, single_price: singly, can, seats, substitutes } = $derived(right);
+  const { offer, isBusy } = $derived(renewal);
+  const saving = $derived(price && singly && { ...price, amount: singly.amount - price.amount });
+  const isOnInvoice = $derived(right.continues && can.keep && !right.overdue);
+  const people = $derived(
+    [...grouped(seats, (seat) => typeOf(seat) || seat.tier_name)].map(([type, all]) => `${all.length} × ${type}`),
+  );
+  const sum = $derived(price ? money(price, true) : '');
+  const label = $derived(
+    tell(
+      isOnInvoice
+        ? 'renew.keep.invoice'
+        : right.origin === 'waitlist' || right.former?.length
+          ? 'renew.take'
+          : 'renew.keep',
+      { n: seats.length },
+    ),
+  );
+</script>
+
+{#snippet keep(onclick: () => unknown)}
+  <button class="button main wide" type="button" disabled={isBusy} {onclick}>
+    <span>
+      {#if isBusy}{say('holding')}{:else}<Filled text={label} price={sum} />{/if}
+    </span>
+  </button>
+{/snippet}
+
+{#if price}
+  <div class="row" data-price>
+    <b><Exact text={sum} /></b>
+    {#if saving && saving.amount > 0}
+      <span class="tag ok"><Filled text={tell('renew.saves')} sum={money(saving, true)} /></span>
+    {/if}
+  </div>
+  <p class="small dim">
+    {dates ? tell('renew.party', { people: list(people), n: dates }) : list(people)}
+    {#if singly && singly.amount > price.amount}<Filled text={tell('renew.singly')} price={money(singly, true)} />{/if}
+  </p>
+{/if}
+{#if substitutes.length}<p class="note warn small">{tell('renew.substitutes', { n: substitutes.length })}</p>{/if}
+{#if price && isOnInvoice}
+  {#if offer}<p class="small">{renewalRule(offer)} {refundRule(offer)}</p>{/if}
+  <SaleTerms organization={right.organization} sold={[]}>
+    {@render keep(() => renewal.answer({ decision: 'keep' }))}
+    {#if can.hold}
+      <button class="button quiet small" type="button" disabled={isBusy} onclick={renewal.checkOut}>
+        {tell('renew.keep.pay')}
+      </button>
+    {/if}
+  </SaleTerms>
+{:else if price && can.hold}
+  {@render keep(renewal.checkOut)}
+  <p class="small dim">{tell('renew.keep.more')} {offer?.continuing ? renewalRule(offer) : ''}</p>
+{:else}<p class="note warn small">{tell('renew.keep.not')}</p>{/if}
+
+<style>
+  .row {
+    justify-content: space-between;
+  }
+  b {
+    font: 800 var(--t-2xl) / 1 var(--display);
+    letter-spacing: -0.035em;
+  }
+  .tag {
+    font-weight: 650;
+  }
+</style>

@@ -1,0 +1,45 @@
+<!-- How a renewal stands when no answer is due, and what can still be done about it. -->
+<script lang="ts">
+  import { now } from '../../api/now.svelte';
+  import { say } from '../../i18n/words.svelte';
+  import { orderLink } from '../../pages/tickets/bookings';
+  import { home } from '../../parts/brand.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { deadline } from '../describe';
+  import { offerLink } from '../offer';
+  import type { Right } from './api';
+  import type { Renewal } from './renewal.svelte';
+  import { mayUndo, situationOf } from './situation';
+  import WishList from './WishList.svelte';
+  import { tell } from './words';
+
+  let { renewal, right }: { renewal: Renewal; right: Right } = $props();
+  const { state: stage, order, seats } = $derived(right);
+  const { offer, house, zone, isBusy } = $derived(renewal);
+  const situation = $derived(situationOf(right) as Exclude<Right['state'], 'open'>);
+  const isUndoable = $derived(mayUndo(right, now()));
+  const isOver = $derived(['paused', 'ended', 'lapsed', 'cancelled'].includes(stage));
+</script>
+
+<p class="note small" class:good={stage === 'kept' || stage === 'moving'} class:warn={stage === 'ordered'}>
+  {tell(`renew.note.${situation}`, { n: seats.length })}
+</p>
+{#if stage === 'moving'}<WishList {house} {right} wishes={right.wishes ?? []} />{/if}
+{#if order}
+  <a class="button wide" class:main={!isOver} href={orderLink(order.id, order.token ?? '')}>
+    {tell(stage === 'kept' ? 'renew.order.kept' : stage === 'ordered' ? 'renew.order.pay' : 'renew.order', {
+      n: seats.length,
+    })}
+  </a>
+{:else if stage === 'kept' || stage === 'ordered'}<a class="button wide" href="/find">{say('nav.find')}</a>{/if}
+{#if isUndoable}
+  <button class="button wide" type="button" disabled={isBusy} onclick={() => renewal.answer({ decision: 'undo' })}>
+    {tell('renew.undo')}
+  </button>
+  {#if isOver && right.answer_by}
+    <p class="small dim">
+      <Filled text={tell('renew.undo.until', { n: seats.length })} when={deadline(right.answer_by, zone)} />
+    </p>
+  {/if}
+{:else if isOver && offer?.sale === 'open'}<a class="button wide" href={offerLink(offer)}>{tell('renew.anew')}</a>
+{:else if isOver}<a class="button wide" href={home()}>{say('back.programme')}</a>{/if}

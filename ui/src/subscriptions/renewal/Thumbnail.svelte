@@ -1,0 +1,52 @@
+<!-- Where the subscriber sits. It keeps its room while the plan loads, so that the button below it does not move. -->
+<script lang="ts">
+  import '../../seats/seats.css';
+  import type { House } from '../../seats/house';
+  import SeatMap from '../../seats/SeatMap.svelte';
+  import type { Right } from './api';
+  import { ownSeats } from './wishes';
+  import { tell } from './words';
+
+  let { house, right }: { house: House | undefined; right: Right } = $props();
+  const mine = $derived(new Set(house ? ownSeats(house, right) : []));
+  let map: ReturnType<typeof SeatMap> | undefined = $state();
+  const [none, ignore] = [() => false, () => undefined];
+  $effect(() => map?.frame([...mine]));
+</script>
+
+<div aria-hidden="true">
+  {#if house}
+    <SeatMap
+      bind:this={map}
+      {house}
+      {mine}
+      shows={none}
+      chosenLabel={tell('renew.yours', { n: mine.size })}
+      isThumbnail
+      ontoggle={ignore}
+      onsection={ignore}
+    />
+  {/if}
+</div>
+
+<style>
+  div {
+    block-size: 7rem;
+    border-radius: var(--r-control);
+    background: var(--hall);
+    overflow: hidden;
+    pointer-events: none;
+  }
+  div :global(.map) {
+    min-block-size: 0;
+  }
+  div :global(.zoom) {
+    display: none;
+  }
+  /* On a small phone the button has to be on the first screen. */
+  @media (max-height: 44rem) and (max-width: 43.99rem) {
+    div {
+      display: none;
+    }
+  }
+</style>

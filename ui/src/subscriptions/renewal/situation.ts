@@ -1,0 +1,33 @@
+// What the page tells a subscriber, from the state of their renewal.
+import type { Right } from './api';
+
+export type Situation =
+  | Exclude<Right['state'], 'open'>
+  | 'same'
+  | 'other'
+  | 'moved'
+  | 'stayed'
+  | 'back'
+  | 'offered'
+  | 'overdue'
+  | 'left'
+  | 'missed';
+
+export function situationOf({ state, origin, overdue, swap, former }: Right): Situation {
+  // Somebody from the waitlist never had a subscription that could end.
+  if (origin === 'waitlist' && state === 'ended') return 'left';
+  if (origin === 'waitlist' && state === 'lapsed') return 'missed';
+  if (state !== 'open') return state;
+  if (overdue) return 'overdue';
+  if (swap) return swap;
+  if (origin === 'waitlist') return 'offered';
+  if (former?.length) return 'other';
+  return origin === 'pause' ? 'back' : 'same';
+}
+
+/** Whether the seats are the subscriber's, or are kept for them. */
+export const hasSeats = ({ state }: Right): boolean => ['draft', 'open', 'moving', 'ordered', 'kept'].includes(state);
+
+/** Wishes that are taken back after the deadline would leave no time to answer, and the seats would lapse. */
+export const mayUndo = ({ can, state, answer_by }: Right, now: number): boolean =>
+  can.undo && (state !== 'moving' || now < Date.parse(answer_by ?? ''));
