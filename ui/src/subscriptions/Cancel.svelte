@@ -10,7 +10,7 @@
   import Filled from '../parts/Filled.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
-  import { placesLine } from './describe';
+  import { labelsLine } from './describe';
   import type { SeasonTicket } from './nights';
   import { untyped } from './renewal/api';
   import { tell } from './words';
@@ -69,12 +69,11 @@
     {tell('season.cancel.done.more')}
   </p>
 {:else if ticket && preview}
-  {@const seats = placesLine(preview.seats.map((label) => ({ label })))}
   <form class="panel stack no-print" aria-labelledby={id} onsubmit={(event) => cancel(event, ticket.id)}>
     <h2 {id} tabindex="-1" bind:this={focused}>{tell('season.cancel.ask')}</h2>
     <p class="small">
       <strong>{ticket.package_name}</strong><br />{ticket.name} · <Exact text={ticket.booking_reference} /><br />
-      <Exact text={seats} />
+      <Exact text={labelsLine(preview.seats)} />
     </p>
     <fieldset class="field stack">
       <legend>{tell('season.cancel.when')}</legend>

@@ -55,13 +55,14 @@ export function latecomerLine(offer: Offer): string {
 }
 
 /** Seats by their rows, and standing places by their number. */
-export function placesLine(places: { label: string }[]): string {
-  const labels = places.map(({ label }) => label);
+export function labelsLine(labels: string[]): string {
   const count = (label: string) => labels.filter((one) => one === label).length;
   const shared = [...new Set(labels.filter((label) => count(label) > 1))];
   const seats = inWords(labels.filter((label) => count(label) === 1));
   return [...seats, ...shared.map((label) => `${count(label)} × ${label}`)].join('; ');
 }
+
+export const placesLine = (places: { label: string }[]): string => labelsLine(places.map(({ label }) => label));
 
 /** Empty where the band has no choice of types. */
 export const typeOf = (seat: { ticket_type_name: string; tier_name: string }, house?: Schemas['Brand']): string =>

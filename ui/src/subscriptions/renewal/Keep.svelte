@@ -6,8 +6,9 @@
   import Filled from '../../parts/Filled.svelte';
   import { grouped } from '../../parts/grouped';
   import SaleTerms from '../../parts/SaleTerms.svelte';
-  import { typeOf } from '../describe';
+  import { labelsLine, typeOf, whenOf } from '../describe';
   import { refundRule, renewalRule } from '../rules';
+  import { tell as tellSeason } from '../words';
   import type { Right } from './api';
   import type { Renewal } from './renewal.svelte';
   import { tell } from './words';
@@ -53,7 +54,12 @@
     {#if singly && singly.amount > price.amount}<Filled text={tell('renew.singly')} price={money(singly, true)} />{/if}
   </p>
 {/if}
-{#if substitutes.length}<p class="note warn small">{tell('renew.substitutes', { n: substitutes.length })}</p>{/if}
+{#if substitutes.length}
+  <p class="note warn small">
+    <strong>{tellSeason('season.held.other', { n: substitutes.length })}</strong>
+    {#each substitutes as date (date.showtime)}<br /><Exact text="{whenOf(date)}: {labelsLine(date.labels)}" />{/each}
+  </p>
+{/if}
 {#if price && isOnInvoice}
   {#if offer}<p class="small">{renewalRule(offer)} {refundRule(offer)}</p>{/if}
   <SaleTerms organization={right.organization} sold={[]}>

@@ -34,7 +34,7 @@
 {:else if stage === 'kept' || stage === 'ordered'}<a class="button wide" href="/find">{say('nav.find')}</a>{/if}
 {#if isUndoable}
   <button class="button wide" type="button" disabled={isBusy} onclick={() => renewal.answer({ decision: 'undo' })}>
-    {tell('renew.undo')}
+    {tell(stage === 'moving' ? 'renew.undo.wishes' : 'renew.undo')}
   </button>
   {#if isOver && right.answer_by}
     <p class="small dim">

@@ -10,7 +10,7 @@
   import { seatNotes } from '../../show/rows';
   import Ticket from '../../show/Ticket.svelte';
   import Dates from '../Dates.svelte';
-  import { datesLine, deadline, placesLine, venuesLine } from '../describe';
+  import { datesLine, deadline, labelsLine, placesLine, venuesLine } from '../describe';
   import { includedDates, postersOf } from '../offer';
   import type { Right } from './api';
   import Keep from './Keep.svelte';
@@ -36,7 +36,8 @@
   const dates = $derived(offer ? includedDates(offer) : []);
   const notes = $derived(seatNotes({ attributes: right.seats.flatMap(({ attributes }) => attributes ?? []) }));
   const substitutes = $derived(hasSeats(right) ? right.substitutes : []);
-  const line = (labels: string[]) => placesLine(labels.map((label) => ({ label })));
+  /** Lines break between these, so that a row keeps its letter. */
+  const phrases = $derived(placesLine(right.seats).match(/[^,; ][^,;]*[,;]?/g) ?? []);
   let title: HTMLElement | undefined = $state();
   let refused: HTMLElement | undefined = $state();
   printOn('whole', () => posters[0]);
@@ -67,14 +68,14 @@
           <div>
             <p class="small dim">{[right.package_name, right.name].filter(Boolean).join(' · ')}</p>
             <h2>
-              {#if right.seats.length}<Exact text={placesLine(right.seats)} />
+              {#if right.seats.length}{#each phrases as text, nth (nth)}{nth ? ' ' : ''}<Exact {text} />{/each}
               {:else}{n ? tell('renew.wanted', { n }) : tell('renew.waitlist')}{/if}
             </h2>
             {#if notes}<p class="small">{notes}</p>{/if}
           </div>
           {#if right.former?.length && hasSeats(right)}
             <p class="note small" class:warn={situation !== 'moved'} data-former>
-              <Filled text={tell('renew.former', { n })} seats={line(right.former)} />
+              <Filled text={tell('renew.former', { n })} seats={labelsLine(right.former)} />
             </p>
           {/if}
           {#if situation === 'stayed'}<p class="note small">{tell('renew.stayed')}</p>{/if}
@@ -110,7 +111,9 @@
           {#snippet about({ showtime })}
             {@const labels = substitutes.find((one) => one.showtime === showtime)?.labels}
             {#if labels}
-              <p class="note warn sits" data-substitutes><Filled text={tell('renew.sits')} seats={line(labels)} /></p>
+              <p class="note warn sits" data-substitutes>
+                <Filled text={tell('renew.sits')} seats={labelsLine(labels)} />
+              </p>
             {/if}
           {/snippet}
         </Dates>
@@ -162,9 +165,13 @@
   h2 {
     margin-block: var(--s1);
   }
+  h2 :global(span) {
+    display: inline-block;
+  }
   .strip {
     display: grid;
-    grid-template-columns: repeat(8, minmax(0, 1fr));
+    grid-auto-flow: column;
+    grid-auto-columns: minmax(0, 3.25rem);
     gap: var(--s1);
   }
   .strip :global(.poster) {

@@ -9,29 +9,26 @@
 
   let { house, right }: { house: House | undefined; right: Right } = $props();
   const mine = $derived(new Set(house ? ownSeats(house, right) : []));
-  let map: ReturnType<typeof SeatMap> | undefined = $state();
   const [none, ignore] = [() => false, () => undefined];
-  $effect(() => map?.frame([...mine]));
 </script>
 
 <div aria-hidden="true">
-  {#if house}
-    <SeatMap
-      bind:this={map}
-      {house}
-      {mine}
-      shows={none}
-      chosenLabel={tell('renew.yours', { n: mine.size })}
-      isThumbnail
-      ontoggle={ignore}
-      onsection={ignore}
-    />
-  {/if}
+  {#if house}{#key [...mine].join()}
+      <SeatMap
+        {house}
+        {mine}
+        shows={none}
+        chosenLabel={tell('renew.yours', { n: mine.size })}
+        isThumbnail
+        ontoggle={ignore}
+        onsection={ignore}
+      />
+    {/key}{/if}
 </div>
 
 <style>
   div {
-    block-size: 7rem;
+    block-size: 9rem;
     border-radius: var(--r-control);
     background: var(--hall);
     overflow: hidden;

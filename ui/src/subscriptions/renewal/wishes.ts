@@ -3,7 +3,7 @@ import { money, type Money } from '../../i18n/format';
 import { inLanguage } from '../../parts/brand.svelte';
 import { type House, NO_TIER, WHEELCHAIR } from '../../seats/house';
 import { isSpace } from '../../seats/need';
-import { placesLine } from '../describe';
+import { labelsLine } from '../describe';
 import type { Right, Wish } from './api';
 import { tell } from './words';
 
@@ -93,7 +93,7 @@ export function differenceLine(range: [Money, Money] | undefined): string {
 export function describeWish(house: House | undefined, party: Party, wish: Wish): { name: string; price: string } {
   const { label = '', difference } = wish;
   if (!house) return { name: label, price: differenceLine(difference ? [difference, difference] : undefined) };
-  const seats = placesLine(seatsAt(house, wish.places ?? []).map((seat) => ({ label: house.labels[seat] ?? '' })));
+  const seats = labelsLine(seatsAt(house, wish.places ?? []).map((seat) => house.labels[seat] ?? ''));
   const section = house.sections.find(({ id }) => id === wish.section)?.name ?? '';
   const band = inLanguage(house.tiers.find(({ id }) => id === wish.tier)?.name ?? '');
   const within = [...new Set([section, band])].filter(Boolean).join(' · ');

@@ -1,0 +1,215 @@
+// Subscribers go from one season into the next: they keep their seats, move, end, or cancel a continuing subscription.
+import assert from 'node:assert/strict';
+import { api, until } from './demo.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { addToBasket, chooseFromList, fillIn, live, pay, state, visitor } from './visitor.mjs';
+
+const euros = (whole) => ({ amount: whole * 100, currency: 'EUR' });
+const inSeconds = (seconds) => new Date(Date.now() + seconds * 1_000).toISOString();
+const DAY = 86_400;
+const button = (page, name) => page.getByRole('button', { name });
+const link = (page, name) => page.getByRole('link', { name });
+
+/** Two seasons of two plays. Rows A and B cost €30 for a season, and rows C and D €20. */
+async function theatre(demo, continuing) {
+  const { key } = await api(demo, 'POST', '/api/v1/organizations', { name: 'Harrowick Stages' });
+  const call = (method, path, body) => api({ ...demo, key }, method, `/api/v1${path}`, body);
+  const address = { address: 'Test 1', city: 'Vienna', country: 'AT', zone: 'Europe/Vienna' };
+  const venue = await call('POST', '/venues', { name: 'Corn Hall', ...address });
+  const categories = [
+    { category: 'Front', to: 'B' },
+    { category: 'Back', from: 'C' },
+  ];
+  const sections = [{ name: 'Stalls', rows: 4, seats: 8, categories }];
+  const plan = await call('POST', `/venues/${venue.id}/plans/generate`, { name: 'Main house', sections });
+  const { places } = await call('GET', `/plans/${plan.id}/geometry`);
+  const ids = (...seats) => seats.map((seat) => places.find(({ label }) => label === `Stalls ${seat}`).id);
+  const tier = (name, price) => ({ id: name.toLowerCase(), name, categories: [name], price: euros(price) });
+  if (continuing) {
+    const seller = { name: 'Harrowick GmbH', address: 'Ufer 2\n1020 Wien', country: 'AT', tax_id: 'ATU12345678' };
+    const settings = { prefix: 'H-', footer: '', exemption_reason: 'Exempt', due_days: 14, tax_rounding: 'per_ticket' };
+    await call('PUT', '/invoice-settings', { seller, ...settings });
+  }
+  async function addSeason(year, titles) {
+    const showtimes = [];
+    for (const [n, title] of titles.entries()) {
+      const event = await call('POST', '/events', { title });
+      const date = { plan: plan.id, starts_at: `${year}-0${n + 1}-13T18:30:00Z`, state: 'on_sale' };
+      const price_tiers = [tier('Front', 20), tier('Back', 15)];
+      showtimes.push((await call('POST', `/events/${event.id}/showtimes`, { ...date, price_tiers })).id);
+      await call('PATCH', `/events/${event.id}`, { state: 'published' });
+    }
+    const prices = [
+      { tier: 'front', price: euros(30) },
+      { tier: 'back', price: euros(20) },
+    ];
+    return call('POST', '/packages', {
+      name: `Tuesday Nights ${year}`,
+      showtimes,
+      prices,
+      continuing,
+      state: 'on_sale',
+    });
+  }
+  const [first, next] = [await addSeason(2098, ['Moth', 'Requiem']), await addSeason(2099, ['Parrot', 'Seven'])];
+  await call('PATCH', `/packages/${next.id}`, { on_sale_from: inSeconds(60 * DAY) });
+
+  async function sell(buyer, ...seats) {
+    const hold = await call('POST', `/packages/${first.id}/holds`, { places: ids(...seats).map((id) => ({ id })) });
+    const payment = { method: 'box_office', tenders: [{ method: 'cash' }] };
+    const order = await call('POST', '/orders', { holds: [hold.id], buyer, payment });
+    return `${demo.url}/o/${order.id}#${hold.token}`;
+  }
+  const renewal = `/packages/${next.id}/renewal`;
+  const isDone = async () => !(await call('GET', renewal)).progress;
+  const setDeadline = (seconds) =>
+    call('PUT', renewal, { answer_by: inSeconds(seconds), swaps_until: inSeconds(40 * DAY) });
+  /** Returns the subscribers' codes by their names. */
+  async function openRenewal() {
+    await call('POST', `/packages/${next.id}/rollover`, { from: first.id });
+    await until('the seats are rolled over', isDone);
+    await setDeadline(30 * DAY);
+    await until('the subscribers are invited', isDone);
+    const { items } = await call('GET', `/seat-rights?package=${next.id}`);
+    return Object.fromEntries(items.map(({ name, code }) => [name, code]));
+  }
+  return { call, ids, first, next, sell, openRenewal, setDeadline };
+}
+
+async function subscribe(page, email, atCheckout = async () => undefined) {
+  await link(page, 'Choose your places').first().click();
+  await live(page);
+  await chooseFromList(page, 2);
+  await addToBasket(page);
+  await fillIn(page, 'Ada Lovelace', email);
+  await atCheckout();
+  await button(page, 'Pay €60.00').click();
+  await pay(page);
+  await state(page, 'paid');
+}
+
+export const renewing = (demo) => ({
+  'subscribers renew for the next season: one pays on a phone, one moves, one ends and thinks again': async () => {
+    const [{ call, ids, first, next, sell, openRenewal, setDeadline }, page] = [
+      await theatre(demo, false),
+      await visitor(SMALL_PHONE),
+    ];
+    await page.goto(`${demo.url}/subscriptions/${first.id}`);
+    await page.getByText('we’ll offer you your seats first').waitFor();
+    await subscribe(page, 'ada.renews@example.org');
+    await sell({ name: 'Ben Okri', email: 'ben.renews@example.org' }, 'D-1', 'D-2');
+    const details = { name: 'Cem Aydin', postal_address: 'Ring 1\n1010 Wien' };
+    await call('POST', `/packages/${next.id}/subscriber-imports`, { subscribers: [{ details, place: 'Stalls C 5' }] });
+    await call('POST', '/blocks', {
+      showtimes: [next.showtimes[1]],
+      places: ids('A-1', 'A-2'),
+      reason: 'Orchestra pit',
+    });
+    const codes = await openRenewal();
+
+    await page.reload();
+    await page.locator('[data-renewal]', { hasText: 'It’s time to renew: Tuesday Nights 2099' }).waitFor();
+    await link(page, 'See your renewal').click();
+    await state(page, 'same');
+    await page.getByRole('heading', { name: 'Stalls, Row A, Seats 1 and 2' }).waitFor();
+    await page.locator('[data-price]', { hasText: /€60\s*Saves you €20/ }).waitFor();
+    await page.locator('li', { hasText: 'Seven' }).locator('[data-substitutes]').waitFor();
+    await checkAllViews(page, 'renewal');
+    await button(page, 'Keep my seats for €60').click();
+    await button(page, 'Pay €60.00').waitFor();
+    await page.goBack();
+    await button(page, 'Keep my seats for €60').click();
+    await button(page, /^Remove Tuesday Nights 2099/).click();
+    await button(page, 'Undo').click();
+    await link(page, 'Back to your renewal').waitFor();
+    assert.equal(await page.locator('[data-hold]').count(), 1);
+    const email = page.getByRole('textbox', { name: 'E-mail' });
+    await until('the address is filled in', async () => (await email.inputValue()) === 'ada.renews@example.org');
+    await button(page, 'Pay €60.00').click();
+    await pay(page);
+    await state(page, 'paid');
+    await page.goto(`${demo.url}/renew#${codes['Ada Lovelace']}`);
+    await state(page, 'kept');
+    await link(page, 'See my season tickets').click();
+    await page.locator('[data-next]', { hasText: 'Parrot' }).waitFor();
+
+    const cem = await visitor(SMALL_PHONE);
+    await cem.goto(`${demo.url}/renew`);
+    await cem.getByLabel('Renewal code').fill('R4WD-8HNC-2MXQ-7TVA-K93B');
+    await button(cem, 'Show my seats').click();
+    await cem.getByText('We don’t recognise that code').waitFor();
+    await checkAllViews(cem, 'renewal-code');
+    await cem.getByLabel('Renewal code').fill(codes['Cem Aydin'].toLowerCase().replaceAll('-', ' '));
+    await cem.keyboard.press('Enter');
+    await cem.getByRole('heading', { name: 'Same seat next season?' }).waitFor();
+    await cem.getByText('End my subscription', { exact: true }).click();
+    await button(cem, 'Yes, end my subscription').click();
+    await state(cem, 'ended');
+    await button(cem, 'Change my answer').click();
+    await state(cem, 'same');
+    await cem.getByText('Pause for a season', { exact: true }).click();
+    await button(cem, 'Yes, pause for a season').click();
+    await state(cem, 'paused');
+
+    const ben = await visitor(SMALL_PHONE);
+    const wishes = ben.getByRole('list', { name: 'Your wishes' }).first();
+    await ben.goto(`${demo.url}/renew#${codes['Ben Okri']}`);
+    await ben.getByText('Ask for other seats').click();
+    await button(ben, 'Front €20 more').click();
+    await button(ben, /^Particular seats/).click();
+    await button(ben, /^List$/).click();
+    await ben.getByRole('gridcell', { name: /^Row B, Seat 8/ }).click();
+    await button(ben, 'Add wish').click();
+    await button(ben, 'Move up: Stalls, Row B, Seats 7 and 8').click();
+    await checkAllViews(ben, 'renewal-wishes');
+    await button(ben, 'Send my wishes').click();
+    await state(ben, 'moving');
+    assert.match(await wishes.innerText(), /Seats 7 and 8\s+€20 more\s+2\s+Front/);
+    await setDeadline(1);
+    await until('the swap round is over', () => call('POST', `/packages/${next.id}/swaps`, {}));
+    await ben.reload();
+    await ben.getByRole('heading', { name: 'Stalls, Row B, Seats 7 and 8' }).waitFor();
+    await ben.locator('[data-former]', { hasText: 'Row D, Seats 1 and 2' }).waitFor();
+    await button(ben, 'Take these seats for €60').waitFor();
+    assert.deepEqual(
+      [page, cem, ben].flatMap(({ complaints }) => complaints),
+      [],
+    );
+  },
+
+  'a continuing subscription says so, renews on invoice, and is cancelled with or without a refund': async () => {
+    const [{ first, sell, openRenewal }, page] = [await theatre(demo, true), await visitor(SMALL_PHONE)];
+    const continues = { hasText: 'Renews every season until you cancel' };
+    await page.goto(`${demo.url}/subscriptions/${first.id}`);
+    await page.locator('[data-renews]', continues).waitFor();
+    await subscribe(page, 'ada.continues@example.org', () => page.locator('[data-season-terms]', continues).waitFor());
+    const bensOrder = await sell({ name: 'Ben Okri', email: 'ben.continues@example.org' }, 'D-1');
+    const codes = await openRenewal();
+
+    await page.reload();
+    await link(page, 'See your renewal').click();
+    await page.getByText('we’ll renew your subscription and send you an invoice').waitFor();
+    await checkAllViews(page, 'renewal-continuing');
+    await button(page, 'Renew and pay €60 by invoice').click();
+    await state(page, 'kept');
+    await link(page, 'See my season tickets').click();
+    await button(page, 'Cancel subscription').click();
+    await page.getByLabel(/^Today.*2 dates.*€60.00 comes off your unpaid invoice/s).check();
+    await checkAllViews(page, 'subscription-cancellation');
+    await button(page, 'Confirm cancellation').click();
+    await page.locator('[data-cancelled]', { hasText: 'it has ended' }).waitFor();
+    await state(page, 'refunded');
+
+    await page.goto(bensOrder);
+    await button(page, 'Cancel subscription').click();
+    await page.getByLabel(/^Today.*You get €20.00 back/s).waitFor();
+    await button(page, 'Confirm cancellation').click();
+    await page.locator('[data-cancelled]', { hasText: 'It ends with this season' }).waitFor();
+    await page.reload();
+    await page.getByRole('img', { name: /^Season ticket code for the door/ }).waitFor();
+    assert.equal(await button(page, 'Cancel subscription').count(), 0);
+    await page.goto(`${demo.url}/renew#${codes['Ben Okri']}`);
+    await state(page, 'ended');
+    assert.deepEqual(page.complaints, []);
+  },
+});
