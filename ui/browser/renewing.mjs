@@ -119,7 +119,7 @@ export const renewing = (demo) => ({
     await button(page, 'Pay €60.00').waitFor();
     await page.goBack();
     await button(page, 'Keep my seats for €60').click();
-    await button(page, /^Remove Tuesday Nights 2099/).click();
+    await button(page, 'Remove all tickets for Tuesday Nights 2099').click();
     await button(page, 'Undo').click();
     await link(page, 'Back to your renewal').waitFor();
     assert.equal(await page.locator('[data-hold]').count(), 1);

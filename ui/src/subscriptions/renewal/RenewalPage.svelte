@@ -184,6 +184,12 @@
     padding: var(--s1) var(--s2);
     font-size: var(--t-xs);
   }
+  /* With both the plan and the posters, the button would not be on a phone's first screen. */
+  @media (min-height: 44.01rem) and (max-height: 56rem) and (max-width: 43.99rem) {
+    .strip {
+      display: none;
+    }
+  }
   @media (min-width: 62rem) {
     .paper .wrap {
       padding-block: var(--s5) calc(var(--s8) + var(--s6));
