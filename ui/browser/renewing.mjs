@@ -168,6 +168,7 @@ export const renewing = (demo) => ({
     await setDeadline(1);
     await until('the swap round is over', () => call('POST', `/packages/${next.id}/swaps`, {}));
     await ben.reload();
+    await state(ben, 'moved');
     await ben.getByRole('heading', { name: 'Stalls, Row B, Seats 7 and 8' }).waitFor();
     await ben.locator('[data-former]', { hasText: 'Row D, Seats 1 and 2' }).waitFor();
     await button(ben, 'Take these seats for €60').waitFor();
@@ -192,9 +193,13 @@ export const renewing = (demo) => ({
     await checkAllViews(page, 'renewal-continuing');
     await button(page, 'Renew and pay €60 by invoice').click();
     await state(page, 'kept');
+    await page.goBack();
+    await button(page, 'Cancel subscription').click();
+    await page.getByText('You’ve already renewed for Tuesday Nights 2099').waitFor();
+    await link(page.getByRole('form'), 'See your renewal').click();
     await link(page, 'See my season tickets').click();
     await button(page, 'Cancel subscription').click();
-    await page.getByLabel(/^Today.*2 dates.*€60.00 comes off your unpaid invoice/s).check();
+    await page.getByRole('radio', { name: /^Today.*2 dates.*€60.00 comes off your unpaid invoice/ }).check();
     await checkAllViews(page, 'subscription-cancellation');
     await button(page, 'Confirm cancellation').click();
     await page.locator('[data-cancelled]', { hasText: 'it has ended' }).waitFor();
@@ -202,7 +207,7 @@ export const renewing = (demo) => ({
 
     await page.goto(bensOrder);
     await button(page, 'Cancel subscription').click();
-    await page.getByLabel(/^Today.*You get €20.00 back/s).waitFor();
+    await page.getByRole('radio', { name: /^Today.*You get €20.00 back/ }).waitFor();
     await button(page, 'Confirm cancellation').click();
     await page.locator('[data-cancelled]', { hasText: 'It ends with this season' }).waitFor();
     await page.reload();

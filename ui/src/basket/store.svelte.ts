@@ -129,9 +129,8 @@ export const requestHold = (id: string, body: Schemas['HoldBody'], headers: Reco
 
 /** Holds the seats that are kept for a subscriber. Asking again returns the same hold. */
 export const holdRenewal = ({ right, code }: KeptRenewal): Promise<Hold> =>
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any
   given(
-    (client as any).POST('/api/v1/seat-rights/{right}/holds', {
+    client.POST('/api/v1/seat-rights/{right}/holds', {
       params: { path: { right } },
       headers: renewalCode(code),
     }),

@@ -1,7 +1,7 @@
 <!-- Cancelling a continuing subscription. German law prescribes the two steps and the words on their buttons. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { given, type Schemas } from '../api/client';
+  import { client, given, type Schemas } from '../api/client';
   import { now } from '../api/now.svelte';
   import { money } from '../i18n/format';
   import { receivedAt } from '../legal/dates';
@@ -10,27 +10,31 @@
   import Filled from '../parts/Filled.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
+  import { renewalLink } from '../router.svelte';
   import { labelsLine } from './describe';
   import type { SeasonTicket } from './nights';
-  import { untyped } from './renewal/api';
   import { tell } from './words';
 
-  type At = 'now' | 'season_end';
-  type Figures = { seats: string[]; evenings: number; refund: Schemas['Money']; owed_back: Schemas['Money'] };
+  type At = Schemas['CancellationTime'];
+  type Figures = Schemas['SubscriptionCancellation'];
   let { open, tickets }: { open: OpenOrder; tickets: SeasonTicket[] } = $props();
   const id = $props.id();
   const work = new Work();
   const ticket = $derived(tickets.find(({ continuing, state }) => continuing && state === 'active'));
+  /** The next season, if that has been ordered already. Cancelling this one leaves it as it is. */
+  const renewed = $derived(
+    tickets.find(({ renewal }) => renewal?.state === 'kept' || renewal?.state === 'ordered')?.renewal,
+  );
   /** What cancelling today would come to. */
   let preview: Figures | undefined = $state.raw();
-  let done: (Figures & { at: At; received: string }) | undefined = $state.raw();
+  let done: { figures: Figures | undefined; at: At; received: string } | undefined = $state.raw();
   let at: At = $state('season_end');
   let focused: HTMLElement | undefined = $state();
 
-  function request(season_ticket: string, body: { at: At; preview?: boolean }): Promise<Figures> {
+  function request(season_ticket: string, body: { at: At; preview?: boolean }): Promise<Figures | undefined> {
     const params = { path: { season_ticket } };
     return given(
-      untyped.POST('/api/v1/season-tickets/{season_ticket}/cancellation', { params, headers: open.headers, body }),
+      client.POST('/api/v1/season-tickets/{season_ticket}/cancellation', { params, headers: open.headers, body }),
     );
   }
   /** Each step replaces the button that led to it. */
@@ -43,12 +47,11 @@
   const ask = (of: string) => step(async () => (preview = await request(of, { at: 'now', preview: true })));
   function cancel(event: SubmitEvent, of: string): void {
     event.preventDefault();
-    const chosen = at;
+    const [chosen, expected] = [at, at === 'now' ? preview : undefined];
     void step(async () => {
-      [done, preview] = [
-        { ...(await request(of, { at: chosen })), at: chosen, received: new Date(now()).toISOString() },
-        undefined,
-      ];
+      // A request that had to be repeated is answered without figures.
+      const figures = (await request(of, { at: chosen })) ?? expected;
+      [done, preview] = [{ figures, at: chosen, received: new Date(now()).toISOString() }, undefined];
       await open.load();
     });
   }
@@ -61,12 +64,18 @@
   {/if}
 {/snippet}
 
+{#snippet nextSeason({ package_name: name, code }: Schemas['NextSeatRight'])}
+  <strong>{tell('season.cancel.renewed', { name })}</strong>
+  <a href={renewalLink(code)}>{tell('season.renew.go')}</a>
+{/snippet}
+
 {#if done}
   <p class="note good" tabindex="-1" bind:this={focused} data-cancelled>
     <strong>{tell(`season.cancel.done.${done.at}`)}</strong>
-    {@render figures(done)}
+    {#if done.figures}{@render figures(done.figures)}{/if}
     <Filled text={tell('season.cancel.done.at')} when={receivedAt(done.received)} />
     {tell('season.cancel.done.more')}
+    {#if renewed}{@render nextSeason(renewed)}{/if}
   </p>
 {:else if ticket && preview}
   <form class="panel stack no-print" aria-labelledby={id} onsubmit={(event) => cancel(event, ticket.id)}>
@@ -75,8 +84,8 @@
       <strong>{ticket.package_name}</strong><br />{ticket.name} · <Exact text={ticket.booking_reference} /><br />
       <Exact text={labelsLine(preview.seats)} />
     </p>
-    <fieldset class="field stack">
-      <legend>{tell('season.cancel.when')}</legend>
+    <fieldset class="stack">
+      <legend><strong>{tell('season.cancel.when')}</strong></legend>
       <label class="check">
         <input type="radio" bind:group={at} name={id} value="season_end" />
         <span>
@@ -93,7 +102,10 @@
         </label>
       {/if}
     </fieldset>
-    <p class="small">{tell('season.cancel.more')}</p>
+    <p class="small">
+      {tell('season.cancel.final')}
+      {#if renewed}{@render nextSeason(renewed)}{:else}{tell('season.cancel.more')}{/if}
+    </p>
     <div class="row">
       <button class="button main" disabled={work.busy}>{tell('season.cancel.do')}</button>
       <button class="button" type="button" onclick={() => step(async () => (preview = undefined))}>
@@ -103,7 +115,7 @@
   </form>
 {:else if ticket && !open.keptAt}
   <div class="row no-print">
-    <p class="small dim">{tell('season.continues')}</p>
+    {#if !ticket.renewal || ticket.renewal.state === 'open'}<p class="small dim">{tell('season.continues')}</p>{/if}
     <button class="button small" type="button" bind:this={focused} onclick={() => ask(ticket.id)}>
       {tell('season.cancel')}
     </button>
@@ -124,11 +136,6 @@
   .row p {
     flex: 1 1 14rem;
     margin: 0;
-  }
-  .field .check input {
-    inline-size: 1.4em;
-    min-block-size: 0;
-    padding: 0;
   }
   small {
     display: block;

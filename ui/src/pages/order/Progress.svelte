@@ -56,8 +56,8 @@
     {/if}
   </div>
 {:else if order.state === 'failed' || order.state === 'cancelled'}
-  <p>{paying?.endOf(order) ?? say(`order.${order.state}.more`)}</p>
-  {#if renewal}<p>{say('order.renewal')}</p>{/if}
+  {@const more = renewal ? (`order.${order.state}.renewal` as const) : (`order.${order.state}.more` as const)}
+  <p>{paying?.endOf(order) ?? say(more)}</p>
   <p>
     <a class="button main" href={renewal ? renewalLink(renewal.code) : again}>
       {say(renewal ? 'back.renewal' : 'choose.again')}

@@ -16,7 +16,7 @@
   let { renewal, right }: { renewal: Renewal; right: Right } = $props();
   const { state: stage, order, seats } = $derived(right);
   const { offer, house, zone, isBusy } = $derived(renewal);
-  const situation = $derived(situationOf(right) as Exclude<Right['state'], 'open'>);
+  const situation = $derived(situationOf(right, now()) as Exclude<Right['state'], 'open'>);
   const isUndoable = $derived(mayUndo(right, now()));
   const isOver = $derived(['paused', 'ended', 'lapsed', 'cancelled'].includes(stage));
 </script>

@@ -25,7 +25,8 @@
   const mine = $derived(new Set(seats));
   const wish = $derived({ places: seats.map((seat) => house.ids[seat] ?? '') });
   const isRestricted = $derived(seats.some((seat) => (house.attributes[seat] ?? 0) & RESTRICTED));
-  const [all, ignore] = [() => true, () => undefined];
+  const all = () => true;
+  const ignore = () => undefined;
 
   function pick(seat: number): void {
     picked = mine.has(seat) ? [] : seatsAround(house, right, seat);

@@ -1,6 +1,7 @@
 <!-- A subscriber's seats for the next season. Keeping them comes first, because most want nothing else. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import { now } from '../../api/now.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { printOn } from '../../parts/paper.svelte';
@@ -24,7 +25,7 @@
   let { renewal, right }: { renewal: Renewal; right: Right } = $props();
   const STRIP_MAX = 8;
   const { offer, house, zone, refusal } = $derived(renewal);
-  const situation = $derived(situationOf(right));
+  const situation = $derived(situationOf(right, now()));
   const n = $derived(right.seats.length || (right.wanted?.quantity ?? 0));
   const heading = $derived(tell(`renew.is.${situation}`, { n }));
   const lead = $derived.by(() => {

@@ -9,7 +9,8 @@
 
   let { house, right }: { house: House | undefined; right: Right } = $props();
   const mine = $derived(new Set(house ? ownSeats(house, right) : []));
-  const [none, ignore] = [() => false, () => undefined];
+  const none = () => false;
+  const ignore = () => undefined;
 </script>
 
 <div aria-hidden="true">

@@ -117,17 +117,22 @@ test('a code has only what a header can carry', () => {
   expect([codeIn('ıİé€😀'), codeIn('#'), codeIn('')]).toEqual(['IIE', '', '']);
 });
 
+const afterSwaps = { swaps_until: '2027-06-14', answer_by: '2027-06-28' };
 test.each([
   [{ state: 'open' }, 'same'],
   [{ state: 'open', origin: 'pause' }, 'back'],
   [{ state: 'open', origin: 'pause', former: ['A1'] }, 'other'],
-  [{ state: 'open', former: ['A1'], swap: 'moved' }, 'moved'],
+  [{ state: 'open', former: ['A1'], ...afterSwaps }, 'moved'],
+  [{ state: 'open', ...afterSwaps }, 'stayed'],
+  [{ state: 'open', swaps_until: '2027-06-20', answer_by: '2027-06-28' }, 'same'],
   [{ state: 'open', origin: 'waitlist' }, 'offered'],
-  [{ state: 'open', swap: 'stayed', overdue: true }, 'overdue'],
+  [{ state: 'open', ...afterSwaps, overdue: true }, 'overdue'],
   [{ state: 'ended', origin: 'waitlist' }, 'left'],
   [{ state: 'lapsed', origin: 'waitlist' }, 'missed'],
   [{ state: 'kept', former: ['A1'] }, 'kept'],
-])('%j is told as %s', (right, situation) => expect(situationOf(right as Right)).toBe(situation));
+])('%j is told as %s', (right, situation) =>
+  expect(situationOf(right as Right, Date.parse('2027-06-15'))).toBe(situation),
+);
 
 test('wishes cannot be taken back once that would lose the seats', () => {
   const right = { state: 'moving', can: { undo: true }, answer_by: '2027-05-31T22:00:00Z' } as Right;

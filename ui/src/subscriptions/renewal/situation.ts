@@ -13,14 +13,16 @@ export type Situation =
   | 'left'
   | 'missed';
 
-export function situationOf({ state, origin, overdue, swap, former }: Right): Situation {
+export function situationOf({ state, origin, overdue, former, answer_by, swaps_until }: Right, now: number): Situation {
   // Somebody from the waitlist never had a subscription that could end.
   if (origin === 'waitlist' && state === 'ended') return 'left';
   if (origin === 'waitlist' && state === 'lapsed') return 'missed';
   if (state !== 'open') return state;
   if (overdue) return 'overdue';
-  if (swap) return swap;
   if (origin === 'waitlist') return 'offered';
+  // Whoever asked to move is given a new deadline when the swap round ends.
+  const swapsEnd = Date.parse(swaps_until ?? '');
+  if (swapsEnd <= now && swapsEnd < Date.parse(answer_by ?? '')) return former?.length ? 'moved' : 'stayed';
   if (former?.length) return 'other';
   return origin === 'pause' ? 'back' : 'same';
 }
