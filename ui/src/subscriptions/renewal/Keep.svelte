@@ -2,6 +2,7 @@
 <script lang="ts">
   import { list, money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { grouped } from '../../parts/grouped';
@@ -19,7 +20,9 @@
   const saving = $derived(price && singly && { ...price, amount: singly.amount - price.amount });
   const isOnInvoice = $derived(right.continues && can.keep && !right.overdue);
   const people = $derived(
-    [...grouped(seats, (seat) => typeOf(seat) || seat.tier_name)].map(([type, all]) => `${all.length} × ${type}`),
+    [...grouped(seats, (seat) => typeOf(seat) || inLanguage(seat.tier_name))].map(
+      ([type, all]) => `${all.length} × ${type}`,
+    ),
   );
   const sum = $derived(price ? money(price, true) : '');
   const label = $derived(
