@@ -1,19 +1,21 @@
 <!-- A menu for each column that has data, in which staff say what it holds. -->
 <script lang="ts" module>
   import { word as moving } from '../../moving/words';
-  import { type Column, type Meaning, MENU } from './columns';
+  import { type AnyColumn, MENU } from './columns';
 
-  export const nameOf = ({ heading, at }: Column): string => heading || moving('moving.column.of', { name: at + 1 });
+  export const nameOf = ({ heading, at }: AnyColumn): string => heading || moving('moving.column.of', { name: at + 1 });
 </script>
 
-<script lang="ts">
+<script lang="ts" generics="Column extends AnyColumn">
   import { word } from '../words';
   import { isNegative } from './marketing';
 
-  let { columns = $bindable() }: { columns: Column[] } = $props();
-  const GROUPS = Object.keys(MENU) as (keyof typeof MENU)[];
+  /** With `own`, the menus offer these meanings in place of those about marketing. */
+  type Props = { columns: Column[]; own?: { label: string; meanings: [meaning: string, name: string][] } };
+  let { columns = $bindable(), own }: Props = $props();
+  const groups = $derived(own ? ['details' as const] : (Object.keys(MENU) as (keyof typeof MENU)[]));
 
-  function choose(column: Column, meaning: Meaning | '' | 'unsure'): void {
+  function choose(column: Column, meaning: string): void {
     if (meaning === 'unsure') return;
     const chosen = { ...column, meaning, isUnsure: false, isDismissed: !meaning };
     columns = columns.map((other) => (other === column ? chosen : other));
@@ -33,7 +35,12 @@
       <select bind:value={() => (column.isUnsure ? 'unsure' : column.meaning), (meaning) => choose(column, meaning)}>
         {#if column.isUnsure}<option value="unsure" disabled>{word('cus.import.column.choose')}</option>{/if}
         <option value="">{moving('moving.column.none')}</option>
-        {#each GROUPS.filter((group) => group !== 'consent' || !column.forbids) as group (group)}
+        {#if own}
+          <optgroup label={own.label}>
+            {#each own.meanings as [one, name] (one)}<option value={one}>{name}</option>{/each}
+          </optgroup>
+        {/if}
+        {#each groups.filter((group) => group !== 'consent' || !column.forbids) as group (group)}
           <optgroup label={word(`cus.import.menu.${group}`)}>
             {#each MENU[group] as one (one)}<option value={one}>{word(`cus.field.${one}`)}</option>{/each}
           </optgroup>

@@ -1,16 +1,14 @@
 <!-- What an import would do or has done, with the lines that it leaves out or joins to another. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { say } from '../../../i18n/words.svelte';
   import { contactLine } from '../customer';
   import { word } from '../words';
+  import LineNotes from './LineNotes.svelte';
   import { refusalOnly, refusalsOf } from './refusals';
   import { type Row, sharedAddresses } from './rows';
   import type { Run } from './run.svelte';
 
   let { run, children }: { run: Run; children: Snippet } = $props();
-  const PAGE = 50;
-  let shown = $state(PAGE);
   function whyLeftOut(row: Row): string {
     const reason = word(`cus.refused.${row.refused ?? 'other'}`);
     if (!refusalsOf(row).length) return reason;
@@ -25,7 +23,7 @@
         ...row,
         text: word('cus.import.shared', { name: first.details.name, line: first.line }),
       })),
-    ];
+    ].map(({ line, text, details }) => ({ line, text, about: [details.name, contactLine(details)] }));
   });
 </script>
 
@@ -39,28 +37,10 @@
   {/each}
 </dl>
 {@render children()}
-{#if notes.length}
-  <ul class="plain todo card">
-    {#each notes.slice(0, shown) as { line, details, text } (line)}
-      <li>
-        <div>
-          <strong>{word('cus.import.line', { line })}:</strong>
-          {text}
-          <div class="dim">{[details.name, contactLine(details)].filter(Boolean).join(' · ')}</div>
-        </div>
-      </li>
-    {/each}
-  </ul>
-  {#if notes.length > shown}<button class="button" type="button" onclick={() => (shown += PAGE)}>
-      {say('more')}
-    </button>{/if}
-{/if}
+<LineNotes {notes} />
 
 <style>
   dl {
     margin: 0;
-  }
-  li {
-    overflow-wrap: anywhere;
   }
 </style>

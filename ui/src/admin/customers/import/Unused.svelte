@@ -2,10 +2,10 @@
 <script lang="ts">
   import { list } from '../../../i18n/format';
   import { word } from '../words';
-  import type { Column } from './columns';
+  import type { AnyColumn } from './columns';
   import { nameOf } from './ColumnMenus.svelte';
 
-  let { columns, sheets }: { columns: Column[]; sheets: string[] } = $props();
+  let { columns, sheets }: { columns: AnyColumn[]; sheets: string[] } = $props();
   const unused = $derived(columns.filter(({ meaning }) => !meaning));
   const doubtful = $derived(unused.filter(({ isUnsure, forbids }) => isUnsure || forbids));
 </script>

@@ -20,6 +20,8 @@ export type Column = {
   /** Its heading forbids marketing, so it never gives consent. */
   forbids: boolean;
 };
+/** A column of any list of people, which may have meanings of its own. */
+export type AnyColumn = Omit<Column, 'meaning'> & { meaning: string };
 
 export const MENU = {
   details: DETAILS,

@@ -1,0 +1,33 @@
+<!-- What an import has to say about single lines of a file. -->
+<script lang="ts">
+  import { say } from '../../../i18n/words.svelte';
+  import { word } from '../words';
+
+  /** `about` helps staff to recognise the line. */
+  let { notes }: { notes: { line: number; text: string; about: string[] }[] } = $props();
+  const PAGE = 50;
+  let shown = $state(PAGE);
+</script>
+
+{#if notes.length}
+  <ul class="plain todo card">
+    {#each notes.slice(0, shown) as { line, text, about }, at (at)}
+      <li>
+        <div>
+          <strong>{word('cus.import.line', { line })}:</strong>
+          {text}
+          <div class="dim">{about.filter(Boolean).join(' · ')}</div>
+        </div>
+      </li>
+    {/each}
+  </ul>
+  {#if notes.length > shown}<button class="button" type="button" onclick={() => (shown += PAGE)}>
+      {say('more')}
+    </button>{/if}
+{/if}
+
+<style>
+  li {
+    overflow-wrap: anywhere;
+  }
+</style>
