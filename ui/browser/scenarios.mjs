@@ -73,6 +73,7 @@ const FILES = {
   'widget.mjs': 'widget',
   'contention.mjs': 'contention',
   'staff-subscriptions.mjs': 'staffSubscriptions',
+  'staff-renewal.mjs': 'staffRenewal',
 };
 
 const TYPES = 'the types are those of the interface';

@@ -1,5 +1,6 @@
 <!-- Asks for an existing customer. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
@@ -12,10 +13,12 @@
     does: string;
     hint?: string;
     except?: string;
+    /** More fields, below the customer. */
+    children?: Snippet;
     onchosen: (customer: Customer) => unknown;
     onno: () => void;
   };
-  let { title, does, hint, except, onchosen, onno }: Props = $props();
+  let { title, does, hint, except, children, onchosen, onno }: Props = $props();
   const work = new Work();
   let typed = $state('');
   let chosen: Customer | undefined = $state.raw();
@@ -34,6 +37,7 @@
     {#if chosen}<p class="note" role="status">
         <strong>{customerName(chosen)}</strong><br />{contactLine(chosen)}
       </p>{/if}
+    {@render children?.()}
     {#if hint}<p class="dim">{hint}</p>{/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </div>

@@ -6,6 +6,7 @@
   import { rename } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
+  import CustomerRights from '../renewal/CustomerRights.svelte';
   import { may } from '../session.svelte';
   import SeasonTickets from '../subscriptions/SeasonTickets.svelte';
   import { tell } from '../words';
@@ -99,7 +100,10 @@
           <DuplicateActions {customer} other={twin} ondone={load} />
         </div>
       {/each}
-      <Visits {customer}><SeasonTickets of={{ customer: customer.id }} onchange={load} /></Visits>
+      <Visits {customer}>
+        <CustomerRights customer={customer.id} />
+        <SeasonTickets of={{ customer: customer.id }} onchange={load} />
+      </Visits>
     </div>
     <div class="stack details">
       <section class="slip">

@@ -20,7 +20,7 @@
   import { word as subscriptions } from '../subscriptions/words';
   import { tell } from '../words';
   import { sumOf } from './basket';
-  import { forCustomer, openFor, setBuyer } from './customer';
+  import { forCustomer, openFor, openRenewal, setBuyer } from './customer';
   import Grid from './Grid.svelte';
   import { shortcuts } from './keys';
   import { recallSale, rememberSale } from './last-sale';
@@ -75,12 +75,13 @@
 
   $effect(() => {
     const query = new URLSearchParams(here.query);
-    const customer = query.get('customer');
-    if (!known || !customer) return;
+    const [customer, right] = [query.get('customer'), query.get('right')];
+    if (!known || !(customer || right)) return;
     untrack(() => {
       // A reload must not book the seats a second time.
       go(here.path, true);
-      void openFor(sale, customer, query.get('seats') === 'usual');
+      if (right) void openRenewal(sale, right);
+      else if (customer) void openFor(sale, customer, query.get('seats') === 'usual');
     });
   });
 
@@ -130,7 +131,7 @@
 
 <svelte:window {onkeydown} />
 <Head title={tell('nav.desk')} window="{tell('nav.desk')}: {shown.event.title}">
-  {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: includedDates(subscription).length })}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
+  {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: includedDates(subscription).length })}{#if subscription.renewal_phase}{' · '}<a href="/admin/subscription/{subscription.id}?view=renewal&list">{subscriptions('subs.renewal')}</a>{/if}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
   <a class="button" href={otherDates}>{word('desk.other')}<kbd aria-hidden="true">D</kbd></a>
   <button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.add.hint')} onclick={addDate}>{word('desk.add')}<kbd aria-hidden="true">A</kbd></button>
   {#if !sale.hasSubscription}<button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}
@@ -141,6 +142,7 @@
     <Step number={1} at={step} title={subscription ? subscriptions('subs.tickets') : word('desk.tickets')} />
     {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscriptions('subs.problem')}</strong><br />{subscription.problem}</p></div>
     {:else if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
+    {#if sale.isRenewal}<div class="note"><p>{subscriptions('subs.desk.renewal')}</p></div>{/if}
     {#if sale.hasOtherCurrency}<div class="note warn"><p>{word('desk.currency')}</p></div>{/if}
     <Grid bind:this={grid} {sale} {known} />
     {#each sale.overrides as override (override)}

@@ -1,7 +1,8 @@
 // Whom a sale is for, when the clerk picks a customer or comes from their page.
 import { problemOf } from '../../api/problem';
-import { type Caller, callerFor } from '../customers/caller';
+import { type Caller, callerFor, callerOf } from '../customers/caller';
 import { type Customer, readCustomer } from '../customers/customer';
+import { holdRight, readRight } from '../renewal/renewal';
 import { type Chosen, seatsOf, type Typed } from './basket';
 import { chosenAt } from './finding';
 import type { Sale } from './sale.svelte';
@@ -28,6 +29,17 @@ function countTypes(sale: Sale, seats: Chosen[]): Typed {
     return [offer.key, offer.types.map((_, n) => wanted.filter((at) => Math.max(at, 0) === n).length)];
   });
   return Object.fromEntries(counts);
+}
+
+export async function openRenewal(sale: Sale, id: string): Promise<void> {
+  try {
+    const right = await readRight(id);
+    const language = right.language || sale.buyer.language;
+    const buyer = right.customer ? callerFor(await readCustomer(right.customer), language) : callerOf(right, language);
+    await sale.renew(buyer, () => holdRight(id));
+  } catch (error) {
+    sale.refused = problemOf(error);
+  }
 }
 
 export async function openFor(sale: Sale, id: string, wantsUsualSeats: boolean): Promise<void> {

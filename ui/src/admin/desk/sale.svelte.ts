@@ -6,7 +6,7 @@ import { type Problem, problemOf, Refused } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import type { House } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
-import { callerOf, hasDetails, unknownCaller } from '../customers/caller';
+import { type Caller, callerOf, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
 import { Once } from '../paying/once';
 import { Payment } from '../paying/payment.svelte';
@@ -43,6 +43,8 @@ export class Sale {
   held: Hold | undefined = $state.raw();
   /** Set if `held` is a reservation that is being collected or changed. */
   reservation: Schemas['Reservation'] | undefined = $state.raw();
+  /** The hold that renews a subscriber's own seats, which needs no override. */
+  #renewal: string | undefined = $state();
   /** Whether a change to that reservation has been saved. */
   saved = $state(false);
   buyer = $state(nobody());
@@ -174,8 +176,12 @@ export class Sale {
   get tickets(): number {
     return sumOf(this.offers.flatMap((offer) => this.counts(offer)));
   }
+  get isRenewal(): boolean {
+    return !!this.hold && this.hold.id === this.#renewal;
+  }
   /** The overrides to offer. */
   get overrides(): Override[] {
+    if (this.isRenewal) return [];
     const all = [...new Set([...(this.#addsNoPlaces ? [] : needed(this.desk.showtime, this.tickets, now())), ...this.#learnt])];
     return all.filter((one) => one !== 'after_sale' || !this.desk.subscription);
   }
@@ -369,6 +375,25 @@ export class Sale {
       // A sale has one hold for each performance.
       if (!this.items.some(({ showtime }) => showtime.id === item.showtime.id)) keepItem({ ...item, buyer: { ...this.buyer } });
     }
+  }
+
+  /** Starts a new sale with the seats that are kept for a subscriber, which `hold` asks the server for. */
+  async renew(buyer: Caller, hold: () => Promise<Hold>): Promise<void> {
+    const { subscription } = this.desk;
+    if (this.busy || !subscription) return;
+    this.startOver();
+    [this.busy, this.buyer] = [true, buyer];
+    try {
+      await this.#releasing;
+      const held = withSeasonSeats(await hold(), subscription);
+      skew.learn(held.now ?? new Date(now()).toISOString());
+      this.#renewal = held.id;
+      this.#load(held, undefined);
+    } catch (error) {
+      this.refused = problemOf(error);
+    }
+    this.busy = false;
+    if (this.#gone) this.#leave();
   }
 
   async sell(beyondLimit = false): Promise<void> {

@@ -63,7 +63,7 @@ export const places: Record<string, Place> = {
   subscription: {
     under: ['subscriptions', 'orders'],
     for: ['orders'],
-    load: () => import('../subscriptions/Subscription.svelte'),
+    load: () => import('../subscriptions/Views.svelte'),
   },
   vouchers: { under: ['vouchers'], for: ['manage'], load: () => import('../vouchers/Vouchers.svelte') },
   till: { under: ['till', 'accounting', 'orders'], for: ['orders'], load: () => import('../till/Till.svelte') },

@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { now } from '../../api/now.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { here } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
   import { every, type Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
@@ -12,16 +13,23 @@
 
   let { id }: { id: string | undefined } = $props();
   const work = new Work();
-  let loaded: { saved: Subscription | undefined; programme: Listed[] } | undefined = $state.raw();
+  let loaded: { saved: Subscription | undefined; last: Subscription | undefined; programme: Listed[] } | undefined =
+    $state.raw();
 
   const load = () =>
     work.do(async () => {
       const saved = id ? await readSubscription(id) : undefined;
+      const after = !id && new URLSearchParams(here.query).get('after');
+      const last = after ? await readSubscription(after) : undefined;
       const first = Math.min(now(), ...(saved?.dates ?? []).map(({ starts_at }) => Date.parse(starts_at)));
-      const isOffered = ({ starts_at, state, timed_entry }: Listed) =>
-        Date.parse(starts_at) > now() && !timed_entry && state !== 'cancelled' && state !== 'postponed';
+      const isOffered = ({ id, starts_at, state, timed_entry }: Listed) =>
+        !last?.showtimes.includes(id) &&
+        Date.parse(starts_at) > now() &&
+        !timed_entry &&
+        state !== 'cancelled' &&
+        state !== 'postponed';
       const all = await every({ from: new Date(first).toISOString() });
-      loaded = { saved, programme: all.filter((one) => isOffered(one) || saved?.showtimes.includes(one.id)) };
+      loaded = { saved, last, programme: all.filter((one) => isOffered(one) || saved?.showtimes.includes(one.id)) };
     });
   onMount(load);
 </script>

@@ -15,13 +15,26 @@
   import { tell } from '../words';
   import ChooseDates from './ChooseDates.svelte';
   import Dates from './Dates.svelte';
-  import { bodyOf, DATES_MAX, DATES_MIN, formOf, type Gap, gapsOf, patchOf, rowsOf } from './form';
+  import {
+    bodyOf,
+    carriedPrices,
+    DATES_MAX,
+    DATES_MIN,
+    formAfter,
+    formOf,
+    type Gap,
+    gapsOf,
+    patchOf,
+    rowsOf,
+  } from './form';
   import Prices from './Prices.svelte';
   import Shares from './Shares.svelte';
   import { changeSubscription, type Subscription } from './subscription';
   import { word } from './words';
 
-  let { saved, programme }: { saved: Subscription | undefined; programme: Listed[] } = $props();
+  /** `last` is last season's subscription, from which a new one starts. */
+  type Props = { saved: Subscription | undefined; last: Subscription | undefined; programme: Listed[] };
+  let { saved, last, programme }: Props = $props();
   const TYPING_MS = 300;
   const SECTIONS: Record<Gap, string> = {
     name: 'details',
@@ -37,7 +50,9 @@
   const work = new Work();
   const once = new Once();
   let form = $state(
-    untrack(() => formOf(saved, programme.find(({ id }) => saved?.showtimes.includes(id))?.zone ?? 'UTC')),
+    untrack(() =>
+      last ? formAfter(last) : formOf(saved, programme.find(({ id }) => saved?.showtimes.includes(id))?.zone ?? 'UTC'),
+    ),
   );
   let preview: Subscription | undefined = $state.raw();
   let refused: Problem | undefined = $state.raw();
@@ -51,6 +66,10 @@
     )?.currency,
   );
   const rows = $derived(rowsOf(dates, form.ownTypes, saved?.prices));
+  $effect.pre(() => {
+    const carried = carriedPrices(rows, last?.prices ?? []);
+    untrack(() => (form.prices = { ...carried, ...form.prices }));
+  });
   const wrongCount = $derived(exchangeLacks(form.exchanges)[0]?.why);
   const gaps = $derived([...gapsOf(form, rows, currency ?? 'EUR'), ...(wrongCount ? ['exchanges' as const] : [])]);
   const body = $derived(bodyOf($state.snapshot(form), rows, currency ?? 'EUR', zone));
@@ -96,7 +115,7 @@
       const { id } = saved
         ? await changeSubscription(saved.id, patchOf(before, body))
         : await once.send((headers) => given(client.POST('/api/v1/packages', { headers, body })));
-      go(`/admin/subscription/${id}`, !saved);
+      go(`/admin/subscription/${last ? `${last.id}?view=next&to=${id}` : id}`, !saved);
     });
   }
 </script>
@@ -104,6 +123,7 @@
 <Head title={word(saved ? 'subs.edit' : 'subs.new')} {back} />
 <form class="cols" novalidate onsubmit={save}>
   <div class="stack">
+    {#if last}<p class="note">{word('subs.after', { name: last.name })}</p>{/if}
     <section class="slip stack" id="subs-details">
       <label class="field">
         <span>{word('subs.name')}</span><input required maxlength="200" autocomplete="off" bind:value={form.name} />
@@ -174,6 +194,13 @@
           <label class="check"><input type="checkbox" bind:checked={form.resale} />{word('subs.resale')}</label>
           <div class="small dim">{word('subs.resale.hint')}</div>
         </div>
+      </div>
+    </section>
+    <section class="card">
+      <header><h2>{word('subs.renewal')}</h2></header>
+      <div class="in">
+        <label class="check"><input type="checkbox" bind:checked={form.continuing} />{word('subs.continuing')}</label>
+        <div class="small dim">{word('subs.continuing.hint')}</div>
       </div>
     </section>
   </div>

@@ -55,7 +55,15 @@
             </td>
             <td class="n"><Exact text={priceRange(one)} /></td>
             <td class="n" data-name={word('subs.tickets')}>{one.season_tickets ?? 0}</td>
-            <td><SaleState subscription={one} /></td>
+            <td>
+              <SaleState subscription={one} />
+              {#if ['preparing', 'renewal', 'swap_round'].includes(one.renewal_phase ?? '')}<a
+                  class="small"
+                  href="/admin/subscription/{one.id}?view=renewal"
+                >
+                  {word('subs.renewal')}
+                </a>{/if}
+            </td>
           </tr>
         {/each}
       </tbody>

@@ -28,6 +28,7 @@
     spanOf,
     type Subscription,
   } from './subscription';
+  import Tabs from './Tabs.svelte';
   import { word } from './words';
 
   let { id }: { id: string } = $props();
@@ -86,6 +87,7 @@
     {#snippet sub()}<SaleState {subscription} /> <Exact text={spanOf(dates)} />{/snippet}
     {#if may('manage')}
       <a class="button" href="/admin/subscriptions/{id}">{word('subs.edit')}</a>
+      {#if active.length}<a class="button" href="/admin/subscription/{id}?view=next">{word('subs.renew')}</a>{/if}
       <button
         class="button"
         class:main={!isOnSale}
@@ -99,6 +101,7 @@
         {word('subs.sell')}
       </a>{/if}
   </Head>
+  <Tabs {id} current="tickets" />
   {#if work.problem}<Refusal problem={work.problem} />
   {:else if problem}<div class="note warn" data-problem>
       <p><strong>{word('subs.problem')}</strong><br />{problem}</p>
@@ -162,7 +165,7 @@
           <dt>{word('subs.resale.title')}</dt>
           <dd>{word(subscription.resale ? 'subs.resale.on' : 'subs.resale.off')}</dd>
         </dl>
-        <p class="small dim">{word('subs.one_season')}</p>
+        <p class="small dim">{word(subscription.continuing ? 'subs.continuing.on' : 'subs.one_season')}</p>
         <div class="row">
           <a class="button" href="/subscriptions/{id}" target="_blank">{word('subs.public')}</a>
           {#if may('manage') && !tickets.length}<button

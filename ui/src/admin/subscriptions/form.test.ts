@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
-import { bodyOf, type Form, formOf, gapsOf, keyOf, patchOf, rowsOf } from './form';
+import { carriedPrices, nextName, bodyOf, type Form, formOf, gapsOf, keyOf, patchOf, rowsOf } from './form';
 import type { Subscription } from './subscription';
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
@@ -58,4 +58,22 @@ test('a patch has only what changed, and removes the weight of a performance tha
       weights: { one: 1, two: null, three: 3 },
     },
   );
+});
+
+test.each([
+  ['Thursdays 2026/27', 'Thursdays 2027/28'],
+  ['Abo 2026–2027', 'Abo 2027–2028'],
+  ['Under 26, 08/09', 'Under 26, 09/10'],
+  ['Series 3', 'Series 3'],
+])('the season after “%s” is called “%s”', (name, next) => expect(nextName(name)).toBe(next));
+
+test('last season’s prices are carried to bands and types that have new ids', () => {
+  const price = (amount: number) => ({ amount, currency: 'EUR' });
+  const last = [
+    { tier: 'a', tier_name: 'Stalls', ticket_type: 'adult', ticket_type_name: 'Adult', price: price(10_800) },
+    { tier: 'b', tier_name: 'Circle', ticket_type: 'adult', ticket_type_name: 'Adult', price: price(9_000) },
+  ] as Parameters<typeof carriedPrices>[1];
+  const band = { id: 'b', name: 'Stalls', categories: [] };
+  const rows = ['Adult', 'Child'].map((name) => ({ key: name, band, type: `new ${name}`, name, isOwn: false }));
+  expect(carriedPrices(rows, last)).toEqual({ Adult: '108.00' });
 });

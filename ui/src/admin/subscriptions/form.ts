@@ -21,6 +21,7 @@ export type Form = {
   until: string;
   exchanges: Schemas['ExchangeRule'] | null;
   resale: boolean;
+  continuing: boolean;
 };
 type Band = Schemas['PriceTier'];
 /** One band and ticket type that can have a price. */
@@ -45,7 +46,39 @@ export function formOf(saved: Subscription | undefined, zone: string): Form {
     until: wallOf(saved?.on_sale_until ?? '', zone),
     exchanges: saved?.exchanges ?? null,
     resale: saved?.resale ?? true,
+    continuing: saved?.continuing ?? false,
   };
+}
+
+/** "Thursdays 2026/27" becomes "Thursdays 2027/28". */
+export const nextName = (name: string): string =>
+  name.replace(/\b20\d\d(\s?[/–-]\s?(20)?\d\d)?\b|\b\d\d\/\d\d\b/, (season) =>
+    season.replace(/\d+/g, (year) => String(Number(year) + 1).padStart(year.length, '0')),
+  );
+
+/** Next season has other performances and dates. Its prices follow once their bands are known, in `carriedPrices`. */
+export const formAfter = (last: Subscription): Form => ({
+  ...formOf(last, 'UTC'),
+  name: nextName(last.name),
+  showtimes: [],
+  prices: {},
+  weights: undefined,
+  from: '',
+  until: '',
+});
+
+/** Last season's prices for these rows. New events have their own ids, so bands and types also match by name. */
+export function carriedPrices(rows: Row[], last: Subscription['prices']): Form['prices'] {
+  const carried = rows.flatMap(({ key, band, type, name }) => {
+    const named = last.filter(({ tier_name }) => tier_name === band.name);
+    const ofBand = named.length ? named : last.filter(({ tier }) => tier === band.id);
+    const { price } =
+      ofBand.find((one) => (one.ticket_type_id || one.ticket_type || '') === (type ?? '')) ??
+      ofBand.find((one) => one.ticket_type_name === name) ??
+      {};
+    return price ? [[key, textOf(price.amount, price.currency)]] : [];
+  });
+  return Object.fromEntries(carried);
 }
 
 /** Different events have their own ids for a band. This matches them as the server does. */
@@ -140,6 +173,7 @@ export function bodyOf(form: Form, rows: Row[], currency: string, zone: string) 
     on_sale_until: momentOf(form.until, zone) || null,
     exchanges: form.exchanges,
     resale: form.resale,
+    continuing: form.continuing,
   };
 }
 export type Body = ReturnType<typeof bodyOf>;

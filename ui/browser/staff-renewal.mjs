@@ -1,0 +1,121 @@
+// The renewal of a subscription, from last season's subscribers and a list to the swap round.
+import assert from 'node:assert/strict';
+import { button, clerk, downloaded, look, nav, shows } from './clerk.mjs';
+import { until } from './demo.mjs';
+import { smallHouse } from './small-house.mjs';
+
+const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
+const LIST = [
+  'Name;E-Mail;Telefon;Reihe;Plätze;Abonnent seit',
+  'Edda Campion;edda@example.org;;1;7-8;2009',
+  'Gus Lovage;gus@example.org;;9;1;2015',
+  'Theo Marram;;0161 496 0000;2;3, 4;01.09.2021',
+].join('\r\n');
+
+/** Robin Ash has this season's only season ticket, and next season's two performances are in no subscription yet. */
+async function lastSeason(house) {
+  const showtimes = [];
+  for (const days of [20, 27, 380, 387]) showtimes.push(await house.addPerformance({ starts_at: inDays(days) }));
+  const { id } = await house.call('POST', '/packages', {
+    name: 'Thursdays 2030/31',
+    showtimes: showtimes.slice(0, 2),
+    prices: [{ tier: 'all', ticket_type: 'adult', price: { amount: 7_200, currency: 'EUR' } }],
+  });
+  await house.call('PATCH', `/packages/${id}`, { state: 'on_sale' });
+  const hold = await house.call('POST', `/packages/${id}/holds`, { places: [{ id: 'r0s0', ticket_type: 'adult' }] });
+  await house.call('POST', '/orders', {
+    holds: [hold.id],
+    buyer: { name: 'Robin Ash', email: 'robin@example.org' },
+    payment: { method: 'box_office', tenders: [{ method: 'card' }] },
+  });
+  await house.call('PATCH', `/showtimes/${house.showtime}`, { starts_at: inDays(10) });
+  return id;
+}
+
+export const staffRenewal = (demo) => ({
+  'staff: subscribers are carried over and imported, renew at the desk, and swap seats': async () => {
+    const house = await smallHouse(demo, 'Renewal');
+    const page = await clerk(demo, `/admin/subscription/${await lastSeason(house)}`, house.owner);
+    const dialog = page.getByRole('dialog').last();
+    const figures = page.locator('[data-figure]');
+
+    await nav(page, 'Renew for next season', 'Create next season’s subscription');
+    assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Thursdays 2031/32');
+    await page.getByLabel('From', { exact: true }).fill(inDays(300).slice(0, 10));
+    await page.getByLabel('Select all 2').check();
+    assert.equal(await page.getByLabel('Price: Stalls, Adult').inputValue(), '72.00');
+    await button(page, 'Save as draft').click();
+    await shows(page.locator('[data-count]'), 1, 0, 0, 0);
+    await look(page, 'renewal-rollover');
+    await button(page, 'Carry over 1 subscriber').click();
+
+    await nav(page, 'Import subscribers');
+    const id = /pkg_\w+/.exec(page.url())[0];
+    await page
+      .getByLabel('CSV or Excel file')
+      .setInputFiles({ name: 'abo.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST) });
+    await button(page, 'Check 3 lines').click();
+    await shows(page.locator('[data-count]'), 4, 0, 1);
+    await page.getByText('Line 3: This seat isn’t in the seating plan.').waitFor();
+    await look(page, 'renewal-import');
+    await button(page, 'Import 4 seats').click();
+    await nav(page, 'Go to the renewal');
+
+    await button(page, 'Open the renewal…').click();
+    await page.locator('[data-invitations]').getByText('1 has no e-mail address and needs a letter').waitFor();
+    await look(page, 'renewal-open');
+    await button(dialog, 'Open and invite subscribers').click();
+    await button(page.locator('dialog[data-current=true]'), /2 performances/).click();
+    await page.locator('h1[data-state=renewal]').waitFor();
+    await shows(figures, '0%', '5 seats', '€0', '0 seats');
+    assert.match(await downloaded(page, button(page, 'Print letters')), /^%PDF/);
+    await look(page, 'renewal');
+
+    await button(page, 'List').click();
+    await button(page, 'Robin Ash').click();
+    await look(page, 'renewal-subscriber');
+    await nav(dialog, 'Renew and take payment');
+    await shows(page.locator('[data-total]'), '€72.00');
+    await downloaded(page, button(page, 'Sell 1 season ticket'));
+    await nav(page, 'Renewal');
+    await shows(figures, '20%', '4 seats', '€72', '0 seats');
+
+    await button(page, 'Theo Marram').click();
+    await button(dialog, 'Ask to move…').click();
+    await button(dialog, 'Particular seats').click();
+    await dialog.getByText('Choose seats from a list').click();
+    for (const seat of [6, 7]) await dialog.getByRole('gridcell').nth(seat).click();
+    await look(page, 'renewal-wishes');
+    await button(dialog, 'Save 1 choice').click();
+    await page.locator('dialog [data-state=moving]').waitFor();
+    await button(dialog, 'Close').click();
+
+    const { items } = await house.call('GET', `/seat-rights?package=${id}`);
+    const [edda, theo] = ['Edda', 'Theo'].map((name) => items.find((right) => right.name.startsWith(name)));
+    await house.call('POST', `/seat-rights/${edda.id}/answer`, {
+      decision: 'move',
+      wishes: [{ places: ['r1s2', 'r1s3'] }],
+    });
+    await nav(page, 'Preview the moves');
+    await page.getByText('Direct swap').waitFor();
+    assert.ok(await button(page, 'Move 2 subscribers…').isDisabled());
+    await look(page, 'renewal-swaps');
+
+    await house.call('PUT', `/packages/${id}/renewal`, {
+      answer_by: new Date(Date.now() + 3_000).toISOString(),
+      swaps_until: inDays(7),
+    });
+    await until(
+      'the swap round begins',
+      async () => (await house.call('GET', `/packages/${id}/renewal`)).phase === 'swap_round',
+    );
+    await page.reload();
+    await button(page, 'Move 2 subscribers…').click();
+    await button(dialog, 'Move 2 subscribers').click();
+    await page.getByText('2 subscribers have been moved.').waitFor();
+
+    await page.goto(`${demo.url}/admin/customer/${theo.customer}`);
+    await page.locator('[data-rights]').getByText('House 1 7, 8').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+});

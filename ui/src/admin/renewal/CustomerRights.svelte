@@ -1,0 +1,60 @@
+<!-- A customer's renewals and places on the waitlists of subscriptions. Each leads to where staff answer for them. -->
+<script lang="ts">
+  import { type Problem, problemOf } from '../../api/problem';
+  import { money } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { wantedBy } from './describe';
+  import { deadline, readRights, renewalLink, type Right, seatsOf } from './renewal';
+  import RightState from './RightState.svelte';
+  import { word } from './words';
+
+  let { customer }: { customer: string } = $props();
+  let rights: Right[] = $state.raw([]);
+  let problem: Problem | undefined = $state.raw();
+
+  $effect(() => {
+    let isStale = false;
+    readRights({ customer }).then(
+      (all) => isStale || ([rights, problem] = [all, undefined]),
+      (error: unknown) => isStale || (problem = problemOf(error)),
+    );
+    return () => (isStale = true);
+  });
+</script>
+
+{#if problem}<Refusal {problem} />{/if}
+{#if rights.length}
+  <section class="card" data-rights>
+    <header><h2>{word('renew.of_customer')}</h2></header>
+    <ul class="plain todo">
+      {#each rights as right (right.id)}
+        <li>
+          <div>
+            <a href={renewalLink(right.package, 'renewal', { right: right.id })}>
+              <strong>{right.package_name}</strong>
+            </a>
+            <RightState {right} /><br />
+            <Exact
+              text={[seatsOf(right) || wantedBy(right, []), right.price && money(right.price)]
+                .filter(Boolean)
+                .join(' · ')}
+            />
+            {#if right.state === 'open' && right.answer_by}
+              <div class="small dim">
+                {word('renew.form.answerBy')}
+                <Exact text={deadline(right.answer_by, right.dates?.[0]?.zone ?? 'UTC')} />
+              </div>
+            {/if}
+          </div>
+        </li>
+      {/each}
+    </ul>
+  </section>
+{/if}
+
+<style>
+  li {
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,90 @@
+<!-- Opens a renewal, which invites the subscribers, or changes its deadlines. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { cluster } from '../../api/clock';
+  import { Work } from '../../parts/work.svelte';
+  import Confirm from '../Confirm.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { changeSubscription, type Subscription } from '../subscriptions/subscription';
+  import { momentOf, wallOf } from '../wall';
+  import { bodyOf, type Fault, faultOf, formOf, OFFER_DAYS } from './deadlines';
+  import { countOf } from './figures';
+  import { type Renewal, setDeadlines } from './renewal';
+  import { word } from './words';
+
+  type Props = {
+    subscription: Subscription;
+    renewal: Renewal;
+    zone: string;
+    /** `singlesFrom` is set if staff want to go on to the sale of single tickets. It is the earliest sensible time. */
+    ondone: (singlesFrom?: string) => Promise<void>;
+    onno: () => void;
+  };
+  let { subscription, renewal, zone, ondone, onno }: Props = $props();
+  const work = new Work();
+  const saved = untrack(() => ({ ...renewal, new_subscribers_from: subscription.on_sale_from ?? undefined }));
+  const isOpening = saved.phase === 'preparing';
+  let form = $state(untrack(() => formOf(saved, cluster.now(), zone)));
+  let setsSingles = $state(isOpening);
+  const fault = $derived(faultOf(form, saved, cluster.now(), zone));
+  const emails = $derived(countOf(renewal, 'undecided').rights - renewal.letters);
+
+  const save = () =>
+    work.do(async () => {
+      const on_sale_from = momentOf(form.newFrom, zone) || null;
+      if (isOpening) await changeSubscription(subscription.id, { state: 'on_sale', on_sale_from });
+      await setDeadlines(subscription.id, bodyOf(form, saved, zone));
+      if (!isOpening && form.newFrom !== wallOf(saved.new_subscribers_from ?? '', zone))
+        await changeSubscription(subscription.id, { on_sale_from });
+      await ondone(setsSingles ? form.newFrom : undefined);
+    });
+</script>
+
+{#snippet moment(field: 'answerBy' | 'swapsUntil' | 'newFrom', own: Fault, hint: string)}
+  <label class="field">
+    <span>{word(`renew.form.${field}`)}</span>
+    <input
+      type="datetime-local"
+      max="9999-12-31T23:59"
+      required={isOpening || field !== 'newFrom'}
+      aria-invalid={fault === own}
+      bind:value={form[field]}
+    />
+    {#if fault === own}<span class="wrong">{word(`renew.fault.${own}`)}</span>{:else}<span class="hint">
+        {hint}
+      </span>{/if}
+  </label>
+{/snippet}
+
+<Confirm
+  title={word(isOpening ? 'renew.open' : 'renew.deadlines')}
+  does={word(isOpening ? 'renew.open.do' : 'renew.deadlines.do')}
+  ready={!fault}
+  busy={work.busy}
+  onyes={save}
+  {onno}
+>
+  {@render moment('answerBy', 'past', word(renewal.continuing ? 'renew.form.continuing' : 'renew.form.lapses'))}
+  <label class="check"><input type="checkbox" bind:checked={form.hasSwaps} />{word('renew.form.hasSwaps')}</label>
+  {#if form.hasSwaps}{@render moment('swapsUntil', 'swaps', word('renew.form.swapsUntil.hint'))}{/if}
+  {@render moment('newFrom', 'new', word('renew.form.newFrom.hint'))}
+  <label class="field">
+    <span>{word('renew.form.offerDays')}</span>
+    <input type="number" required min={OFFER_DAYS.min} max={OFFER_DAYS.max} bind:value={form.offerDays} />
+    <span class="hint">{word('renew.form.offerDays.hint')}</span>
+  </label>
+  <label class="check"><input type="checkbox" bind:checked={setsSingles} />{word('renew.form.singles')}</label>
+  {#if isOpening}
+    <div class="note warn" data-invitations>
+      <p>
+        <strong>{word('renew.open.emails', { n: emails })}</strong>
+        {#if renewal.letters}{word('renew.open.letters', { n: renewal.letters })}{/if}
+        {#if renewal.counts.impossible.rights}{word('renew.open.impossible', {
+            n: renewal.counts.impossible.rights,
+          })}{/if}
+        {word('renew.final')}
+      </p>
+    </div>
+  {/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>

@@ -1,0 +1,106 @@
+<!-- What staff have to do by hand in a renewal. Each entry names who is affected and has one action. -->
+<script lang="ts">
+  import { Work } from '../../parts/work.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { may } from '../session.svelte';
+  import { obstacleOf } from './describe';
+  import { countOf, type Filter, found } from './figures';
+  import { deskLink, type Renewal, type Right, saveLetters, seatsOf } from './renewal';
+  import { word } from './words';
+
+  type Props = {
+    renewal: Renewal;
+    rights: Right[];
+    onseats: (right: Right) => void;
+    onfilter: (filter: Filter) => void;
+    onsingles: () => void;
+  };
+  let { renewal, rights, onseats, onfilter, onsingles }: Props = $props();
+  const SHOWN = 4;
+  const work = new Work();
+  const isOpen = $derived(renewal.phase !== 'preparing');
+  const [impossible, overdue] = $derived([found(rights, 'impossible', ''), found(rights, 'overdue', '')]);
+  const areSinglesEarly = $derived(
+    isOpen &&
+      countOf(renewal, 'undecided', 'moving').rights > 0 &&
+      Date.parse(renewal.single_tickets_from ?? '') < Date.parse(renewal.new_subscribers_from ?? ''),
+  );
+  const count = $derived(impossible.length + overdue.length + Number(renewal.letters > 0) + Number(areSinglesEarly));
+</script>
+
+{#snippet what(id: string, sign: 'bad' | 'warn', title: string, more: string)}
+  <span class="sign {sign}" aria-hidden="true">{sign === 'bad' ? '×' : '!'}</span>
+  <div class="what" id="exception-{id}">
+    <strong>{title}</strong>
+    <div class="small dim">{more}</div>
+  </div>
+{/snippet}
+{#snippet action(id: string, label: string, onclick: () => unknown)}
+  <button class="button" type="button" aria-describedby="exception-{id}" {onclick}>{label}</button>
+{/snippet}
+{#snippet rest(all: Right[], filter: Filter)}
+  {#if all.length > SHOWN}<li>
+      <button class="button quiet" type="button" onclick={() => onfilter(filter)}>
+        {word('renew.show_all', { n: all.length })}
+      </button>
+    </li>{/if}
+{/snippet}
+
+<section class="card" data-exceptions>
+  <header>
+    <h2>{word('renew.exceptions')}</h2>
+    <span class="dim push">{count}</span>
+  </header>
+  {#if work.problem}<div class="in"><Refusal problem={work.problem} /></div>{/if}
+  <ul class="plain todo">
+    {#each impossible.slice(0, SHOWN) as right (right.id)}
+      <li>
+        {@render what(right.id, 'bad', `${right.name}, ${seatsOf(right)}`, obstacleOf(right))}
+        {#if may('sell')}{@render action(right.id, word('renew.reseat'), () => onseats(right))}{/if}
+      </li>
+    {/each}
+    {@render rest(impossible, 'impossible')}
+    {#each overdue.slice(0, SHOWN) as right (right.id)}
+      <li>
+        {@render what(right.id, 'bad', `${right.name}, ${seatsOf(right)}`, word('renew.overdue'))}
+        {#if may('sell')}<a class="button" href={deskLink(right)} aria-describedby="exception-{right.id}">
+            {word('renew.pay')}
+          </a>{/if}
+      </li>
+    {/each}
+    {@render rest(overdue, 'overdue')}
+    {#if renewal.letters}
+      <li>
+        {@render what(
+          'letters',
+          'warn',
+          word('renew.letters', { n: renewal.letters }),
+          word(isOpen ? 'renew.letters.more' : 'renew.letters.later'),
+        )}
+        {#if isOpen && may('sell')}{@render action('letters', word('renew.letters.print'), () =>
+            work.do(() => saveLetters(renewal.package, word('renew.letters.file'))),
+          )}
+        {:else}{@render action('letters', word('renew.letters.who'), () => onfilter('letter'))}{/if}
+      </li>
+    {/if}
+    {#if areSinglesEarly}
+      <li>
+        {@render what('singles', 'warn', word('renew.singles.early'), word('renew.singles.early.more'))}
+        {#if may('manage')}{@render action('singles', word('renew.singles.set'), onsingles)}{/if}
+      </li>
+    {/if}
+    {#if !count}<li><span class="sign ok" aria-hidden="true">✓</span>{word('renew.exceptions.none')}</li>{/if}
+  </ul>
+</section>
+
+<style>
+  .what {
+    flex: 1;
+    min-inline-size: 0;
+    overflow-wrap: anywhere;
+  }
+  .what + .button {
+    flex: none;
+    max-inline-size: 40%;
+  }
+</style>

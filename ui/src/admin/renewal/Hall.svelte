@@ -1,0 +1,120 @@
+<!-- A seating plan that can be moved and zoomed, on which a page draws its own marks. The list beside it says the same to screen readers. -->
+<script lang="ts">
+  import { onMount, type Snippet } from 'svelte';
+  import '../../seats/seats.css';
+  import { say } from '../../i18n/words.svelte';
+  import { Camera } from '../../seats/camera';
+  import { GridIndex } from '../../seats/grid-index';
+  import { isStage } from '../../seats/highlights';
+  import type { House } from '../../seats/house';
+  import { approach } from '../../seats/surface';
+  import { middleOf, outlineOf, pointsOf } from './drawing';
+
+  /** `nameOf` says what pointing at a seat tells. */
+  type Props = { house: House; nameOf: (seat: number) => string; onseat?: (seat: number) => void; children: Snippet };
+  let { house, nameOf, onseat, children }: Props = $props();
+  /** A mouse can hit a seat of so many pixels, but a finger needs the camera's own minimum. */
+  const MOUSE_FROM = 10;
+  let box: HTMLElement;
+  let camera: Camera | undefined;
+  let view = $state.raw({ scale: 0, x: 0, y: 0 });
+  let isZoomed = $state(false);
+  let pointed = $state(-1);
+
+  const shapes = $derived(
+    [
+      house.stage ?? [],
+      house.decoration,
+      house.areas.flatMap(({ shape, name }) => (shape ? { ...shape, text: name } : [])),
+    ].flat(),
+  );
+  const sections = $derived(house.sections.filter(({ seats }) => seats.length));
+
+  onMount(() => {
+    const index = new GridIndex(house.x, house.y, house.bounds, house.pitch * 2);
+    const seatAt = (x: number, y: number) => index.nearest(x, y, house.pitch * 0.6);
+    const own = (camera = new Camera(box, house.bounds, house.seat, {
+      onView: (to) => ([view, isZoomed] = [to, !!camera?.part()]),
+      onHover: (at) => (pointed = at ? seatAt(at.x, at.y) : -1),
+      onTap(x, y, { scale }) {
+        const isMeant = own.means() || (matchMedia('(pointer: fine)').matches && house.seat * scale >= MOUSE_FROM);
+        pointed = isMeant ? seatAt(x, y) : -1;
+        if (!isMeant) approach(house, own, x, y);
+        else if (pointed >= 0) onseat?.(pointed);
+      },
+    }));
+    const watch = new ResizeObserver(() => box.clientWidth && own.resize(box.clientWidth, box.clientHeight, 0, 0));
+    watch.observe(box);
+    return () => watch.disconnect();
+  });
+</script>
+
+<div class="map">
+  <div class="surface" bind:this={box} data-hall>
+    <svg aria-hidden="true">
+      <g transform="translate({view.x} {view.y}) scale({view.scale})" font-size={house.pitch * 0.55}>
+        {#each shapes as shape, at (at)}
+          {@const [x, y] = middleOf(shape.points)}
+          <path d={outlineOf(shape)} />
+          <text {x} {y}>{shape.text || (shape === house.stage || isStage(shape) ? say('stage') : '')}</text>
+        {/each}
+        {#each sections as { index, short, head, rows } (index)}
+          {#if sections.length > 1}<text class="strong" x={head[0]} y={head[1]}>{short}</text>{/if}
+          {#each rows as { label, seats }, at (at)}
+            {@const [[x, y] = [0, 0]] = pointsOf(house, seats.slice(0, 1))}
+            <text x={x - house.pitch * 0.9} {y}>{label}</text>
+          {/each}
+        {/each}
+        {@render children()}
+      </g>
+    </svg>
+  </div>
+  <button
+    class="zoom"
+    type="button"
+    aria-label={isZoomed ? undefined : say('zoom.in')}
+    onclick={() => (isZoomed ? camera?.fit() : camera?.zoom(2))}
+  >
+    {#if isZoomed}{say('zoom.fit')}{:else}<span aria-hidden="true">+</span>{/if}
+  </button>
+  {#if pointed >= 0}<div class="status" aria-hidden="true">{nameOf(pointed)}</div>{/if}
+</div>
+
+<style>
+  .map {
+    block-size: clamp(18rem, min(100vh - 27rem, 90vw), 44rem);
+    background: none;
+  }
+  .surface,
+  svg {
+    inline-size: 100%;
+    block-size: 100%;
+  }
+  .surface {
+    touch-action: none;
+    user-select: none;
+    cursor: pointer;
+  }
+  /* The camera measures a pointer from the element that it is over. */
+  svg,
+  .status {
+    pointer-events: none;
+  }
+  .map .status {
+    background: var(--ink);
+    color: var(--ground);
+  }
+  .zoom span {
+    font-size: 1.25rem;
+  }
+  path {
+    fill: var(--soft);
+    stroke: var(--line);
+    vector-effect: non-scaling-stroke;
+  }
+  text {
+    fill: var(--ink-2);
+    text-anchor: middle;
+    dominant-baseline: central;
+  }
+</style>

@@ -1,0 +1,246 @@
+<!-- A renewal at a glance: its phases and figures, the subscribers on the plan or as a list, and what is left to do. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { locale, money } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { go, here } from '../../router.svelte';
+  import { type Form, newForm } from '../changes/form';
+  import Change from '../changes/Change.svelte';
+  import Confirm from '../Confirm.svelte';
+  import Head from '../frame/Head.svelte';
+  import { every } from '../programme';
+  import Refusal from '../Refusal.svelte';
+  import { may } from '../session.svelte';
+  import { includedDates, type Subscription } from '../subscriptions/subscription';
+  import Tabs from '../subscriptions/Tabs.svelte';
+  import { word as subscriptions } from '../subscriptions/words';
+  import { addDays, wallOf } from '../wall';
+  import { tell } from '../words';
+  import Deadlines from './Deadlines.svelte';
+  import Exceptions from './Exceptions.svelte';
+  import { countOf, everybody, type Filter, FILTERS, rateOf } from './figures';
+  import type { LiveRenewal } from './live.svelte';
+  import Panel from './Panel.svelte';
+  import Plan from './Plan.svelte';
+  import { discardRenewal, type Renewal, renewalLink, type Right, saveLetters } from './renewal';
+  import Reseat from './Reseat.svelte';
+  import Rights from './Rights.svelte';
+  import Timeline from './Timeline.svelte';
+  import Waitlist from './Waitlist.svelte';
+  import { word } from './words';
+
+  type Props = { live: LiveRenewal; subscription: Subscription; renewal: Renewal; rights: Right[] };
+  let { live, subscription, renewal, rights }: Props = $props();
+  /** The time that new subscribers have to themselves, unless staff choose another. */
+  const NEW_SUBSCRIBERS_DAYS = 28;
+  const work = new Work();
+  const back = may('manage') ? { href: '/admin/subscriptions', name: tell('nav.packages') } : undefined;
+  let asks: 'deadlines' | 'discard' | undefined = $state();
+  let unseated: Right | undefined = $state.raw();
+  let singles: { form: Form; showtimes: Schemas['Showtime'][] } | undefined = $state();
+
+  const { id, zone, house } = $derived(live);
+  const { phase, progress, follows, counts } = $derived(renewal);
+  const query = $derived(new URLSearchParams(here.query));
+  const showsList = $derived(query.has('list') || !house?.count);
+  const opened = $derived(rights.find((right) => right.id === query.get('right')));
+  const all = $derived(everybody(renewal));
+  const isPreparing = $derived(phase === 'preparing');
+  const hasSwaps = $derived(['renewal', 'swap_round'].includes(phase) && renewal.swaps_until !== renewal.answer_by);
+
+  function show(name: 'list' | 'right', value?: string): void {
+    const kept = [...query].filter(([other]) => other !== name);
+    go(`${here.path}?${new URLSearchParams(value === undefined ? kept : [...kept, [name, value]])}`, true);
+  }
+  const open = (right: Right) => show('right', right.id);
+  const filter = () => FILTERS.find((one) => one === query.get('list')) ?? '';
+  const setFilter = (to: Filter | '') => show('list', to);
+
+  const askSingles = (newFrom: string) =>
+    work.do(async () => {
+      const dates = includedDates(subscription);
+      const programme = await every({ from: dates[0]?.starts_at });
+      const showtimes = programme.filter((one) => dates.some(({ showtime }) => showtime === one.id));
+      const opensAt = newFrom && `${addDays(newFrom.slice(0, 10), NEW_SUBSCRIBERS_DAYS)}T10:00`;
+      singles = { form: { ...newForm('opening', showtimes), opensAt }, showtimes };
+    });
+  async function done(singlesFrom?: string): Promise<void> {
+    await live.reload();
+    asks = unseated = singles = undefined;
+    if (singlesFrom !== undefined) await askSingles(singlesFrom);
+  }
+  async function discard(): Promise<void> {
+    await work.do(() => discardRenewal(id));
+    await done();
+  }
+</script>
+
+<Head title={subscription.name} {back} state={phase}>
+  {#snippet sub()}
+    {#if all.rights}<span class="tag" class:ok={!isPreparing}>{word(`renew.phase.${phase}`)}</span>{/if}
+    {#if follows}<a href="/admin/subscription/{follows.id}">{word('renew.follows', { name: follows.name })}</a>{/if}
+  {/snippet}
+  {#if may('manage') && all.rights}
+    <a class="button" href={renewalLink(id, 'import')}>{word('renew.import')}</a>
+    <button
+      class="button"
+      class:main={isPreparing}
+      type="button"
+      disabled={!!progress}
+      onclick={() => (asks = 'deadlines')}
+    >
+      {word(isPreparing ? 'renew.open' : 'renew.deadlines')}…
+    </button>
+  {/if}
+</Head>
+<Tabs {id} current="renewal" />
+{#if work.problem}<Refusal problem={work.problem} />{:else if live.problem}<Refusal
+    problem={live.problem}
+    retry={live.reload}
+  />{/if}
+{#if progress}
+  <label class="note row">
+    <progress value={progress.done} max={progress.total}></progress>{word(
+      isPreparing ? 'renew.progress' : 'renew.progress.inviting',
+      progress,
+    )}
+  </label>
+{/if}
+
+{#if all.rights}
+  {@const { renewing, all: seats, share } = rateOf(renewal)}
+  {@const [undecided, ended] = [countOf(renewal, 'undecided'), countOf(renewal, 'ended')]}
+  {#if isPreparing && !progress}<p class="note">{word('renew.preparing')}</p>{/if}
+  <Timeline {renewal} {zone} />
+  <dl class="figures">
+    <div>
+      <dt>{word('renew.rate')}</dt>
+      <dd data-figure>{share.toLocaleString(locale(), { style: 'percent' })}</dd>
+      <dd>{word('renew.rate.more', { renewing, seats })}</dd>
+    </div>
+    <div>
+      <dt>{word('renew.group.undecided')}</dt>
+      <dd data-figure>{word('renew.seats.n', { n: undecided.seats })}</dd>
+      <dd>{subscriptions('subs.subscribers', { n: undecided.rights })}</dd>
+    </div>
+    <div>
+      <dt>{word('renew.renewed')}</dt>
+      <dd data-figure><Exact text={money(renewal.renewed, true)} /></dd>
+      {#if counts.ordered.rights}<dd>{word('renew.renewed.unpaid', { n: counts.ordered.rights })}</dd>{/if}
+    </div>
+    <div>
+      <dt>{word('renew.group.ended')}</dt>
+      <dd data-figure>{word('renew.seats.n', { n: ended.seats })}</dd>
+      {#if counts.paused.seats}<dd>{word('renew.paused.more', { n: counts.paused.seats })}</dd>{/if}
+    </div>
+  </dl>
+{/if}
+<div class="split">
+  {#if all.rights}
+    <section class="card">
+      <header>
+        <h2>{word('renew.subscribers')}</h2>
+        {#if house?.count}
+          <div class="either push">
+            <button type="button" aria-pressed={!showsList} onclick={() => show('list')}>
+              {subscriptions('subs.view.plan')}
+            </button>
+            <button type="button" aria-pressed={showsList} onclick={() => setFilter(filter())}>
+              {subscriptions('subs.view.list')}
+            </button>
+          </div>
+        {/if}
+      </header>
+      {#if house && !showsList}<Plan {house} map={renewal.map} {rights} onopen={open} />
+      {:else}<Rights {rights} {zone} bind:filter={filter, setFilter} onopen={open} />{/if}
+    </section>
+  {:else}
+    <div class="card empty">
+      <h2>{word('renew.none')}</h2>
+      <p>{word('renew.none.more')}</p>
+      {#if may('manage')}
+        <div class="row">
+          <a class="button" href={renewalLink(id, 'import')}>{word('renew.import')}</a>
+          {#if subscription.season_tickets}<a class="button main" href={renewalLink(id, 'next')}>
+              {word('renew.next')}
+            </a>{/if}
+        </div>
+      {/if}
+    </div>
+  {/if}
+  <div class="stack">
+    {#if all.rights}
+      <Exceptions
+        {renewal}
+        {rights}
+        onseats={(right) => (unseated = right)}
+        onfilter={setFilter}
+        onsingles={() => askSingles(wallOf(renewal.new_subscribers_from ?? '', zone))}
+      />
+    {/if}
+    {#if hasSwaps}
+      <section class="slip">
+        <h2>{word('renew.step.swap_round')}</h2>
+        <p>{word('renew.swaps.asked', { n: counts.moving.rights })}</p>
+        {#if may('manage')}<a class="button" class:main={phase === 'swap_round'} href={renewalLink(id, 'swaps')}>
+            {word('renew.swaps.preview')}
+          </a>{/if}
+      </section>
+    {/if}
+    <Waitlist {live} {rights} onopen={open} />
+    {#if all.rights}
+      <div class="row">
+        {#if may('sell') && counts.open.rights}<button
+            class="button"
+            type="button"
+            onclick={() => work.do(() => saveLetters(id, word('renew.letters.file'), '?all=true'))}
+          >
+            {word('renew.letters.all')}
+          </button>{/if}
+        {#if may('manage') && follows}<a class="button" href={renewalLink(follows.id, 'next', { to: id })}>
+            {word('renew.again')}
+          </a>{/if}
+        {#if may('manage') && isPreparing}<button class="button stop" type="button" onclick={() => (asks = 'discard')}>
+            {word('renew.discard')}…
+          </button>{/if}
+      </div>
+    {/if}
+  </div>
+</div>
+
+{#if opened}{#key opened.id}<Panel {live} {renewal} listed={opened} onclose={() => show('right')} />{/key}{/if}
+{#if unseated}<Reseat right={unseated} {renewal} ondone={() => done()} onno={() => (unseated = undefined)} />
+{:else if singles}<Change
+    bind:form={singles.form}
+    selected={singles.showtimes}
+    ondone={() => done()}
+    onclose={() => (singles = undefined)}
+  />
+{:else if asks === 'deadlines'}<Deadlines
+    {subscription}
+    {renewal}
+    {zone}
+    ondone={done}
+    onno={() => (asks = undefined)}
+  />
+{:else if asks === 'discard'}
+  <Confirm
+    title={word('renew.discard.sure')}
+    does={word('renew.discard')}
+    grave
+    busy={work.busy}
+    onyes={discard}
+    onno={() => (asks = undefined)}
+  >
+    <p>{word('renew.discard.more', { n: all.rights })}</p>
+  </Confirm>
+{/if}
+
+<style>
+  @media (max-width: 73.75em) {
+    div.split {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

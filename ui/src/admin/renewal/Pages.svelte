@@ -1,0 +1,37 @@
+<!-- Loads a subscription's renewal, and shows the part of it that the address names. -->
+<script lang="ts">
+  import Head from '../frame/Head.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { may } from '../session.svelte';
+  import { tell } from '../words';
+  import { LiveRenewal } from './live.svelte';
+  import Overview from './Overview.svelte';
+  import Rollover from './Rollover.svelte';
+  import Swaps from './Swaps.svelte';
+
+  let { id, view }: { id: string; view: string } = $props();
+  // The frame creates the page again for each subscription.
+  // svelte-ignore state_referenced_locally
+  const live = new LiveRenewal(id);
+  const { subscription, renewal, rights } = $derived(live);
+</script>
+
+{#snippet waiting()}<div class="skeleton" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>{/snippet}
+
+{#if subscription && renewal && rights}
+  {#if view === 'import' && may('manage')}
+    {#await import('./import/Import.svelte')}{@render waiting()}{:then { default: Import }}<Import
+        {live}
+        {subscription}
+        {renewal}
+      />{/await}
+  {:else if view === 'next' && may('manage')}<Rollover {subscription} />
+  {:else if view === 'swaps' && may('manage')}<Swaps {live} {subscription} {renewal} />
+  {:else}<Overview {live} {subscription} {renewal} {rights} />{/if}
+{:else if live.problem}
+  <Head title={tell('nav.packages')} />
+  <Refusal problem={live.problem} retry={live.reload} />
+{:else}{@render waiting()}{/if}

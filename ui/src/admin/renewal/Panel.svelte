@@ -1,0 +1,197 @@
+<!-- One subscriber's renewal. Staff answer for them here when they ring, write or come to the desk. -->
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import { money } from '../../i18n/format';
+  import { copy } from '../../parts/copy';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Confirm from '../Confirm.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { may } from '../session.svelte';
+  import { word as subscriptions } from '../subscriptions/words';
+  import { remarksOn, wantedBy } from './describe';
+  import type { LiveRenewal } from './live.svelte';
+  import {
+    answer,
+    deadline,
+    deskLink,
+    offer,
+    readRight,
+    type Renewal,
+    type Right,
+    saveLetters,
+    seatsOf,
+    signed,
+    yearOf,
+  } from './renewal';
+  import Reseat from './Reseat.svelte';
+  import RightState from './RightState.svelte';
+  import Wishes from './Wishes.svelte';
+  import { word } from './words';
+
+  type Question = 'keep' | 'pause' | 'end' | 'leave' | 'undo' | 'bring_back';
+  let { live, renewal, listed, onclose }: { live: LiveRenewal; renewal: Renewal; listed: Right; onclose: () => void } =
+    $props();
+  const work = new Work();
+  let sheet: HTMLDialogElement;
+  let heading: HTMLElement;
+  let asks: Question | 'wishes' | 'seats' | undefined = $state();
+  let said = $state('');
+  // The list may be behind, so the subscriber is read again, on opening and after each change.
+  let right = $derived(listed);
+
+  const { can, state: standing, code } = $derived(right);
+  const link = $derived(`${location.origin}/renew#${code}`);
+  const hasPlan = $derived(!!live.house?.count);
+  const questions = $derived(
+    (['keep', 'pause', 'end', 'undo', 'bring_back'] as const)
+      .filter((one) => can[one])
+      .map((one): Question => (one === 'end' && standing === 'waiting' ? 'leave' : one)),
+  );
+  const canReseat = $derived(hasPlan && !['kept', 'ordered'].includes(standing));
+
+  const read = async () => void (right = await readRight(listed.id));
+  onMount(() => {
+    sheet.showModal();
+    heading.focus();
+    void work.do(read);
+  });
+
+  async function back(): Promise<void> {
+    asks = undefined;
+    await tick();
+    // The button that led away may have gone with the change.
+    heading?.focus();
+  }
+  async function changed(): Promise<void> {
+    await read();
+    said = word('renew.saved');
+    void live.reload();
+    await back();
+  }
+  async function confirm(question: Question): Promise<void> {
+    said = '';
+    const { id } = right;
+    await work.do(async () => {
+      await (question === 'bring_back' ? offer(id) : answer(id, question === 'leave' ? 'end' : question));
+      await changed();
+    });
+    if (work.problem) await back();
+  }
+</script>
+
+<dialog class="sheet" aria-labelledby="right-title" bind:this={sheet} {onclose}>
+  <div class="stack">
+    <div class="row">
+      <h2 id="right-title" tabindex="-1" bind:this={heading}>{right.name || right.email}</h2>
+      <RightState {right} />
+    </div>
+    <dl class="pairs">
+      <dt>{word('renew.seats')}</dt>
+      <dd>
+        <Exact text={seatsOf(right) || wantedBy(right, live.house?.tiers ?? [])} />
+        {#each remarksOn(right) as remark (remark)}<div class="small dim">{remark}</div>{/each}
+      </dd>
+      {#if right.price}<dt>{subscriptions('subs.price')}</dt>
+        <dd><Exact text={money(right.price)} /></dd>{/if}
+      <dt>{word(standing === 'waiting' ? 'renew.since.short' : 'renew.since')}</dt>
+      <dd>{yearOf(right.since, live.zone)}</dd>
+      {#if right.answer_by && standing === 'open'}<dt>{word('renew.form.answerBy')}</dt>
+        <dd><Exact text={deadline(right.answer_by, live.zone)} /></dd>{/if}
+      <dt>{word('renew.email')}</dt>
+      <dd>{right.email || word('renew.email.none')}</dd>
+      {#if right.wishes?.length}<dt>{word('renew.wishes')}</dt>
+        <dd>
+          {#each right.wishes as { label, difference }, at (at)}<div>
+              {at + 1}. {label}
+              {#if difference?.amount}<span class="dim">(<Exact text={signed(difference)} />)</span>{/if}
+            </div>{/each}
+        </dd>{/if}
+      {#if code && standing !== 'draft'}<dt>{word('renew.code')}</dt>
+        <dd><Exact text={code} /></dd>{/if}
+    </dl>
+    {#if right.overdue}<p class="note warn">{word('renew.overdue')}</p>
+    {:else if right.continues && standing === 'open'}<p class="note">{word('renew.continues')}</p>
+    {:else if standing === 'draft'}<p class="note">{word('renew.draft')}</p>{/if}
+    {#if work.problem}<Refusal problem={work.problem} />{/if}
+    {#if may('sell')}
+      <div class="row">
+        {#if can.hold}<a class="button main" href={deskLink(right)}>{word('renew.keep_and_pay')}</a>{/if}
+        {#if can.move && hasPlan}<button class="button" type="button" onclick={() => (asks = 'wishes')}>
+            {word('renew.ask.move')}
+          </button>{/if}
+        {#each questions as question (question)}<button class="button" type="button" onclick={() => (asks = question)}>
+            {word(`renew.ask.${question}`)}
+          </button>{/each}
+        {#if canReseat}<button class="button" type="button" onclick={() => (asks = 'seats')}>
+            {word('renew.reseat')}
+          </button>{/if}
+      </div>
+    {/if}
+    <div class="row more">
+      {#if code && standing !== 'draft'}<button
+          class="button quiet"
+          type="button"
+          onclick={async () => (said = (await copy(link)) ? word('renew.link.copied') : link)}
+        >
+          {word('renew.link')}
+        </button>{/if}
+      {#if may('sell') && standing === 'open'}<button
+          class="button quiet"
+          type="button"
+          onclick={() => work.do(() => saveLetters(right.package, right.name, `?right=${right.id}`))}
+        >
+          {word('renew.letter')}
+        </button>{/if}
+      {#if may('sell') && right.customer}<a class="button quiet" href="/admin/customer/{right.customer}">
+          {word('renew.customer')}
+        </a>{/if}
+      {#if right.order}<a class="button quiet" href="/admin/order/{right.order.id}">
+          {subscriptions('subs.order')}
+        </a>{/if}
+      <button class="button push" type="button" onclick={() => sheet.close()}>{word('renew.close')}</button>
+    </div>
+    <p role="status" class:vh={!said}>{said}</p>
+  </div>
+</dialog>
+{#if asks === 'seats'}<Reseat {right} {renewal} ondone={changed} onno={back} />
+{:else if asks === 'wishes'}{#if live.house}<Wishes {right} house={live.house} ondone={changed} onno={back} />{/if}
+{:else if asks}
+  {@const question = asks}
+  <Confirm
+    title={word(`renew.sure.${question}`, { name: right.name })}
+    does={word(`renew.do.${question}`)}
+    grave={question === 'end' || question === 'leave'}
+    busy={work.busy}
+    onyes={() => confirm(question)}
+    onno={back}
+  >
+    <p>
+      <strong><Exact text={[seatsOf(right), right.price && money(right.price)].filter(Boolean).join(' · ')} /></strong>
+    </p>
+    <p>
+      {word(`renew.sure.${question}.more`)}
+      {#if question === 'bring_back'}{word(right.email ? 'renew.offer.email' : 'renew.offer.letter', {
+          days: renewal.offer_days ?? 0,
+        })}{/if}
+    </p>
+  </Confirm>
+{/if}
+
+<style>
+  dialog {
+    inline-size: min(36rem, 100vw - 2 * var(--s4));
+    overflow-wrap: anywhere;
+  }
+  h2,
+  dd {
+    margin: 0;
+  }
+  h2:focus {
+    outline: none;
+  }
+  .more {
+    padding-block-start: var(--s3);
+    border-block-start: 1px solid var(--hair);
+  }
+</style>

@@ -1,0 +1,118 @@
+<!-- Carries this season's subscribers over to next season's subscription, after a preview of who keeps which seats. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { type Problem, problemOf } from '../../api/problem';
+  import { locale } from '../../i18n/format';
+  import { Work } from '../../parts/work.svelte';
+  import { go, here } from '../../router.svelte';
+  import Head from '../frame/Head.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { readSubscriptions, spanOf, type Subscription } from '../subscriptions/subscription';
+  import { type Outcome, readRenewal, type Renewal, renewalLink, rollOver } from './renewal';
+  import Unusual from './Unusual.svelte';
+  import { word } from './words';
+
+  let { subscription }: { subscription: Subscription } = $props();
+  const KINDS = ['kept', 'substituted', 'moved', 'impossible'] as const;
+  const [loading, work] = [new Work(), new Work()];
+  let later: Subscription[] | undefined = $state.raw();
+  let preview: { outcome: Outcome; renewal: Renewal } | undefined = $state.raw();
+  let refused: Problem | undefined = $state.raw();
+
+  const from = untrack(() => subscription.id);
+  const chosen = $derived(later?.find(({ id }) => id === new URLSearchParams(here.query).get('to')));
+  const choose = (to: string) => go(renewalLink(from, 'next', to ? { to } : {}), true);
+  const endOf = ({ dates }: Subscription) => Date.parse(dates.at(-1)?.starts_at ?? '');
+  const canFollow = (other: Subscription) =>
+    endOf(other) > endOf(subscription) && !other.showtimes.some((id) => subscription.showtimes.includes(id));
+  const load = () => loading.do(async () => (later = (await readSubscriptions()).filter(canFollow)));
+  onMount(load);
+
+  $effect(() => {
+    preview = refused = work.problem = undefined;
+    if (!chosen) return;
+    let isStale = false;
+    Promise.all([rollOver(chosen.id, { from, preview: true }), readRenewal(chosen.id)]).then(
+      ([outcome, renewal]) => isStale || (preview = { outcome, renewal }),
+      (error: unknown) => isStale || (refused = problemOf(error)),
+    );
+    return () => (isStale = true);
+  });
+
+  // The renewal's own page shows the progress, since a large house goes on after the server has answered.
+  const confirm = (to: string) =>
+    work.do(async () => {
+      await rollOver(to, { from, preview: false });
+      go(renewalLink(to));
+    });
+</script>
+
+<Head title={word('renew.next')} back={{ href: `/admin/subscription/${from}`, name: subscription.name }} />
+<p class="lead">{word('renew.next.lead')}</p>
+<div class="stack">
+  {#if loading.problem}<Refusal problem={loading.problem} retry={load} />
+  {:else if later}
+    <div class="slip above">
+      {#if later.length}
+        <label class="field">
+          <span>{word('renew.next.choose')}</span>
+          <select disabled={work.busy} bind:value={() => chosen?.id ?? '', choose}>
+            <option value="">{word('renew.choose')}</option>
+            {#each later as { id, name, dates } (id)}<option value={id}>{name} ({spanOf(dates)})</option>{/each}
+          </select>
+        </label>
+      {:else}<p>{word('renew.next.none')}</p>{/if}
+      <a class="button" class:main={!later.length} href="/admin/subscriptions/new?after={from}">
+        {word('renew.next.create')}
+      </a>
+    </div>
+  {/if}
+  <div class="stack" aria-live="polite">
+    {#if refused}<Refusal problem={refused} />
+    {:else if chosen && preview}
+      {@const { outcome, renewal } = preview}
+      {@const n = KINDS.reduce((sum, kind) => sum + outcome[kind], 0)}
+      <h2>{word('renew.preview')}</h2>
+      <dl class="figures">
+        {#each KINDS as kind (kind)}
+          <div>
+            <dt>{word(`renew.outcome.${kind}`)}</dt>
+            <dd data-count>{outcome[kind].toLocaleString(locale())}</dd>
+            <dd>{word(`renew.outcome.${kind}.more`)}</dd>
+          </div>
+        {/each}
+      </dl>
+      <Unusual rights={outcome.exceptions} />
+      {#if n}
+        <p class="note" class:warn={renewal.phase !== 'preparing'}>
+          {word(renewal.phase === 'preparing' ? 'renew.next.quiet' : 'renew.invited_at_once')}
+        </p>
+        {#if work.problem}<Refusal problem={work.problem} />{/if}
+        <button
+          class="button main"
+          type="button"
+          aria-disabled={work.busy}
+          onclick={() => work.busy || confirm(chosen.id)}
+        >
+          {word('renew.next.do', { n })}
+        </button>
+        {#if work.busy}<label class="row"><progress></progress>{word('renew.working')}</label>{/if}
+      {:else}<p class="note">{word('renew.next.nobody')}</p>{/if}
+    {:else if chosen}<label class="row"><progress></progress>{word('renew.working')}</label>{/if}
+  </div>
+</div>
+
+<style>
+  dl,
+  .above p {
+    margin: 0;
+  }
+  .above p {
+    flex-basis: 100%;
+  }
+  .field,
+  select {
+    min-inline-size: 0;
+    max-inline-size: 100%;
+  }
+</style>

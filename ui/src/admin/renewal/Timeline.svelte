@@ -1,0 +1,52 @@
+<!-- The phases of a renewal and today's place in them. They decide who may take a seat. -->
+<script lang="ts">
+  import { now } from '../../api/now.svelte';
+  import { dayKey } from '../../i18n/format';
+  import Filled from '../../parts/Filled.svelte';
+  import { daysBetween } from '../wall';
+  import { type Step, stepsOf } from './figures';
+  import { deadline, type Renewal } from './renewal';
+  import { word } from './words';
+
+  let { renewal, zone }: { renewal: Renewal; zone: string } = $props();
+  const daysLeft = (until: string) => daysBetween(dayKey(new Date(now()).toISOString(), zone), dayKey(until, zone));
+
+  function statusOf({ status, until }: Step): string {
+    if (status !== 'now' || !until) return word(`renew.step.${status}`);
+    const n = daysLeft(until);
+    return n > 0 ? word('renew.step.days', { n }) : word('renew.step.today');
+  }
+</script>
+
+<ol class="plain slip" aria-label={word('renew.steps')}>
+  {#each stepsOf(renewal) as step (step.phase)}
+    {@const when = step.until ?? step.from}
+    <li data-status={step.status} aria-current={step.status === 'now' ? 'step' : undefined}>
+      <strong>{word(`renew.step.${step.phase}`)}</strong>
+      <span class={step.status === 'now' ? 'tag on' : 'vh'}>{statusOf(step)}</span>
+      <div class="small dim">
+        {#if when}<Filled text={word(step.until ? 'renew.until' : 'renew.from')} when={deadline(when, zone)} />
+        {:else}{word('renew.no_date')}{/if}
+      </div>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 9rem), 1fr));
+    gap: var(--s3) var(--s1);
+    margin-block: 0 var(--gap);
+  }
+  li {
+    padding: var(--s2) var(--s2) 0 0;
+    border-block-start: 0.375rem solid var(--hair);
+  }
+  [data-status='over'] {
+    border-color: var(--line);
+  }
+  [data-status='now'] {
+    border-color: var(--accent);
+  }
+</style>

@@ -1,0 +1,39 @@
+// The form that opens a renewal or changes its deadlines.
+import { addDays, momentOf, wallOf } from '../wall';
+import type { Renewal } from './renewal';
+
+export const OFFER_DAYS = { min: 2, usual: 14, max: 90 };
+const USUAL_DAYS = { answers: 28, swaps: 14 };
+
+/** The times are those on the venue's clocks. */
+export type Form = { answerBy: string; hasSwaps: boolean; swapsUntil: string; offerDays: number; newFrom: string };
+export type Fault = 'past' | 'swaps' | 'new';
+type Saved = Pick<Renewal, 'answer_by' | 'swaps_until' | 'offer_days' | 'new_subscribers_from'>;
+
+export function formOf(saved: Saved, now: number, zone: string): Form {
+  const wall = (at?: string | null) => wallOf(at ?? '', zone);
+  const after = (from: string, days: number, clock = '23:59') => `${addDays(from.slice(0, 10), days)}T${clock}`;
+  const answerBy = wall(saved.answer_by) || after(wall(new Date(now).toISOString()), USUAL_DAYS.answers);
+  const hasSwaps = wall(saved.swaps_until) !== answerBy;
+  const swapsUntil = (hasSwaps && wall(saved.swaps_until)) || after(answerBy, USUAL_DAYS.swaps);
+  const planned = wall(saved.new_subscribers_from);
+  const newFrom = saved.answer_by || planned >= swapsUntil ? planned : after(swapsUntil, 1, '10:00');
+  return { answerBy, hasSwaps, swapsUntil, offerDays: saved.offer_days ?? OFFER_DAYS.usual, newFrom };
+}
+
+/** A time that staff have left alone keeps its seconds, which the field does not show. */
+const moment = (wall: string, zone: string, saved?: string | null): string =>
+  saved && wallOf(saved, zone) === wall ? saved : momentOf(wall, zone);
+
+export function bodyOf(form: Form, saved: Saved, zone: string) {
+  const answer_by = moment(form.answerBy, zone, saved.answer_by);
+  const swaps_until = form.hasSwaps ? moment(form.swapsUntil, zone, saved.swaps_until) : answer_by;
+  return { answer_by, swaps_until, offer_days: form.offerDays };
+}
+
+export function faultOf(form: Form, saved: Saved, now: number, zone: string): Fault | undefined {
+  const { answer_by } = bodyOf(form, saved, zone);
+  if (answer_by !== saved.answer_by && Date.parse(answer_by) <= now) return 'past';
+  if (form.hasSwaps && form.swapsUntil && form.swapsUntil <= form.answerBy) return 'swaps';
+  return form.newFrom && form.newFrom < (form.hasSwaps ? form.swapsUntil : form.answerBy) ? 'new' : undefined;
+}

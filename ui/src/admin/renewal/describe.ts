@@ -1,0 +1,30 @@
+// What is out of the ordinary about a subscriber's seats, in words.
+import { seatsIn } from '../desk/places';
+import { startOf } from '../subscriptions/subscription';
+import type { Right } from './renewal';
+import { word } from './words';
+
+export function obstacleOf({ obstacle }: Right): string {
+  if (!obstacle) return '';
+  const { reason, starts_at, zone } = obstacle;
+  const why = word(`renew.obstacle.${reason}`);
+  return starts_at ? `${startOf({ starts_at, zone })}: ${why}` : why;
+}
+
+export const remarksOn = (right: Right): string[] =>
+  [
+    obstacleOf(right),
+    right.former?.length && right.seats.length
+      ? word('renew.former', { seats: seatsIn(right.former).join(' · ') })
+      : '',
+    ...right.substitutes.map((one) =>
+      word('renew.substitute', { when: startOf(one), seats: seatsIn(one.labels).join(' · ') }),
+    ),
+  ].filter(Boolean);
+
+export function wantedBy({ wanted }: Right, tiers: { id: string; name: string }[]): string {
+  if (!wanted) return '';
+  const spaces = wanted.accessible ? word('renew.wait.spaces', { n: wanted.accessible }) : '';
+  const band = tiers.find(({ id }) => id === wanted.tier)?.name;
+  return [word('renew.seats.n', { n: wanted.quantity }), spaces, band].filter(Boolean).join(', ');
+}

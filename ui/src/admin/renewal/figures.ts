@@ -1,0 +1,74 @@
+// What the overview of a renewal works out from the server's counts and deadlines.
+import { has } from '../fold';
+import type { Renewal, Right } from './renewal';
+
+type State = Right['state'];
+
+export const GROUPS = {
+  undecided: ['draft', 'open'],
+  moving: ['moving'],
+  kept: ['kept', 'ordered'],
+  paused: ['paused'],
+  ended: ['ended', 'lapsed', 'cancelled'],
+  impossible: ['impossible'],
+} as const satisfies Record<string, State[]>;
+export type Group = keyof typeof GROUPS;
+export const FILTERS = [...(Object.keys(GROUPS) as Group[]), 'overdue', 'letter', 'substituted'] as const;
+export type Filter = (typeof FILTERS)[number];
+
+export function countOf({ counts }: Pick<Renewal, 'counts'>, ...groups: Group[]): { rights: number; seats: number } {
+  const all = groups.flatMap((group) => GROUPS[group].map((state) => counts[state]));
+  return {
+    rights: all.reduce((sum, { rights }) => sum + rights, 0),
+    seats: all.reduce((sum, { seats }) => sum + seats, 0),
+  };
+}
+export const everybody = (renewal: Pick<Renewal, 'counts'>) => countOf(renewal, ...(Object.keys(GROUPS) as Group[]));
+
+/** Somebody who has asked to move wants to stay a subscriber, and so counts as renewing. */
+export function rateOf(renewal: Pick<Renewal, 'counts'>): { renewing: number; all: number; share: number } {
+  const [renewing, all] = [countOf(renewal, 'kept', 'moving').seats, everybody(renewal).seats];
+  return { renewing, all, share: all ? renewing / all : 0 };
+}
+
+function isIn(right: Right, filter: Filter): boolean {
+  if (filter === 'overdue') return !!right.overdue;
+  if (filter === 'letter') return !right.email && isIn(right, 'undecided');
+  if (filter === 'substituted') return right.substitutes.length > 0;
+  return GROUPS[filter].some((state) => state === right.state);
+}
+
+/** The waitlist has a list of its own, and those who left it without ever having seats are in none. */
+export function found(rights: Right[], filter: Filter | '', search: string): Right[] {
+  const textOf = ({ name, email, seats, code }: Right) =>
+    [name, email, code, ...seats.map(({ label }) => label)].join(' ');
+  return rights.filter(
+    (right) =>
+      (right.seats.length || right.state === 'impossible') &&
+      (!filter || isIn(right, filter)) &&
+      has(textOf(right), search),
+  );
+}
+
+export type Step = {
+  phase: 'renewal' | 'swap_round' | 'new_subscribers' | 'single_tickets';
+  from?: string | null;
+  until?: string | null;
+  status: 'over' | 'now' | 'ahead';
+};
+const ORDER = ['preparing', 'renewal', 'swap_round', 'waiting', 'new_subscribers', 'single_tickets'];
+
+export function stepsOf(renewal: Renewal): Step[] {
+  const { answer_by, swaps_until, new_subscribers_from, single_tickets_from } = renewal;
+  const hasSwaps = !answer_by || Date.parse(swaps_until ?? '') > Date.parse(answer_by);
+  const steps: Omit<Step, 'status'>[] = [
+    { phase: 'renewal', until: answer_by },
+    ...(hasSwaps ? [{ phase: 'swap_round' as const, from: answer_by, until: swaps_until }] : []),
+    { phase: 'new_subscribers', from: new_subscribers_from },
+    { phase: 'single_tickets', from: single_tickets_from },
+  ];
+  return steps.map((step) => {
+    const ahead = ORDER.indexOf(step.phase) - ORDER.indexOf(renewal.phase);
+    return { ...step, status: ahead > 0 ? 'ahead' : ahead < 0 ? 'over' : 'now' };
+  });
+}

@@ -1,0 +1,72 @@
+// A renewal as it is now. Subscribers answer while staff look at it, so it is read again and again.
+import { onMount } from 'svelte';
+import { follow } from '../../api/follow';
+import { type Problem, problemOf } from '../../api/problem';
+import type { House } from '../../seats/house';
+import { houseOf } from '../live-house.svelte';
+import { shown } from '../programme';
+import { asShowtime } from '../subscriptions/as-performance';
+import { readSubscription, type Subscription } from '../subscriptions/subscription';
+import { readRenewal, readRights, type Renewal, type Right } from './renewal';
+
+const EVERY_MS = { busy: 1_000, idle: 8_000 };
+
+/** Create it while a component is initialised. It ends with that component. */
+export class LiveRenewal {
+  subscription: Subscription | undefined = $state.raw();
+  renewal: Renewal | undefined = $state.raw();
+  rights: Right[] | undefined = $state.raw();
+  /** Missing once the subscription has no performances left. */
+  house: House | undefined = $state.raw();
+  problem: Problem | undefined = $state.raw();
+  #listedFor = '';
+  #turn = 0;
+
+  constructor(readonly id: string) {
+    onMount(() => {
+      void this.reload();
+      const pause = () => EVERY_MS[this.renewal?.progress ? 'busy' : 'idle'];
+      return follow(
+        () => this.#look(),
+        () => true,
+        EVERY_MS.busy,
+        pause,
+      );
+    });
+  }
+
+  get zone(): string {
+    return this.subscription?.dates[0]?.zone ?? 'UTC';
+  }
+
+  /** Call it after every change, because new wishes or deadlines change none of the counts. */
+  readonly reload = async (): Promise<void> => {
+    try {
+      const subscription = await readSubscription(this.id);
+      if (subscription.home && !this.house) {
+        const { showtime } = await shown(subscription.home.showtime);
+        this.house = await houseOf({ showtime: asShowtime(subscription, showtime) });
+      }
+      [this.subscription, this.#listedFor] = [subscription, ''];
+      await this.#look();
+    } catch (error) {
+      this.problem = problemOf(error);
+    }
+  };
+
+  async #look(): Promise<void> {
+    if (!this.subscription) return;
+    const turn = ++this.#turn;
+    try {
+      const renewal = await readRenewal(this.id);
+      const state = JSON.stringify(renewal);
+      // Thousands of subscribers take many requests, so they are only read when the figures have changed.
+      const isListed = state === this.#listedFor || (renewal.progress && this.rights);
+      const rights = isListed ? this.rights : await readRights({ package: this.id });
+      if (turn !== this.#turn) return;
+      [this.renewal, this.rights, this.#listedFor, this.problem] = [renewal, rights, state, undefined];
+    } catch (error) {
+      if (turn === this.#turn) this.problem = problemOf(error);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import { bodyOf, faultOf, formOf } from './deadlines';
+import { seatsByMark } from './drawing';
+import { found, GROUPS, rateOf, stepsOf } from './figures';
+import type { Renewal, Right, Swaps } from './renewal';
+import { numbered } from './swaps';
+
+const ZONE = 'Europe/Berlin';
+const NOW = Date.parse('2027-03-10T12:00:00Z');
+
+test('the renewal rate counts those who move, and leaves out the waitlist', () => {
+  const seats: Record<string, number> = { kept: 5, ordered: 1, moving: 2, open: 4, lapsed: 3, paused: 1, waiting: 9 };
+  const states = [...Object.values(GROUPS).flat(), 'waiting'];
+  const counts = Object.fromEntries(states.map((state) => [state, { rights: 1, seats: seats[state] ?? 0 }]));
+  expect(rateOf({ counts } as Renewal)).toEqual({ renewing: 8, all: 16, share: 0.5 });
+});
+
+test('the timeline has no swap round if it ends with the answers, and no current phase between two', () => {
+  const at = '2027-04-01T10:00:00Z';
+  const steps = stepsOf({ phase: 'waiting', answer_by: at, swaps_until: at } as Renewal);
+  expect(steps.map(({ phase, status }) => `${phase} ${status}`)).toEqual([
+    'renewal over',
+    'new_subscribers ahead',
+    'single_tickets ahead',
+  ]);
+});
+
+test('the list finds subscribers by name, seat and what is to be done', () => {
+  const rights = [
+    { name: 'Zoë', state: 'open', seats: [{ label: 'Stalls A-7' }] },
+    { name: 'Ben', state: 'open', email: 'ben@example.org', seats: [{ label: 'Circle B-1' }] },
+    { name: 'Cy', state: 'lapsed', seats: [{ label: 'Circle B-2' }] },
+    { name: 'Di', state: 'waiting', seats: [] },
+  ] as Right[];
+  const names = (...how: [Parameters<typeof found>[1], string]) =>
+    found(rights, ...how)
+      .map(({ name }) => name)
+      .join();
+  expect([names('', ''), names('', 'zoe'), names('undecided', 'circle'), names('letter', '')]).toEqual([
+    'Zoë,Ben,Cy',
+    'Zoë',
+    'Ben',
+    'Zoë',
+  ]);
+});
+
+test('the suggested deadlines are on the venue’s clocks, across the change to summer time', () => {
+  const form = formOf({}, NOW, ZONE);
+  expect(form.newFrom).toBe('2027-04-22T10:00');
+  expect(bodyOf(form, {}, ZONE)).toEqual({
+    answer_by: '2027-04-07T21:59:00.000Z',
+    swaps_until: '2027-04-21T21:59:00.000Z',
+    offer_days: 14,
+  });
+  expect(bodyOf({ ...form, hasSwaps: false }, {}, ZONE).swaps_until).toBe('2027-04-07T21:59:00.000Z');
+});
+
+test('deadlines must be in order, but one that has passed may stay', () => {
+  const form = formOf({}, NOW, ZONE);
+  const fault = (change: object) => faultOf({ ...form, ...change }, {}, NOW, ZONE);
+  expect(
+    [{}, { answerBy: '2027-03-01T10:00' }, { swapsUntil: form.answerBy }, { newFrom: form.answerBy }].map(fault),
+  ).toEqual([undefined, 'past', 'swaps', 'new']);
+  const saved = { answer_by: '2027-03-01T10:00:30Z', swaps_until: '2027-03-20T10:00:00Z' };
+  expect(faultOf(formOf(saved, NOW, ZONE), saved, NOW, ZONE)).toBeUndefined();
+  expect(bodyOf(formOf(saved, NOW, ZONE), saved, ZONE)).toMatchObject(saved);
+});
+
+test('seats beyond the map, or with an unknown mark, are no subscriber’s', () => {
+  expect(seatsByMark('ku?k', 5)).toMatchObject({ kept: [0, 3], undecided: [1], none: [2, 4] });
+});
+
+test('a chain that failed keeps its numbers but does not count as moved', () => {
+  const chains = [{ moves: [{ right: 'a' }, { right: 'b' }], failed: 'taken' }, { moves: [{ right: 'c' }] }];
+  const round = numbered({ chains, staying: [{ right: 'd' }] } as Swaps);
+  expect(round).toMatchObject({ asked: 4, moves: [{ number: 3 }], stays: [{ number: 4 }] });
+});
