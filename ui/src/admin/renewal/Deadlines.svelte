@@ -82,8 +82,8 @@
         {#if renewal.counts.impossible.rights}{word('renew.open.impossible', {
             n: renewal.counts.impossible.rights,
           })}{/if}
-        {word('renew.final')}
       </p>
+      <p>{word('renew.open.final')}</p>
     </div>
   {/if}
   {#if work.problem}<Refusal problem={work.problem} />{/if}

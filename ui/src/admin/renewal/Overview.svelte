@@ -182,7 +182,9 @@
     {#if hasSwaps}
       <section class="slip">
         <h2>{word('renew.step.swap_round')}</h2>
-        <p>{word('renew.swaps.asked', { n: counts.moving.rights })}</p>
+        <p>
+          {word(counts.moving.rights ? 'renew.swaps.asked' : 'renew.swaps.asked.none', { n: counts.moving.rights })}
+        </p>
         {#if may('manage')}<a class="button" class:main={phase === 'swap_round'} href={renewalLink(id, 'swaps')}>
             {word('renew.swaps.preview')}
           </a>{/if}

@@ -1,5 +1,6 @@
 <!-- A subscription's season tickets, or its renewal, which is loaded only when staff open it. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { say } from '../../i18n/words.svelte';
   import { here } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
@@ -8,6 +9,17 @@
   let { id }: { id: string } = $props();
   const view = $derived(new URLSearchParams(here.query).get('view') ?? '');
   const isRenewal = $derived(['renewal', 'import', 'next', 'swaps'].includes(view));
+
+  // Each view is a page of its own, but the router only starts a page at its top when the path changes.
+  let shown = untrack(() => view);
+  $effect(() => {
+    if (view === shown) return;
+    const staysOnPage = [view, shown].every((one) => ['', 'list'].includes(one));
+    shown = view;
+    if (staysOnPage) return;
+    scrollTo(0, 0);
+    document.getElementById('main')?.focus({ preventScroll: true });
+  });
 </script>
 
 {#if isRenewal}
