@@ -23,7 +23,7 @@ function keysOf({ name, emails, phone, postal_address }: Details) {
   };
 }
 
-export function personKey({ details }: Row): string {
+export function personKey({ details }: Pick<Row, 'details'>): string {
   const { emails, contacts } = keysOf(details);
   return emails[0] ?? contacts[0] ?? '';
 }

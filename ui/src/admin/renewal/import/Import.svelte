@@ -78,6 +78,7 @@
 <p class="lead">{word('renew.import.lead')}</p>
 <div class="stack">
   {#if renewal.phase !== 'preparing'}<p class="note warn">{word('renew.invited_at_once')}</p>{/if}
+  {#if renewal.continuing}<p class="note warn">{word('renew.import.continuing')}</p>{/if}
   <FileField
     label={customers('cus.import.file')}
     accept={ACCEPTED}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { listOf } from '../../customers/import/read-for-tests';
-import { columnsIn, rowsOf, sinceOf } from './rows';
+import { batchesOf, columnsIn, rowsOf, sinceOf } from './rows';
 import { placesReader } from './seats';
 
 const TODAY = '2027-01-02';
@@ -106,5 +106,19 @@ test('each bad line is named, and no other is lost', () => {
     '6 seat_is_date',
     '7 since',
     '9 Stalls B 9',
+  ]);
+});
+
+test('a customer’s seats are sent in one batch', () => {
+  const rows = read(
+    'Name,Email,Row,Seat',
+    'Ada,ada@example.org,B,1',
+    'Ben,ben@example.org,B,3-4',
+    'Ada,ADA@example.org,B,2',
+    'Cy,cy@example.org,B,5',
+  );
+  expect(batchesOf(rows, 3).map((batch) => batch.map(({ line }) => line))).toEqual([
+    [2, 4],
+    [3, 3, 5],
   ]);
 });

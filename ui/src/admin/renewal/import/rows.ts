@@ -1,9 +1,10 @@
 // Turns the lines of a list of subscribers into one row for each seat, as the server takes them.
-import { LANGUAGES } from '../../../i18n/words.svelte';
-import type { Details } from '../../customers/customer';
+import type { Schemas } from '../../../api/client';
+import type { LANGUAGES } from '../../../i18n/words.svelte';
 import { cleaned } from '../../customers/import/cells';
 import { type AnyColumn, columnsIn as customerColumnsIn } from '../../customers/import/columns';
 import { type Detail, DETAILS } from '../../customers/import/headings';
+import { personKey } from '../../customers/import/refusals';
 import { type Reason as CustomerReason, rowsOf as customersOf } from '../../customers/import/rows';
 import { MEANT as TICKET_HEADINGS, TOTAL, whole } from '../../moving/columns';
 import { type First, whenOf } from '../../moving/when';
@@ -26,7 +27,7 @@ export const SEAT_REASONS = [
   'right-type-unknown',
 ] as const;
 export type Reason = CustomerReason | (typeof SEAT_REASONS)[number];
-export type Subscriber = Place & { details: Details; ticket_type?: string; since?: string; language?: string };
+type Subscriber = Schemas['ImportedSubscriber'];
 /** `text` is the seat as the preview names it. */
 export type Row = { line: number; name: string; text: string } & (
   { subscriber: Subscriber; refused?: undefined } | { subscriber?: Subscriber; refused: Reason }
@@ -117,4 +118,20 @@ export function rowsOf(lines: Line[], { header, columns, plan, today, first }: R
       },
     }));
   });
+}
+
+/** The seats of one customer stay in one batch, however far apart their lines are, because they make a party. */
+export function batchesOf(rows: Row[], size: number): Row[][] {
+  const parties = new Map<string, Row[]>();
+  for (const row of rows) {
+    const key = (row.subscriber && personKey(row.subscriber)) || `line ${row.line}`;
+    parties.set(key, [...(parties.get(key) ?? []), row]);
+  }
+  const batches: Row[][] = [];
+  for (const party of parties.values()) {
+    const last = batches.at(-1);
+    if (last && last.length + party.length <= size) last.push(...party);
+    else batches.push(party);
+  }
+  return batches;
 }

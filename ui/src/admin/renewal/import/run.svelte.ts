@@ -2,7 +2,7 @@
 import { reasonOf } from '../../customers/import/rows';
 import { Once } from '../../paying/once';
 import { importSubscribers, type Outcome } from '../renewal';
-import { type Row, SEAT_REASONS } from './rows';
+import { batchesOf, type Row, SEAT_REASONS } from './rows';
 
 const BATCH = { preview: 20_000, import: 500 };
 
@@ -12,6 +12,7 @@ export class Run {
   outcome: Outcome | undefined = $state.raw();
   sent = $state(0);
   readonly rows: Row[];
+  #batches: Row[][];
   #once = new Once();
 
   constructor(
@@ -21,6 +22,7 @@ export class Run {
   ) {
     this.refused = all.filter((row) => row.refused);
     this.rows = all.filter((row) => !row.refused);
+    this.#batches = batchesOf(this.rows, BATCH[preview ? 'preview' : 'import']);
   }
 
   get isDone(): boolean {
@@ -28,8 +30,7 @@ export class Run {
   }
 
   async send(): Promise<void> {
-    while (!this.isDone) {
-      const batch = this.rows.slice(this.sent, this.sent + BATCH[this.preview ? 'preview' : 'import']);
+    for (let batch; (batch = this.#batches[0]); this.#batches.shift()) {
       const subscribers = batch.flatMap(({ subscriber }) => subscriber ?? []);
       const body = { subscribers, preview: this.preview, more: this.sent + batch.length < this.rows.length };
       const result = await this.#once.send((headers) => importSubscribers(this.subscription, body, headers));
@@ -37,7 +38,7 @@ export class Run {
         const { outcome = 'refused', reason } = result.rows[at] ?? {};
         if (outcome === 'refused')
           return [{ ...row, refused: SEAT_REASONS.find((one) => one === reason) ?? reasonOf(reason ?? '') }];
-        this.counts[outcome] += 1;
+        this.counts[outcome === 'unchanged' ? outcome : 'created'] += 1;
         return [];
       });
       this.refused = [...this.refused, ...refused].sort((a, b) => a.line - b.line);
