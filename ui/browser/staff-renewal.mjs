@@ -46,7 +46,6 @@ export const staffRenewal = (demo) => ({
     assert.equal(await page.getByLabel('Price: Stalls, Adult').inputValue(), '72.00');
     await button(page, 'Save as draft').click();
     await shows(page.locator('[data-count]'), 1, 0, 0, 0);
-    await look(page, 'renewal-rollover');
     await button(page, 'Carry over 1 subscriber').click();
 
     await nav(page, 'Import subscribers');
@@ -111,8 +110,13 @@ export const staffRenewal = (demo) => ({
     );
     await page.reload();
     await button(page, 'Move 2 subscribers…').click();
+    // Edda changes her mind while staff look at the preview.
+    await house.call('POST', `/seat-rights/${edda.id}/answer`, { decision: 'end' });
     await button(dialog, 'Move 2 subscribers').click();
-    await page.getByText('2 subscribers have been moved.').waitFor();
+    await page.getByText('Something changed while you were looking').waitFor();
+    await button(page, 'Move 1 subscriber…').click();
+    await button(dialog, 'Move 1 subscriber').click();
+    await page.getByText('1 subscriber has been moved.').waitFor();
 
     await page.goto(`${demo.url}/admin/customer/${theo.customer}`);
     await page.locator('[data-rights]').getByText('House 1 7, 8').waitFor();

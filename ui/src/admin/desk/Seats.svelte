@@ -30,7 +30,7 @@
   const named = (seats: Iterable<number>) => seatsIn([...seats].map((seat) => house.labels[seat] ?? '')).join(' · ');
   const toFind = $derived(sumOf(sale.offers.flatMap((offer) => (offer.area ? [] : sale.counts(offer)))) - sale.mine.size);
   // Once for each hold, so that the list does not change under the clerk's fingers.
-  const others = $derived(hold && !sale.reservation ? untrack(() => {
+  const others = $derived(hold && !sale.reservation && !sale.isRenewal ? untrack(() => {
     const [only, second] = sale.offers.filter((offer) => sale.counts(offer).some(Boolean));
     return only && !only.area && !second ? alternatives(house, sale.offers, only, sale.counts(only), sale.mine) : [];
   }) : []);

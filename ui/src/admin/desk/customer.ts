@@ -35,7 +35,9 @@ export async function openRenewal(sale: Sale, id: string): Promise<void> {
   try {
     const right = await readRight(id);
     const language = right.language || sale.buyer.language;
-    const buyer = right.customer ? callerFor(await readCustomer(right.customer), language) : callerOf(right, language);
+    const buyer = right.customer
+      ? callerFor(await readCustomer(right.customer), language)
+      : callerOf({ name: right.name, email: right.email ?? '' }, language);
     await sale.renew(buyer, () => holdRight(id));
   } catch (error) {
     sale.refused = problemOf(error);

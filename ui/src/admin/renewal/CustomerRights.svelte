@@ -12,11 +12,12 @@
   let { customer }: { customer: string } = $props();
   let rights: Right[] = $state.raw([]);
   let problem: Problem | undefined = $state.raw();
+  const isWorthShowing = ({ seats, state }: Right) => seats.length > 0 || state !== 'ended';
 
   $effect(() => {
     let isStale = false;
     readRights({ customer }).then(
-      (all) => isStale || ([rights, problem] = [all, undefined]),
+      (all) => isStale || ([rights, problem] = [all.filter(isWorthShowing), undefined]),
       (error: unknown) => isStale || (problem = problemOf(error)),
     );
     return () => (isStale = true);

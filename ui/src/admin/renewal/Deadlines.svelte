@@ -27,6 +27,7 @@
   let form = $state(untrack(() => formOf(saved, cluster.now(), zone)));
   let setsSingles = $state(isOpening);
   const fault = $derived(faultOf(form, saved, cluster.now(), zone));
+  const unseated = $derived(countOf(renewal, 'impossible').rights);
   const emails = $derived(countOf(renewal, 'undecided').rights - renewal.letters);
 
   const save = () =>
@@ -79,8 +80,8 @@
       <p>
         <strong>{word('renew.open.emails', { n: emails })}</strong>
         {#if renewal.letters}{word('renew.open.letters', { n: renewal.letters })}{/if}
-        {#if renewal.counts.impossible.rights}{word('renew.open.impossible', {
-            n: renewal.counts.impossible.rights,
+        {#if unseated}{word('renew.open.impossible', {
+            n: unseated,
           })}{/if}
       </p>
       <p>{word('renew.open.final')}</p>

@@ -18,14 +18,19 @@
   let { renewal, rights, onseats, onfilter, onsingles }: Props = $props();
   const SHOWN = 4;
   const work = new Work();
-  const isOpen = $derived(renewal.phase !== 'preparing');
-  const [impossible, overdue] = $derived([found(rights, 'impossible', ''), found(rights, 'overdue', '')]);
+  const isOpen = $derived(renewal.phase !== 'preparing' && !renewal.progress);
+  const impossible = $derived(found(rights, 'impossible', ''));
+  const overdue = $derived(found(rights, 'overdue', ''));
+  const uninvoiced = $derived(found(rights, 'uninvoiced', ''));
+  const singlesFrom = $derived(renewal.single_tickets_from);
   const areSinglesEarly = $derived(
     isOpen &&
       countOf(renewal, 'undecided', 'moving').rights > 0 &&
-      Date.parse(renewal.single_tickets_from ?? '') < Date.parse(renewal.new_subscribers_from ?? ''),
+      (!singlesFrom || Date.parse(singlesFrom) < Date.parse(renewal.new_subscribers_from ?? '')),
   );
-  const count = $derived(impossible.length + overdue.length + Number(renewal.letters > 0) + Number(areSinglesEarly));
+  const count = $derived(
+    impossible.length + overdue.length + uninvoiced.length + Number(renewal.letters > 0) + Number(areSinglesEarly),
+  );
 </script>
 
 {#snippet what(id: string, sign: 'bad' | 'warn', title: string, more: string)}
@@ -69,6 +74,15 @@
       </li>
     {/each}
     {@render rest(overdue, 'overdue')}
+    {#each uninvoiced.slice(0, SHOWN) as right (right.id)}
+      <li>
+        {@render what(right.id, 'warn', `${right.name}, ${seatsOf(right)}`, word('renew.uninvoiced'))}
+        <a class="button" href="/admin/order/{right.order?.id}" aria-describedby="exception-{right.id}">
+          {word('renew.order')}
+        </a>
+      </li>
+    {/each}
+    {@render rest(uninvoiced, 'uninvoiced')}
     {#if renewal.letters}
       <li>
         {@render what(
@@ -85,7 +99,12 @@
     {/if}
     {#if areSinglesEarly}
       <li>
-        {@render what('singles', 'warn', word('renew.singles.early'), word('renew.singles.early.more'))}
+        {@render what(
+          'singles',
+          'warn',
+          word(singlesFrom ? 'renew.singles.early' : 'renew.singles.unset'),
+          word('renew.singles.early.more'),
+        )}
         {#if may('manage')}{@render action('singles', word('renew.singles.set'), onsingles)}{/if}
       </li>
     {/if}
@@ -94,13 +113,16 @@
 </section>
 
 <style>
+  li {
+    flex-wrap: wrap;
+    row-gap: var(--s1);
+  }
   .what {
-    flex: 1;
+    flex: 1 1 11rem;
     min-inline-size: 0;
     overflow-wrap: anywhere;
   }
   .what + .button {
-    flex: none;
-    max-inline-size: 40%;
+    margin-inline-start: auto;
   }
 </style>

@@ -5,16 +5,24 @@
   import { say } from '../../i18n/words.svelte';
   import { Camera } from '../../seats/camera';
   import { GridIndex } from '../../seats/grid-index';
-  import { isStage } from '../../seats/highlights';
+  import { boxOf, isStage, type Point } from '../../seats/highlights';
   import type { House } from '../../seats/house';
   import { approach } from '../../seats/surface';
-  import { middleOf, outlineOf, pointsOf } from './drawing';
+  import { middleOf, outlineOf, rowStart } from './drawing';
 
-  /** `nameOf` says what pointing at a seat tells. */
-  type Props = { house: House; nameOf: (seat: number) => string; onseat?: (seat: number) => void; children: Snippet };
-  let { house, nameOf, onseat, children }: Props = $props();
+  /** `nameOf` says what pointing at a seat tells. With `start`, the plan opens zoomed in on those points. */
+  type Props = {
+    house: House;
+    nameOf: (seat: number) => string;
+    start?: Point[];
+    onseat?: (seat: number) => void;
+    children: Snippet;
+  };
+  let { house, nameOf, start = [], onseat, children }: Props = $props();
   /** A mouse can hit a seat of so many pixels, but a finger needs the camera's own minimum. */
   const MOUSE_FROM = 10;
+  /** Names keep this size in pixels while the plan is small, and the letters of rows appear from the second size on. */
+  const [NAME_PX, ROWS_FROM_PX] = [10, 7];
   let box: HTMLElement;
   let camera: Camera | undefined;
   let view = $state.raw({ scale: 0, x: 0, y: 0 });
@@ -30,6 +38,8 @@
   );
   const sections = $derived(house.sections.filter(({ seats }) => seats.length));
 
+  const letterSize = $derived(house.pitch * 0.55);
+
   onMount(() => {
     const index = new GridIndex(house.x, house.y, house.bounds, house.pitch * 2);
     const seatAt = (x: number, y: number) => index.nearest(x, y, house.pitch * 0.6);
@@ -43,7 +53,11 @@
         else if (pointed >= 0) onseat?.(pointed);
       },
     }));
-    const watch = new ResizeObserver(() => box.clientWidth && own.resize(box.clientWidth, box.clientHeight, 0, 0));
+    const watch = new ResizeObserver(() => {
+      const isFirst = !view.scale;
+      if (box.clientWidth) own.resize(box.clientWidth, box.clientHeight, 0, 0);
+      if (isFirst && view.scale && start.length) own.frame(boxOf(start));
+    });
     watch.observe(box);
     return () => watch.disconnect();
   });
@@ -52,7 +66,10 @@
 <div class="map">
   <div class="surface" bind:this={box} data-hall>
     <svg aria-hidden="true">
-      <g transform="translate({view.x} {view.y}) scale({view.scale})" font-size={house.pitch * 0.55}>
+      <g
+        transform="translate({view.x} {view.y}) scale({view.scale})"
+        font-size={Math.min(letterSize * 3, Math.max(letterSize, NAME_PX / view.scale))}
+      >
         {#each shapes as shape, at (at)}
           {@const [x, y] = middleOf(shape.points)}
           <path d={outlineOf(shape)} />
@@ -60,9 +77,9 @@
         {/each}
         {#each sections as { index, short, head, rows } (index)}
           {#if sections.length > 1}<text class="strong" x={head[0]} y={head[1]}>{short}</text>{/if}
-          {#each rows as { label, seats }, at (at)}
-            {@const [[x, y] = [0, 0]] = pointsOf(house, seats.slice(0, 1))}
-            <text x={x - house.pitch * 0.9} {y}>{label}</text>
+          {#each letterSize * view.scale < ROWS_FROM_PX ? [] : rows as { label, seats }, at (at)}
+            {@const [x, y] = rowStart(house, seats[0] ?? 0)}
+            <text {x} {y} font-size={letterSize}>{label}</text>
           {/each}
         {/each}
         {@render children()}

@@ -46,6 +46,8 @@
   const showsList = $derived(query.has('list') || !house?.count);
   const opened = $derived(rights.find((right) => right.id === query.get('right')));
   const all = $derived(everybody(renewal));
+  // Somebody who has left the waitlist counts as ended, but never had seats.
+  const hasSubscribers = $derived(all.seats > 0 || countOf(renewal, 'impossible').rights > 0);
   const isPreparing = $derived(phase === 'preparing');
   const hasSwaps = $derived(['renewal', 'swap_round'].includes(phase) && renewal.swaps_until !== renewal.answer_by);
 
@@ -78,11 +80,11 @@
 
 <Head title={subscription.name} {back} state={phase}>
   {#snippet sub()}
-    {#if all.rights}<span class="tag" class:ok={!isPreparing}>{word(`renew.phase.${phase}`)}</span>{/if}
+    {#if hasSubscribers}<span class="tag" class:ok={!isPreparing}>{word(`renew.phase.${phase}`)}</span>{/if}
     {#if follows}<a href="/admin/subscription/{follows.id}">{word('renew.follows', { name: follows.name })}</a>{/if}
   {/snippet}
-  {#if may('manage') && all.rights}
-    <a class="button" href={renewalLink(id, 'import')}>{word('renew.import')}</a>
+  {#if may('manage') && hasSubscribers}
+    {#if !progress}<a class="button" href={renewalLink(id, 'import')}>{word('renew.import')}</a>{/if}
     <button
       class="button"
       class:main={isPreparing}
@@ -108,7 +110,7 @@
   </label>
 {/if}
 
-{#if all.rights}
+{#if hasSubscribers}
   {@const { renewing, all: seats, share } = rateOf(renewal)}
   {@const [undecided, ended] = [countOf(renewal, 'undecided'), countOf(renewal, 'ended')]}
   {#if isPreparing && !progress}<p class="note">{word('renew.preparing')}</p>{/if}
@@ -127,17 +129,17 @@
     <div>
       <dt>{word('renew.renewed')}</dt>
       <dd data-figure><Exact text={money(renewal.renewed, true)} /></dd>
-      {#if counts.ordered.rights}<dd>{word('renew.renewed.unpaid', { n: counts.ordered.rights })}</dd>{/if}
+      {#if counts.ordered?.rights}<dd>{word('renew.renewed.unpaid', { n: counts.ordered.rights })}</dd>{/if}
     </div>
     <div>
       <dt>{word('renew.group.ended')}</dt>
       <dd data-figure>{word('renew.seats.n', { n: ended.seats })}</dd>
-      {#if counts.paused.seats}<dd>{word('renew.paused.more', { n: counts.paused.seats })}</dd>{/if}
+      {#if counts.paused?.seats}<dd>{word('renew.paused.more', { n: counts.paused.seats })}</dd>{/if}
     </div>
   </dl>
 {/if}
 <div class="split">
-  {#if all.rights}
+  {#if hasSubscribers}
     <section class="card">
       <header>
         <h2>{word('renew.subscribers')}</h2>
@@ -155,6 +157,7 @@
       {#if house && !showsList}<Plan {house} map={renewal.map} {rights} onopen={open} />
       {:else}<Rights {rights} {zone} bind:filter={filter, setFilter} onopen={open} />{/if}
     </section>
+  {:else if progress}<div class="skeleton" aria-hidden="true"><div></div></div>
   {:else}
     <div class="card empty">
       <h2>{word('renew.none')}</h2>
@@ -170,7 +173,7 @@
     </div>
   {/if}
   <div class="stack">
-    {#if all.rights}
+    {#if hasSubscribers}
       <Exceptions
         {renewal}
         {rights}
@@ -180,10 +183,11 @@
       />
     {/if}
     {#if hasSwaps}
+      {@const moving = countOf(renewal, 'moving').rights}
       <section class="slip">
         <h2>{word('renew.step.swap_round')}</h2>
         <p>
-          {word(counts.moving.rights ? 'renew.swaps.asked' : 'renew.swaps.asked.none', { n: counts.moving.rights })}
+          {word(moving ? 'renew.swaps.asked' : 'renew.swaps.asked.none', { n: moving })}
         </p>
         {#if may('manage')}<a class="button" class:main={phase === 'swap_round'} href={renewalLink(id, 'swaps')}>
             {word('renew.swaps.preview')}
@@ -191,9 +195,9 @@
       </section>
     {/if}
     <Waitlist {live} {rights} onopen={open} />
-    {#if all.rights}
+    {#if hasSubscribers}
       <div class="row">
-        {#if may('sell') && counts.open.rights}<button
+        {#if may('sell') && counts.open?.rights && !progress}<button
             class="button"
             type="button"
             onclick={() => work.do(() => saveLetters(id, word('renew.letters.file'), '?all=true'))}

@@ -77,6 +77,7 @@
       await changed();
     });
     if (work.problem) await back();
+    else if (question === 'leave') sheet.close();
   }
 </script>
 
@@ -94,7 +95,7 @@
       </dd>
       {#if right.price}<dt>{subscriptions('subs.price')}</dt>
         <dd><Exact text={money(right.price)} /></dd>{/if}
-      <dt>{word(standing === 'waiting' ? 'renew.since.short' : 'renew.since')}</dt>
+      <dt>{word(right.origin === 'waitlist' ? 'renew.since.short' : 'renew.since')}</dt>
       <dd>{yearOf(right.since, live.zone)}</dd>
       {#if right.answer_by && standing === 'open'}<dt>{word('renew.form.answerBy')}</dt>
         <dd><Exact text={deadline(right.answer_by, live.zone)} /></dd>{/if}
@@ -111,6 +112,7 @@
         <dd><Exact text={code} /></dd>{/if}
     </dl>
     {#if right.overdue}<p class="note warn">{word('renew.overdue')}</p>
+    {:else if right.uninvoiced}<p class="note warn">{word('renew.uninvoiced')}</p>
     {:else if right.continues && standing === 'open'}<p class="note">{word('renew.continues')}</p>
     {:else if standing === 'draft'}<p class="note">{word('renew.draft')}</p>{/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}
@@ -147,7 +149,7 @@
           {word('renew.customer')}
         </a>{/if}
       {#if right.order}<a class="button quiet" href="/admin/order/{right.order.id}">
-          {subscriptions('subs.order')}
+          {word('renew.order')}
         </a>{/if}
       <button class="button push" type="button" onclick={() => sheet.close()}>{word('renew.close')}</button>
     </div>

@@ -8,6 +8,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { readSubscriptions, spanOf, type Subscription } from '../subscriptions/subscription';
+  import { everybody } from './figures';
   import { type Outcome, readRenewal, type Renewal, renewalLink, rollOver } from './renewal';
   import Unusual from './Unusual.svelte';
   import { word } from './words';
@@ -72,6 +73,7 @@
     {:else if chosen && preview}
       {@const { outcome, renewal } = preview}
       {@const n = KINDS.reduce((sum, kind) => sum + outcome[kind], 0)}
+      {@const hasSome = everybody(renewal).rights > 0}
       <h2>{word('renew.preview')}</h2>
       <dl class="figures">
         {#each KINDS as kind (kind)}
@@ -83,7 +85,8 @@
         {/each}
       </dl>
       <Unusual rights={outcome.exceptions} />
-      {#if n}
+      {#if hasSome}<p class="note">{word('renew.next.some')}</p>{/if}
+      {#if n || hasSome}
         <p class="note" class:warn={renewal.phase !== 'preparing'}>
           {word(renewal.phase === 'preparing' ? 'renew.next.quiet' : 'renew.invited_at_once')}
         </p>
@@ -94,7 +97,7 @@
           aria-disabled={work.busy}
           onclick={() => work.busy || confirm(chosen.id)}
         >
-          {word('renew.next.do', { n })}
+          {hasSome ? word('renew.next.rest') : word('renew.next.do', { n })}
         </button>
         {#if work.busy}<label class="row"><progress></progress>{word('renew.working')}</label>{/if}
       {:else}<p class="note">{word('renew.next.nobody')}</p>{/if}

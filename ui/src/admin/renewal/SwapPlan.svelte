@@ -20,6 +20,7 @@
     ...round.moves.map((move) => ({ ...move, kind: 'moves', seats: move.from })),
     ...round.stays.map((one) => ({ ...one, kind: 'stays' })),
   ]);
+  const vacated = $derived(new Set(round.moves.flatMap(({ from }) => from.map(({ place }) => place))));
   const isFaded = (right: string) => picked.length > 0 && !picked.includes(right);
   const nameOf = (seat: number) =>
     [house.labels[seat], parties.find(({ seats }) => seats.some(({ place }) => place === house.ids[seat]))?.name]
@@ -34,16 +35,19 @@
   </g>
 {/snippet}
 
-<Hall {house} {nameOf}>
+<Hall
+  {house}
+  {nameOf}
+  start={pointsAt([...parties.flatMap(({ seats }) => seats), ...round.moves.flatMap(({ to }) => to)])}
+>
   <marker id="swap-arrow" viewBox="0 0 10 10" refX="7" refY="5" markerWidth="4.5" markerHeight="4.5" orient="auto">
     <path d="M0 0L10 5L0 10z" />
   </marker>
   <Marks mark="none" points={pointsOf(house, [...house.ids.keys()])} size={house.seat} />
-  {#each round.moves as { right, to } (right)}{#if pointsAt(to).length}{@render pill(
-        'free',
-        pointsAt(to),
-        house.seat,
-      )}{/if}{/each}
+  {#each round.moves as { right, to } (right)}
+    {@const points = pointsAt(to.filter(({ place }) => !vacated.has(place)))}
+    {#if points.length}<g class:faded={isFaded(right)}>{@render pill('free', points, house.seat)}</g>{/if}
+  {/each}
   {#each parties as { right, number, kind, seats } (number)}
     {@const points = pointsAt(seats)}
     {#if points.length}

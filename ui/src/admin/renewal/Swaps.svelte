@@ -4,6 +4,7 @@
   import { now } from '../../api/now.svelte';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
@@ -53,13 +54,15 @@
 {#if work.problem}<Refusal problem={work.problem} retry={load} />
 {:else if hasChanged}<p class="note warn" role="alert">{word('renew.swaps.changed')}</p>{/if}
 {#if swaps}
-  {@const { plan, applied, to_collect, less } = swaps}
+  {@const { plan, applied, closed, to_collect, less } = swaps}
   {@const round = numbered(swaps)}
   {@const { groups, moves, stays, asked } = round}
   {@const firsts = moves.filter(({ wish }) => wish === 1).length}
   {#if asked}
     <p class="note" role="status">
-      {applied ? word('renew.swaps.done', { n: moves.length }) : word('renew.swaps.lead')}
+      {applied
+        ? word(closed ? 'renew.swaps.done' : 'renew.swaps.partly', { n: moves.length })
+        : word('renew.swaps.lead')}
     </p>
     <dl class="figures">
       <div>
@@ -79,7 +82,9 @@
       <div>
         <dt>{word('renew.swaps.difference')}</dt>
         <dd data-figure><Exact text={signed({ ...less, amount: to_collect.amount - less.amount })} /></dd>
-        <dd>{word('renew.swaps.difference.more', { more: money(to_collect, true), less: money(less, true) })}</dd>
+        <dd>
+          <Filled text={word('renew.swaps.difference.more')} more={money(to_collect, true)} less={money(less, true)} />
+        </dd>
       </div>
     </dl>
     <div class="cols even">
@@ -104,7 +109,8 @@
             {#snippet who({ number, name, since }: { number: number; name: string; since: string })}
               <th scope="row" class="whole">
                 <span class="number">{number}</span>
-                {name} <span class="small dim">{yearOf(since, zone)}</span>
+                {name}
+                <div class="small dim since">{word('renew.since.short')} {yearOf(since, zone)}</div>
               </th>
             {/snippet}
             {#each groups as chain, at (at)}
@@ -124,7 +130,7 @@
                   <tr data-move>
                     {@render who(move)}
                     <td class="whole" class:gone={chain.failed}>
-                      <span class="dim"><Exact text={seatNames(move.from)} /></span> →
+                      <span class="dim"><Exact text={seatNames(move.from)} /></span><br />→
                       <strong><Exact text={seatNames(move.to)} /></strong>
                     </td>
                     <td class="n" data-name={word('renew.swaps.choice')}>{move.wish}</td>
@@ -167,7 +173,11 @@
     {:else if !applied && !isOver && renewal.swaps_until}<p>
         {word('renew.swaps.until', { when: deadline(renewal.swaps_until, zone) })}
       </p>{/if}
-    <a class="button push" class:main={applied} href={renewalLink(live.id)}>{word('renew.back')}</a>
+    {#if applied && !closed}
+      <p role="alert">{word('renew.swaps.unfinished')}</p>
+      <button class="button main" type="button" onclick={load}>{word('renew.swaps.preview')}</button>
+    {/if}
+    <a class="button push" class:main={applied && closed} href={renewalLink(live.id)}>{word('renew.back')}</a>
     {#if !applied && !isOver}
       <button class="button main" type="button" disabled={isEarly || work.busy} onclick={() => (asks = true)}>
         {moves.length ? word('renew.swaps.do', { n: moves.length }) : word('renew.swaps.end')}…
@@ -195,6 +205,9 @@
   .group {
     background: var(--soft);
     font-size: var(--t-xs);
+  }
+  .since {
+    font-weight: 400;
   }
   .number {
     display: inline-block;

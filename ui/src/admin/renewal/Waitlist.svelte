@@ -5,7 +5,6 @@
   import Choose from '../customers/Choose.svelte';
   import type { Customer } from '../customers/customer';
   import { may } from '../session.svelte';
-  import { word as subscriptions } from '../subscriptions/words';
   import { tell } from '../words';
   import { wantedBy } from './describe';
   import type { LiveRenewal } from './live.svelte';
@@ -83,7 +82,7 @@
       <label class="field">
         <span>{word('renew.band')}</span>
         <select bind:value={wanted.tier}>
-          <option value="">{subscriptions('subs.any')}</option>
+          <option value="">{word('renew.any')}</option>
           {#each tiers as { id, name } (id)}<option value={id}>{name}</option>{/each}
         </select>
       </label>

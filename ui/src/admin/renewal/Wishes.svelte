@@ -6,7 +6,6 @@
   import Confirm from '../Confirm.svelte';
   import { seatsIn } from '../desk/places';
   import Refusal from '../Refusal.svelte';
-  import { word as subscriptions } from '../subscriptions/words';
   import { tell } from '../words';
   import ChooseSeats from './ChooseSeats.svelte';
   import { answer, type Right, seatsOf, type Wish } from './renewal';
@@ -14,15 +13,16 @@
 
   let { right, house, ondone, onno }: { right: Right; house: House; ondone: () => Promise<void>; onno: () => void } =
     $props();
+  type Named = Wish & { label: string };
   const WISHES_MAX = 5;
   const work = new Work();
-  let wishes: Wish[] = $state.raw(untrack(() => right.wishes ?? []));
+  let wishes: Named[] = $state.raw(untrack(() => right.wishes ?? []));
   let isExact = $state(false);
   let [tier, section] = $state(['', '']);
   let places: string[] = $state([]);
 
   const sections = $derived(house.sections.filter(({ seats }) => seats.length));
-  const next = $derived.by((): Wish | undefined => {
+  const next = $derived.by((): Named | undefined => {
     if (wishes.length >= WISHES_MAX) return undefined;
     if (isExact) {
       const labels = places.map((id) => house.labels[house.ids.indexOf(id)] ?? '');
@@ -92,14 +92,14 @@
         <label class="field">
           <span>{word('renew.band')}</span>
           <select bind:value={tier}>
-            <option value="">{subscriptions('subs.any')}</option>
+            <option value="">{word('renew.any')}</option>
             {#each house.tiers as { id, name } (id)}<option value={id}>{name}</option>{/each}
           </select>
         </label>
         <label class="field">
           <span>{word('renew.section')}</span>
           <select bind:value={section}>
-            <option value="">{subscriptions('subs.any')}</option>
+            <option value="">{word('renew.any')}</option>
             {#each sections as { id, name } (id)}<option value={id}>{name}</option>{/each}
           </select>
         </label>

@@ -4,10 +4,12 @@ import { startOf } from '../subscriptions/subscription';
 import type { Right } from './renewal';
 import { word } from './words';
 
+const OBSTACLES = ['out_of_use', 'taken', 'no_price', 'no_substitute'] as const;
+
 export function obstacleOf({ obstacle }: Right): string {
   if (!obstacle) return '';
   const { reason, starts_at, zone } = obstacle;
-  const why = word(`renew.obstacle.${reason}`);
+  const why = word(`renew.obstacle.${OBSTACLES.find((one) => one === reason) ?? 'out_of_use'}`);
   return starts_at ? `${startOf({ starts_at, zone })}: ${why}` : why;
 }
 

@@ -52,6 +52,12 @@ export function pathsOf(mark: Mark, points: Point[], size: number): [outline: st
 export const pointsOf = ({ x, y }: Pick<House, 'x' | 'y'>, seats: number[]): Point[] =>
   seats.map((seat) => [x[seat] ?? 0, y[seat] ?? 0]);
 
+/** Where a row's letter stands: before its first seat, in line with a curved row. */
+export function rowStart({ x, y, turned, pitch }: House, seat: number): Point {
+  const angle = turned[seat] ?? 0;
+  return [(x[seat] ?? 0) - Math.cos(angle) * pitch, (y[seat] ?? 0) - Math.sin(angle) * pitch];
+}
+
 export function middleOf(points: Point[]): Point {
   const [left, top, right, bottom] = boxOf(points);
   return [(left + right) / 2, (top + bottom) / 2];

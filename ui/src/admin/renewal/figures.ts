@@ -13,11 +13,11 @@ export const GROUPS = {
   impossible: ['impossible'],
 } as const satisfies Record<string, State[]>;
 export type Group = keyof typeof GROUPS;
-export const FILTERS = [...(Object.keys(GROUPS) as Group[]), 'overdue', 'letter', 'substituted'] as const;
+export const FILTERS = [...(Object.keys(GROUPS) as Group[]), 'overdue', 'uninvoiced', 'letter', 'substituted'] as const;
 export type Filter = (typeof FILTERS)[number];
 
 export function countOf({ counts }: Pick<Renewal, 'counts'>, ...groups: Group[]): { rights: number; seats: number } {
-  const all = groups.flatMap((group) => GROUPS[group].map((state) => counts[state]));
+  const all = groups.flatMap((group) => GROUPS[group].flatMap((state) => counts[state] ?? []));
   return {
     rights: all.reduce((sum, { rights }) => sum + rights, 0),
     seats: all.reduce((sum, { seats }) => sum + seats, 0),
@@ -32,7 +32,7 @@ export function rateOf(renewal: Pick<Renewal, 'counts'>): { renewing: number; al
 }
 
 function isIn(right: Right, filter: Filter): boolean {
-  if (filter === 'overdue') return !!right.overdue;
+  if (filter === 'overdue' || filter === 'uninvoiced') return !!right[filter];
   if (filter === 'letter') return !right.email && isIn(right, 'undecided');
   if (filter === 'substituted') return right.substitutes.length > 0;
   return GROUPS[filter].some((state) => state === right.state);

@@ -20,18 +20,14 @@ export class LiveRenewal {
   house: House | undefined = $state.raw();
   problem: Problem | undefined = $state.raw();
   #listedFor = '';
+  #lookedAt = 0;
   #turn = 0;
 
   constructor(readonly id: string) {
     onMount(() => {
       void this.reload();
-      const pause = () => EVERY_MS[this.renewal?.progress ? 'busy' : 'idle'];
-      return follow(
-        () => this.#look(),
-        () => true,
-        EVERY_MS.busy,
-        pause,
-      );
+      const isDue = () => !!this.renewal?.progress || Date.now() - this.#lookedAt > EVERY_MS.idle;
+      return follow(() => this.#look(), isDue, EVERY_MS.busy, EVERY_MS.busy);
     });
   }
 
@@ -57,6 +53,7 @@ export class LiveRenewal {
   async #look(): Promise<void> {
     if (!this.subscription) return;
     const turn = ++this.#turn;
+    this.#lookedAt = Date.now();
     try {
       const renewal = await readRenewal(this.id);
       const state = JSON.stringify(renewal);

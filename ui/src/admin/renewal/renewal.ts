@@ -1,54 +1,52 @@
 // The renewal of a subscription, and the seats that it keeps for each subscriber, which the API calls seat rights.
-import { given } from '../../api/client';
+import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import { date, money, type Money } from '../../i18n/format';
 import { save } from '../../parts/download';
 import { placesIn, seatsIn } from '../desk/places';
 import { credentials } from '../session.svelte';
 import { pathOf } from '../subscriptions/subscription';
-import { client, type Schemas } from './local-types';
 
 export type Renewal = Schemas['Renewal'];
 export type Right = Schemas['SeatRight'];
-export type Wish = Schemas['Wish'];
-export type Outcome = Schemas['Outcome'];
-export type Imported = Schemas['Imported'];
-export type Swaps = Schemas['Swaps'];
-export type Decision = 'keep' | 'move' | 'pause' | 'end' | 'undo';
+export type Wish = Schemas['NewWish'];
+export type Outcome = Schemas['RolloverOutcome'];
+export type Swaps = Schemas['SwapRound'];
 type Seats = Right['seats'];
 
 const rightPath = (id: string) => ({ params: { path: { right: id } } });
 
 export const readRenewal = (id: string): Promise<Renewal> =>
   given(client.GET('/api/v1/packages/{package}/renewal', pathOf(id)));
-export const setDeadlines = (
-  id: string,
-  body: { answer_by: string; swaps_until: string; offer_days: number },
-): Promise<Renewal> => given(client.PUT('/api/v1/packages/{package}/renewal', { ...pathOf(id), body }));
+export const setDeadlines = (id: string, body: Schemas['RenewalTerms']): Promise<Renewal> =>
+  given(client.PUT('/api/v1/packages/{package}/renewal', { ...pathOf(id), body }));
 export const discardRenewal = (id: string): Promise<unknown> =>
   given(client.DELETE('/api/v1/packages/{package}/renewal', pathOf(id)));
-export const rollOver = (id: string, body: { from: string; preview: boolean }): Promise<Outcome> =>
+export const rollOver = (id: string, body: Schemas['Rollover']): Promise<Outcome> =>
   given(client.POST('/api/v1/packages/{package}/rollover', { ...pathOf(id), body }));
 export const importSubscribers = (
   id: string,
-  body: { subscribers: unknown[]; preview: boolean; more: boolean },
+  body: Schemas['SubscriberImport'],
   headers: Record<string, string>,
-): Promise<Imported> =>
+): Promise<Schemas['SubscriberImportResult']> =>
   given(client.POST('/api/v1/packages/{package}/subscriber-imports', { ...pathOf(id), headers, body }));
-export const swap = (id: string, body: { preview: boolean; plan?: string }): Promise<Swaps> =>
+export const swap = (id: string, body: Schemas['NewSwapRound']): Promise<Swaps> =>
   given(client.POST('/api/v1/packages/{package}/swaps', { ...pathOf(id), body }));
-export const joinWaitlist = (
-  id: string,
-  body: { customer: string; quantity: number; accessible: number; tier?: string },
-): Promise<Right> => given(client.POST('/api/v1/packages/{package}/waitlist', { ...pathOf(id), body }));
+export const joinWaitlist = (id: string, body: Schemas['NewPackageWaitlistEntry']): Promise<Right> =>
+  given(client.POST('/api/v1/packages/{package}/waitlist', { ...pathOf(id), body }));
 
 export const readRights = (of: { package: string } | { customer: string }): Promise<Right[]> =>
-  every((page) => given(client.GET('/api/v1/seat-rights', { params: { query: { ...page, ...of } } })));
+  every(
+    (page) =>
+      given(client.GET('/api/v1/seat-rights', { params: { query: { ...page, ...of } } })) as Promise<
+        Schemas['Page_SeatRight']
+      >,
+  );
 export const readRight = (id: string): Promise<Right> =>
   given(client.GET('/api/v1/seat-rights/{right}', rightPath(id)));
 export const holdRight = (id: string): Promise<Schemas['Hold']> =>
   given(client.POST('/api/v1/seat-rights/{right}/holds', rightPath(id)));
-export const answer = (id: string, decision: Decision, wishes?: Wish[]): Promise<Right> =>
+export const answer = (id: string, decision: Schemas['RightDecision'], wishes?: Wish[]): Promise<Right> =>
   given(client.POST('/api/v1/seat-rights/{right}/answer', { ...rightPath(id), body: { decision, wishes } }));
 export const offer = (id: string, places?: string[]): Promise<Right> =>
   given(client.POST('/api/v1/seat-rights/{right}/offer', { ...rightPath(id), body: { places } }));

@@ -70,6 +70,7 @@
     const carried = carriedPrices(rows, last?.prices ?? []);
     untrack(() => (form.prices = { ...carried, ...form.prices }));
   });
+  const isRenewalOpen = $derived(!!saved?.renewal_phase && saved.renewal_phase !== 'preparing');
   const wrongCount = $derived(exchangeLacks(form.exchanges)[0]?.why);
   const gaps = $derived([...gapsOf(form, rows, currency ?? 'EUR'), ...(wrongCount ? ['exchanges' as const] : [])]);
   const body = $derived(bodyOf($state.snapshot(form), rows, currency ?? 'EUR', zone));
@@ -199,8 +200,10 @@
     <section class="card">
       <header><h2>{word('subs.renewal')}</h2></header>
       <div class="in">
-        <label class="check"><input type="checkbox" bind:checked={form.continuing} />{word('subs.continuing')}</label>
-        <div class="small dim">{word('subs.continuing.hint')}</div>
+        <label class="check">
+          <input type="checkbox" disabled={isRenewalOpen} bind:checked={form.continuing} />{word('subs.continuing')}
+        </label>
+        <div class="small dim">{word(isRenewalOpen ? 'subs.continuing.fixed' : 'subs.continuing.hint')}</div>
       </div>
     </section>
   </div>

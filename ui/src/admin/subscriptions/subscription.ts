@@ -3,7 +3,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import { date } from '../../i18n/format';
 
-export type Subscription = Schemas['Package'] & { continuing?: boolean; renewal_phase?: string };
+export type Subscription = Schemas['Package'];
 export type SeasonTicket = Schemas['SeasonTicket'];
 type Dated = { starts_at: string; zone?: string | null };
 
