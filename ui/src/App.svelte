@@ -128,6 +128,7 @@
       <a href="/privacy{ofHouse()}">{say('nav.privacy')}</a>
       <a href="/legal{ofHouse()}">{say('nav.legal')}</a>
       {#if brand() ? brand()?.sells_gifts : route.page === 'browse' && !meta('house').length}<a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a>{/if}
+      {#if brand()?.sells_continuing}<a href="/find?cancel">{say('nav.cancel')}</a>{/if}
       <a href="/account">{say('account')}</a>
     </div>
     <div class="choices"><Choices /></div>

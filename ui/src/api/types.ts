@@ -7403,6 +7403,8 @@ export interface components {
             phone?: string;
             poster?: components["schemas"]["EventImage"] | null;
             seller?: components["schemas"]["Seller"] | null;
+            /** @description Whether it has a continuing package, for which the pages must always show a way to cancel. Read only. */
+            sells_continuing?: boolean | null;
             /** @description Whether the gift voucher shop is open. Read only. */
             sells_gifts?: boolean | null;
             /** @description Whether a package is on sale or soon will be. Read only. */

@@ -4,7 +4,7 @@
   import { say } from '../i18n/words.svelte';
   import SendLinks from '../parts/SendLinks.svelte';
   import Title from '../parts/Title.svelte';
-  import { go } from '../router.svelte';
+  import { go, here } from '../router.svelte';
   import TicketList from './tickets/TicketList.svelte';
   import { tell } from './tickets/words';
 
@@ -12,6 +12,7 @@
   const signedIn = checkSignedIn();
   let link = $state('');
   let wrong = $state(false);
+  const wantsToCancel = $derived(new URLSearchParams(here.query).has('cancel'));
 
   function open(event: SubmitEvent): void {
     event.preventDefault();
@@ -25,6 +26,10 @@
 
 <Title text={say('nav.find')} />
 <h1>{say('find.title')}</h1>
+<!-- The footer's link may be followed from this very page, which then keeps its scroll position. -->
+{#if wantsToCancel}<p class="note" {@attach (note) => note.scrollIntoView({ block: 'nearest' })}>
+    {tell('find.cancel')}
+  </p>{/if}
 <div class="columns">
   <TicketList {signedIn} showsCodes />
   <div class="stack">
