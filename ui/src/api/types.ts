@@ -12132,6 +12132,10 @@ export interface components {
         RightOffer: {
             /** @description The IDs of seats or areas in the home plan, one for each member of the party. By default the right's own. */
             places?: string[];
+            /** @description Other ticket types for some of `places`, by their IDs. The others keep theirs. */
+            ticket_types?: {
+                [key: string]: string;
+            };
         };
         RightOrder: {
             id: string;

@@ -26,6 +26,7 @@
   } from './renewal';
   import Reseat from './Reseat.svelte';
   import RightState from './RightState.svelte';
+  import Tickets from './Tickets.svelte';
   import Wishes from './Wishes.svelte';
   import { word } from './words';
 
@@ -35,7 +36,7 @@
   const work = new Work();
   let sheet: HTMLDialogElement;
   let heading: HTMLElement;
-  let asks: Question | 'wishes' | 'seats' | undefined = $state();
+  let asks: Question | 'wishes' | 'seats' | 'tickets' | undefined = $state();
   let said = $state('');
   // The list may be behind, so the subscriber is read again, on opening and after each change.
   let right = $derived(listed);
@@ -49,6 +50,8 @@
       .map((one): Question => (one === 'end' && standing === 'waiting' ? 'leave' : one)),
   );
   const canReseat = $derived(hasPlan && !['kept', 'ordered'].includes(standing));
+  // A new offer would take somebody who wants to move out of the swap round.
+  const canChangeTickets = $derived(['draft', 'open'].includes(standing));
 
   const read = async () => void (right = await readRight(listed.id));
   onMount(() => {
@@ -128,6 +131,9 @@
         {#if canReseat}<button class="button" type="button" onclick={() => (asks = 'seats')}>
             {word('renew.reseat')}
           </button>{/if}
+        {#if canChangeTickets}<button class="button" type="button" onclick={() => (asks = 'tickets')}>
+            {word('renew.tickets')}
+          </button>{/if}
       </div>
     {/if}
     <div class="row more">
@@ -157,6 +163,13 @@
   </div>
 </dialog>
 {#if asks === 'seats'}<Reseat {right} {renewal} ondone={changed} onno={back} />
+{:else if asks === 'tickets'}<Tickets
+    {right}
+    {renewal}
+    prices={live.subscription?.prices ?? []}
+    ondone={changed}
+    onno={back}
+  />
 {:else if asks === 'wishes'}{#if live.house}<Wishes {right} house={live.house} ondone={changed} onno={back} />{/if}
 {:else if asks}
   {@const question = asks}

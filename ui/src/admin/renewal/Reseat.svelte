@@ -4,7 +4,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import ChooseSeats from './ChooseSeats.svelte';
-  import { obstacleOf } from './describe';
+  import { howOffered, obstacleOf } from './describe';
   import { offer, type Renewal, type Right, seatsOf } from './renewal';
   import { word } from './words';
 
@@ -17,7 +17,6 @@
   const work = new Work();
   let chosen: string[] = $state([]);
   const count = $derived(right.seats.length || (right.wanted?.quantity ?? right.former?.length ?? 1));
-  const told = $derived(renewal.phase === 'preparing' ? 'later' : right.email ? 'email' : 'letter');
 </script>
 
 <Confirm
@@ -26,11 +25,11 @@
   does={word('renew.reseat.do')}
   ready={chosen.length === count}
   busy={work.busy}
-  onyes={() => work.do(() => offer(right.id, chosen).then(ondone))}
+  onyes={() => work.do(() => offer(right.id, { places: chosen }).then(ondone))}
   {onno}
 >
   {#if seatsOf(right)}<p>{word('renew.now', { seats: seatsOf(right) })} {obstacleOf(right)}</p>{/if}
   <ChooseSeats subscription={right.package} {count} bind:chosen />
-  <p class="dim">{word(`renew.offer.${told}`, { days: renewal.offer_days ?? 0 })}</p>
+  <p class="dim">{howOffered(right, renewal)}</p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

@@ -1,7 +1,7 @@
 // What is out of the ordinary about a subscriber's seats, in words.
 import { seatsIn } from '../desk/places';
 import { startOf } from '../subscriptions/subscription';
-import type { Right } from './renewal';
+import type { Renewal, Right } from './renewal';
 import { word } from './words';
 
 const OBSTACLES = ['out_of_use', 'taken', 'no_price', 'no_substitute'] as const;
@@ -30,3 +30,6 @@ export function wantedBy({ wanted }: Right, tiers: { id: string; name: string }[
   const band = tiers.find(({ id }) => id === wanted.tier)?.name;
   return [word('renew.seats.n', { n: wanted.quantity }), spaces, band].filter(Boolean).join(', ');
 }
+
+export const howOffered = ({ email }: Right, { phase, offer_days }: Renewal): string =>
+  word(`renew.offer.${phase === 'preparing' ? 'later' : email ? 'email' : 'letter'}`, { days: offer_days ?? 0 });

@@ -48,8 +48,8 @@ export const holdRight = (id: string): Promise<Schemas['Hold']> =>
   given(client.POST('/api/v1/seat-rights/{right}/holds', rightPath(id)));
 export const answer = (id: string, decision: Schemas['RightDecision'], wishes?: Wish[]): Promise<Right> =>
   given(client.POST('/api/v1/seat-rights/{right}/answer', { ...rightPath(id), body: { decision, wishes } }));
-export const offer = (id: string, places?: string[]): Promise<Right> =>
-  given(client.POST('/api/v1/seat-rights/{right}/offer', { ...rightPath(id), body: { places } }));
+export const offer = (id: string, body: Schemas['RightOffer'] = {}): Promise<Right> =>
+  given(client.POST('/api/v1/seat-rights/{right}/offer', { ...rightPath(id), body }));
 
 /** Without a query, these are the letters to everybody who has no e-mail address. */
 export const saveLetters = (id: string, name: string, query = ''): Promise<void> =>
