@@ -222,7 +222,8 @@ pub fn preview(
     let mut indexes = index + 1..;
     let mut apply = |copy: &mut State, command| {
         let at = Position { index: indexes.next().unwrap_or(index), offset: 0 };
-        copy.apply(at, &Proposal { at_ms: now_ms, request: Request::from_node(command) }).reply
+        let proposal = Proposal { at_ms: copy.stamp_at(now_ms), request: Request::from_node(command) };
+        copy.apply(at, &proposal).reply
     };
     let replies = commands.into_iter().map(|command| apply(copy, command)).collect();
     while copy.is_renewal_busy(package) && !copy.are_sales_closed() && apply(copy, Command::Tick).is_ok() {}

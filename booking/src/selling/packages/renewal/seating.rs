@@ -131,9 +131,14 @@ impl<'a> Seating<'a> {
     /// The party in other places. Wheelchair users get the spaces, and everybody keeps their ticket type.
     pub(super) fn members_at<'r>(&self, right: &'r SeatRight, places: &[TicketPlace]) -> Vec<Member<'r>> {
         let places = places.iter().copied().sorted_by_key(|place| !self.seats.plan().is_wheelchair_space(*place));
-        let types =
-            right.seats.iter().sorted_by_key(|seat| !seat.is_wheelchair_space()).map(|seat| &*seat.ticket_type.0);
-        places.zip(types.chain(std::iter::repeat(""))).collect()
+        let mut members = right.seats.iter().sorted_by_key(|seat| !seat.is_wheelchair_space()).collect_vec();
+        // Those who stay where they are come first, or dropping one seat would shift the types of the others.
+        let mut staying =
+            |place| members.iter().position(|seat| self.locate(seat) == Some(place)).map(|nth| members.remove(nth));
+        let places = places.map(|place| (place, staying(place))).collect_vec();
+        let mut moving = members.into_iter();
+        let type_of = |seat: Option<&'r SeasonSeat>| seat.map_or("", |seat| &*seat.ticket_type.0);
+        places.into_iter().map(|(place, own)| (place, type_of(own.or_else(|| moving.next())))).collect()
     }
 
     /// The prices of the tier that a place is in, with that of its usual ticket type first.

@@ -12,10 +12,10 @@ use booking::limits::{DAY_MS, RIGHT_KEPT_MS};
 use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
 use booking::selling::orders::TicketPlace;
 use booking::selling::packages::renewal::{
-    Answer, ImportedSubscriber, News, Obstacle, Offers, Origin, RightState, SeatMove, Wish,
+    self, Answer, ImportedSubscriber, News, Obstacle, Offers, Origin, RightState, SeatMove, Wish,
 };
 use booking::selling::packages::{PackagePrice, SeasonTicketState};
-use booking::{Added, Rejection};
+use booking::{Added, Command, Rejection};
 
 use super::{
     ANSWER_MS, BACK, FRONT, HALL, OFFER_MS, SEASON_MS, SWAPS_MS, Theatre, date, details, email, package, row, wish,
@@ -106,6 +106,27 @@ fn staff_can_offer_fewer_seats_with_another_ticket_type() {
         (theatre.keep("ada", right.id).unwrap().total.amount, theatre.on_each_date(13)),
         (BACK + 3_000, [Free; 3])
     );
+}
+
+#[test]
+fn dropping_a_seat_leaves_the_others_their_ticket_types() {
+    let child =
+        PackagePrice { tier: "back".into(), ticket_type: Some("child".into()), name: "Child".into(), price: 3_000 };
+    let mut theatre = Theatre::new(1, |_, package| package.prices.push(child.clone()));
+    theatre.import(vec![row("ada", 11, 1), ImportedSubscriber { ticket_type: "child".into(), ..row("ada", 12, 1) }]);
+    theatre.open();
+    let right = theatre.right("ada");
+    theatre.offer(&right, &[12]).unwrap();
+    assert_eq!(theatre.keep("ada", right.id).unwrap().total.amount, 3_000);
+}
+
+#[test]
+fn a_preview_runs_at_cluster_time_after_that_has_been_set() {
+    let mut theatre = Theatre::new(1, |_, _| {});
+    theatre.apply(theatre.state().set_time_command(DAY_MS.cast_signed())).unwrap();
+    let (mut copy, now_ms) = (theatre.state().clone(), theatre.state().now_ms());
+    renewal::preview(&mut copy, (1_000_000, now_ms), package(0), [Command::Tick]);
+    assert_eq!(copy.now_ms(), now_ms);
 }
 
 #[test]
