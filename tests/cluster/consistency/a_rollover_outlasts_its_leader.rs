@@ -1,7 +1,7 @@
 //! A large rollover is done in batches between other sales, and a new leader goes on where the old one stopped.
 
 use std::collections::BTreeSet;
-use std::time::Instant;
+use tokio::time::Instant;
 
 use futures_util::{StreamExt as _, stream};
 use serde_json::{Value, json};
@@ -21,7 +21,7 @@ async fn add_package(cluster: &mut Cluster, showtimes: &[String]) -> String {
     text(&cluster.call_as_staff(Call::post("/api/v1/packages", &package)).await.expect(201), "id")
 }
 
-/// Each hold makes a party of its own, although twenty share an order.
+/// Each hold makes a party of its own, although ten share an order.
 async fn subscribe(cluster: &Cluster, package: &str, places: &[String]) {
     let (addresses, path): (Vec<_>, _) =
         (cluster.nodes.iter().map(|node| node.http).collect(), format!("/api/v1/packages/{package}/holds"));
@@ -36,7 +36,7 @@ async fn subscribe(cluster: &Cluster, package: &str, places: &[String]) {
         let order = sell(&ids, &cluster.key, &text(&holds[0], "token"), &unique_key());
         send_with_retries(addresses.clone(), 0, order).await.expect(201);
     };
-    stream::iter(places.chunks(20)).for_each_concurrent(16, sell_all).await;
+    stream::iter(places.chunks(10)).for_each_concurrent(16, sell_all).await;
 }
 
 async fn all_rights(cluster: &mut Cluster, package: &str) -> Vec<Value> {

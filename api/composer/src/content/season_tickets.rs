@@ -68,7 +68,8 @@ impl OrderContext<'_> {
             )
         });
         let contract = if seats.iter().any(|seat| seat.is_continuing) { texts.continuing } else { texts.no_refund };
-        let others = [Some(texts.pass_on), package.details.allows_resale.then_some(texts.give_back), Some(contract)];
+        let can_return = package.details.allows_resale && seats.iter().any(|seat| self.order.returns_left(seat.id) > 0);
+        let others = [Some(texts.pass_on), can_return.then_some(texts.give_back), Some(contract)];
         exchanges.into_iter().chain(others.into_iter().flatten().map(str::to_owned)).collect()
     }
 

@@ -382,7 +382,9 @@ impl<'a> RightViews<'a> {
         let mut price = offer.as_ref().map(RightOffer::price);
         match &right.state {
             RightState::Ordered(id) => order = Some(*id),
-            RightState::Kept(id) | RightState::Cancelled(id) => (order, price) = (Some(*id), Some(right.quoted)),
+            RightState::Kept(id) => (order, price) = (Some(*id), Some(right.quoted)),
+            // Staff may bring the subscriber back, at the price of the dates that are left.
+            RightState::Cancelled(id) => (order, price) = (Some(*id), price.or(Some(right.quoted))),
             RightState::Moving(all) => wishes = Some(all.iter().map(|wish| self.wish(right, wish, price)).collect()),
             RightState::Waiting(one) => {
                 let tier = one.tier.as_deref().map(str::to_owned);
