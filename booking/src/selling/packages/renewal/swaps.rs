@@ -67,7 +67,16 @@ impl Round<'_> {
         let ring = holder.and_then(|holder| self.waiting.get(self.depth(holder)?..));
         let ring =
             ring.map(|ring| ring.iter().map(|(nth, hope)| (*nth, &*hope.seats)).chain([(mover, seats)]).collect_vec());
-        ring.is_none_or(|ring| self.fits(&ring)).then(|| Hope { wish, seats: seats.to_vec(), holder })
+        let holder = match ring.filter(|ring| !self.fits(ring)) {
+            // A party in the ring may want the seats of several others, who then have to be asked too.
+            Some(ring) => {
+                let wanted =
+                    ring.iter().flat_map(|(_, seats)| *seats).filter_map(|seat| self.holders.get(seat).copied());
+                Some(wanted.filter(|other| *other != mover && self.depth(*other).is_none()).min()?)
+            }
+            None => holder,
+        };
+        Some(Hope { wish, seats: seats.to_vec(), holder })
     }
 
     /// Whether these parties can all move at once, using only their own seats and free ones.
