@@ -78,7 +78,9 @@ fn import_row(
     let mut right = party.as_deref().cloned().unwrap_or_else(new);
     right.release(state, cx);
     right.is_continuing = package.details.is_continuing;
-    (right.customer, right.since_ms) = (Some(customer), right.since_ms.min(since_ms));
+    // The record that brought the address gets the right, and so takes it along if a merge is undone.
+    let record = row.details.emails.first().and_then(|email| Some(state.record_of_address(customer, email)?.id));
+    (right.customer, right.since_ms) = (right.customer.or(record).or(Some(customer)), right.since_ms.min(since_ms));
     (right.seats, right.language) = (seated.seats.clone(), right.language.or_else(|| row.language.clone()));
     rollover::secure(state, cx, right, Some(seated));
     Ok(RowOutcome::Created(customer))
