@@ -177,6 +177,9 @@ ids! {
     SeasonTicketId = "stk";
     /// A party's right to its seats in the next season.
     RightId = "rgt";
+    ExtraId = "xtr";
+    /// What donations are for.
+    FundId = "fnd";
 }
 
 impl OrderId {

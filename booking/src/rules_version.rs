@@ -146,3 +146,5 @@ pub const AUDITED_EXPORTS: u32 = 11;
 pub const CREDIT_LOOKUPS: u32 = 11;
 /// Packages and season tickets, and undoing the transfer of a ticket.
 pub const PACKAGES: u32 = 11;
+/// Orders have lines for extras, donations and gift vouchers.
+pub const ORDER_LINES: u32 = 11;

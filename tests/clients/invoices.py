@@ -206,6 +206,22 @@ def several_rates_part_paid_and_refunded(house):
     expect([0, 0], [sum(tax[name] for tax in sums) for name in ("gross", "tax")], "what is left after all refunds")
 
 
+def extras_at_another_rate(house):
+    house.settings(SELLER)
+    hold = house.hold(2, 4500, [vat(700)])
+    showtime = house.demo.staff("GET", f"/api/v1/holds/{hold}")["showtime"]
+    event = house.demo.staff("GET", f"/api/v1/showtimes/{showtime}")["event"]
+    price = {"amount": 595, "currency": "EUR"}
+    wine = house.post("/extras", {"name": "Wine", "price": price, "vat_rate": 1900, "events": [event]})
+    basket = {"holds": [hold], "extras": [{"id": wine["id"], "quantity": 3}]}
+    basket |= {"donations": [{"fund": house.post("/funds", {"name": "Roof"})["id"], "amount": 500}]}
+    order = house.post("/orders", basket | {"payment": {"method": "box_office", "kind": "cash"}})
+    invoice = house.invoice(order).has({"TaxBasisTotalAmount": "99.11", "TaxTotalAmount": "8.74"}, ["Wine"])
+    expect((10785, False), (invoice.json["total"], "Roof" in invoice.text), "an invoice without the donation")
+    house.post(f"/orders/{order['id']}/refunds", {"lines": [{"line": 0, "quantity": 1}]})
+    Document(house, house.documents(order)[-1]).has({"TaxBasisTotalAmount": "5.00", "TaxTotalAmount": "0.95"})
+
+
 def paid_and_rounded(house):
     house.settings(SELLER)
     order = house.sell(house.hold(1, 999, [vat(1900)]), tenders=[{"method": "card"}])
@@ -237,6 +253,7 @@ def hostile_text(house):
 
 with tempfile.TemporaryDirectory() as data, Demo(data) as demo:
     house = House(demo)
-    for case in (incomplete, unpaid_and_corrected, several_rates_part_paid_and_refunded, paid_and_rounded, other_currencies, hostile_text):
+    cases = (incomplete, unpaid_and_corrected, several_rates_part_paid_and_refunded, extras_at_another_rate)
+    for case in (*cases, paid_and_rounded, other_currencies, hostile_text):
         case(house)
 print("invoices and credit notes are valid Factur-X")

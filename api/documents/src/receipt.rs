@@ -2,10 +2,13 @@
 
 use booking::State;
 use booking::catalogue::prices::calculation::Charge;
+use booking::catalogue::prices::calculation::included_tax;
 use booking::catalogue::prices::places::PricedPlaces;
 use booking::catalogue::prices::reductions::Reason;
+use booking::finance::books::items::ItemKind;
 use booking::finance::money::Currency;
 use booking::selling::exchanges::Exchange;
+use booking::selling::orders::lines::OrderLine;
 use booking::selling::orders::{Order, OrderPart};
 
 use crate::showtime_view::ShowtimeView;
@@ -15,6 +18,9 @@ pub const TIER_FEES: &str = "Fees";
 pub const EXCHANGE_FEE: &str = "Exchange fee";
 /// The name of a lower price that the organization has kept in an exchange.
 pub const PRICE_DIFFERENCE: &str = "Price difference";
+
+/// The name of the VAT on an extra whose rate no ticket has.
+pub const VAT: &str = "VAT";
 
 /// The part of the discount that has one reason.
 #[derive(Debug)]
@@ -47,7 +53,7 @@ pub struct Tax {
 #[derive(Debug)]
 pub struct Receipt {
     pub currency: Currency,
-    /// The sum of the prices before discounts.
+    /// The sum of the prices before discounts, including those of order lines.
     pub subtotal: i64,
     pub discount: i64,
     /// They add up to `discount`.
@@ -85,7 +91,31 @@ impl Receipt {
         for exchange in order.exchanges() {
             receipt.add_exchange(order, views, exchange);
         }
-        receipt
+        // The receipt of an order from the gift voucher shop has always been empty.
+        if order.is_only_gift() && !order.payment.is_at_desk() {
+            receipt
+        } else {
+            receipt.with_lines(order.stored_lines())
+        }
+    }
+
+    #[must_use]
+    pub fn with_lines(mut self, lines: &[OrderLine]) -> Self {
+        for line in lines.iter().filter(|line| line.instead_of().is_none()) {
+            self.subtotal += line.total();
+            self.total += line.total();
+            if line.kind() == ItemKind::Extra && line.vat_rate > 0 {
+                let same = self.taxes.iter().find(|tax| tax.included && tax.basis_points == line.vat_rate);
+                let name: Box<str> = same.map_or(VAT, |tax| &tax.name).into();
+                self.add_tax(
+                    &name,
+                    line.vat_rate,
+                    true,
+                    included_tax(line.price, line.vat_rate) * i64::from(line.quantity),
+                );
+            }
+        }
+        self
     }
 
     pub fn for_parts<'a>(

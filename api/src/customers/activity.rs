@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use booking::catalogue::{EventState, Showtime, ShowtimeState};
 use booking::customers::activity::{UsualSeats, Visit};
+use booking::finance::books::items::ItemKind;
 use booking::ids::{CustomerId, EventId, HoldId, OrderId, ShowtimeId};
 use booking::selling::orders::{BookingReference, Order, TicketPlace};
 use booking::{State, limits};
@@ -160,8 +161,11 @@ pub(super) struct TotalsJson {
     /// The showtimes that the customer came to.
     visits: usize,
     last_visit_at: Option<Time>,
-    /// On orders of the last twelve months, less refunds.
+    /// On orders of the last twelve months, less refunds and without donations.
     spent: Vec<MoneyJson>,
+    /// Ever, less refunds; absent if nothing.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    donated: Vec<MoneyJson>,
     /// Unpaid invoices, awaited bank transfers, and money that went back twice and has not been written off.
     pub(super) unpaid: Vec<MoneyJson>,
     /// Refunds that have not reached the customer yet.
@@ -188,8 +192,13 @@ impl TotalsJson {
             visits,
             last_visit_at: last.map(|showtime| Time(showtime.details.starts_at_ms)),
             spent: sum(&|order| {
-                if now_ms < order.placed_at_ms + YEAR_MS { order.received() - order.refunded_amount() } else { 0 }
+                if now_ms < order.placed_at_ms + YEAR_MS {
+                    order.received() - order.refunded_amount() - order.kept_for(ItemKind::Donation)
+                } else {
+                    0
+                }
             }),
+            donated: sum(&|order| order.kept_for(ItemKind::Donation)),
             unpaid: sum(&|order| {
                 if order.awaits_transfer() {
                     state.still_to_pay(order)

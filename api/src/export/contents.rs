@@ -161,6 +161,20 @@ pub(super) const PARTS: &[Part] = &[
         write: sales::seat_rights,
     },
     Part {
+        name: "extras.json",
+        about: "Drinks, programmes and the like, with their prices and stock. Those sold are in the orders.",
+        kinds: &["Extra"],
+        steps: |_| 1,
+        write: sales::extras,
+    },
+    Part {
+        name: "funds.json",
+        about: "What donations can be given for. The donations are in the orders.",
+        kinds: &["Fund"],
+        steps: |_| 1,
+        write: sales::funds,
+    },
+    Part {
         name: "reservations.json",
         about: "Reservations that have not been collected.",
         kinds: &["Reservation"],

@@ -13,8 +13,10 @@ use serde_json::{Value, json};
 
 use super::output::{Output, with};
 use super::{Source, Written};
+use crate::finance::funds::FundJson;
 use crate::finance::lost_sales;
 use crate::selling::door::history::scan_json;
+use crate::selling::extras::ExtraJson;
 use crate::selling::orders::csv;
 use crate::selling::orders::view::{OrderViewer, view_in};
 use crate::selling::packages::season_tickets::Loaded;
@@ -186,6 +188,16 @@ pub(super) fn lost_sales(source: &Source, output: &mut Output, name: &str) -> Wr
 pub(super) fn renewals(source: &Source, output: &mut Output, name: &str) -> Written {
     let own = source.state.packages_of(source.organization).filter(|one| source.state.renewal(one.id).is_some());
     output.items(name, own.map(|package| renewal::summary::view(&source.state, package, source.now_ms)))
+}
+
+pub(super) fn extras(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.extras_of(source.organization);
+    output.list(name, |output| source.each(own, |_, extra| output.item(&ExtraJson::new(extra))))
+}
+
+pub(super) fn funds(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.funds_of(source.organization);
+    output.list(name, |output| source.each(own, |_, fund| output.item(&FundJson::new(fund))))
 }
 
 pub(super) fn seat_rights(source: &Source, output: &mut Output, name: &str) -> Written {

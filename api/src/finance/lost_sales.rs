@@ -65,8 +65,9 @@ pub(crate) struct LostSaleJson {
     /// Whether the buyer's codes work again once the order is restored. Otherwise they get new ones.
     keeps_codes: bool,
     /// Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`,
-    /// `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken`, or for an exchange `order_missing`,
-    /// `earlier_exchange` (decide about those first) or `exchange` (the order has other tickets, so make it again).
+    /// `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken`, `extras_taken` (raise the stock first), or for
+    /// an exchange `order_missing`, `earlier_exchange` (decide about those first) or `exchange` (the order has other
+    /// tickets, so make it again).
     obstacle: Option<&'static str>,
     can_refund: bool,
 }
@@ -115,6 +116,7 @@ const fn obstacle_name(obstacle: Obstacle) -> &'static str {
         Obstacle::EarlierExchange => "earlier_exchange",
         Obstacle::Exchange => "exchange",
         Obstacle::PlacesTaken => "places_taken",
+        Obstacle::ExtrasTaken => "extras_taken",
     }
 }
 

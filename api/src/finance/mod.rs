@@ -1,8 +1,9 @@
 //! Money: card payments and their tasks, organizations' Stripe accounts (`merchants`), bank transfers, refunds, gift
-//! vouchers, lost sales, and the books with tills, invoices and reports.
+//! vouchers, funds, lost sales, and the books with tills, invoices and reports.
 
 pub(crate) mod bank_transfers;
 pub(crate) mod books;
+pub(crate) mod funds;
 pub(crate) mod gift_vouchers;
 pub(crate) mod lost_sales;
 pub(crate) mod merchants;

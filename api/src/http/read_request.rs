@@ -181,6 +181,8 @@ from_path!(
     booking::ids::PackageId,
     booking::ids::SeasonTicketId,
     booking::ids::RightId,
+    booking::ids::ExtraId,
+    booking::ids::FundId,
     u32,
     u64,
     String

@@ -216,7 +216,7 @@ struct TaxLine {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Receipt)]
 pub(crate) struct ReceiptJson {
-    /// Prices before discounts.
+    /// Prices before discounts, including those of extras, donations and a gift voucher.
     subtotal: MoneyJson,
     discount: MoneyJson,
     /// `discount` by its reasons; absent if there is none.

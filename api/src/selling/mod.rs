@@ -1,10 +1,11 @@
 //! Selling tickets and admitting their holders: availability and the live feed, queues, holds, reservations, promo
-//! codes, orders, packages and their renewal, waitlists, tickets, wallet passes and scans. Also the widget, and orders
-//! imported from other systems.
+//! codes, orders, extras, packages and their renewal, waitlists, tickets, wallet passes and scans. Also the widget, and
+//! orders imported from other systems.
 
 pub(crate) mod availability;
 pub(crate) mod door;
 pub(crate) mod exchanges;
+pub(crate) mod extras;
 pub(crate) mod holds;
 pub(crate) mod imports;
 pub(crate) mod live;

@@ -70,6 +70,7 @@ pub use payloads::imports::{ImportOrder, ImportOrders, ImportShowtime, ImportTic
 pub use payloads::issuer::{
     AddSigningKey, Authorize, CreateClient, DeleteClient, EndGrant, RedeemCode, RefreshGrant, UpdateClient,
 };
+pub use payloads::lines::{CollectExtras, ExtraQuantity, LineQuantity, NewDonation, NewLines, SetExtra, SetFund};
 pub use payloads::mail_server::{ChangeMailServer, MailServerChange};
 pub use payloads::mailings::{SendAnnouncement, SetMessages, StopAnnouncement};
 pub use payloads::merchants::{ChangeMerchant, MerchantChange, ReportDispute, WriteOffChargeback};
@@ -364,6 +365,8 @@ pub struct PlaceHold {
     /// `None` for an ordinary sale.
     pub access: Added<Box<Access>, 9>,
     pub replaces: Added<Box<Replaced>, 11>,
+    /// In a change, `None` keeps the extras that the hold has.
+    pub extras: Added<Box<[ExtraQuantity]>, 11>,
 }
 
 /// The tickets that a hold is to replace in an exchange. It may have their hidden types and their part of a quota.
@@ -397,7 +400,7 @@ impl PlaceHold {
         match self.access.as_deref() {
             Some(Access::Staff { .. }) => 16,
             // Best seats are searched again if the pick was taken meanwhile, and a voucher may open a large block.
-            access if access.is_some() || self.best.is_some() || self.voucher.is_some() => 4,
+            access if access.is_some() || self.best.is_some() || self.voucher.is_some() || self.extras.is_some() => 4,
             _ => 1,
         }
     }

@@ -12,6 +12,7 @@ use crate::customers::importing::RowOutcome;
 use crate::finance::bank_transfers::credits::{Credit, CreditImportTotals};
 use crate::finance::books::invoices::Invoice;
 use crate::finance::books::tills::Till;
+use crate::finance::donations::Fund;
 use crate::finance::gift_vouchers::Gift;
 use crate::finance::tasks::Task;
 use crate::identity::openid::Client;
@@ -21,6 +22,7 @@ use crate::ids::{
 };
 use crate::integrations::webhooks::Webhook;
 use crate::selling::door::Scanned;
+use crate::selling::extras::Extra;
 use crate::selling::holds::Hold;
 use crate::selling::orders::Order;
 use crate::selling::packages::Package;
@@ -116,6 +118,10 @@ pub enum Reply {
     Customer(CustomerId),
     ImportedCustomers(Box<[RowOutcome]>),
     Package(Arc<Package>),
+    Extra(Arc<Extra>),
+    Fund(Arc<Fund>),
+    /// Order lines, as orders and positions.
+    Lines(Box<[(OrderId, u16)]>),
 }
 
 /// A type that a rule returns. It maps to one or more variants of [`Reply`].
@@ -173,6 +179,9 @@ reply_types! {
     Box<[JoinOutcome]>: [value] = [Joined(value)];
     CreditImportTotals: [value] = [Credits(value)];
     Arc<Package>: [value] = [Package(value)];
+    Arc<Extra>: [value] = [Extra(value)];
+    Arc<Fund>: [value] = [Fund(value)];
+    Box<[(OrderId, u16)]>: [value] = [Lines(value)];
     Arc<Venue>: [value] = [Venue(value)];
     Arc<Event>: [value] = [Event(value)];
     Arc<Showtime>: [value] = [Showtime(value)];

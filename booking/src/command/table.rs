@@ -31,6 +31,7 @@ use crate::customers::importing::RowOutcome;
 use crate::finance::bank_transfers::credits::{Credit, CreditImportTotals};
 use crate::finance::books::invoices::Invoice;
 use crate::finance::books::tills::Till;
+use crate::finance::donations::{self, Fund};
 use crate::finance::gift_vouchers::{self, Gift, gift_changes, shop, withdrawal};
 use crate::finance::tasks::{self, Task};
 use crate::finance::{bank_transfers, books, lost_sales, merchants, payments, refunds};
@@ -51,11 +52,12 @@ use crate::operations::{backups, certificates};
 use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS,
-    LOST_CHANGES, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES, NAMED_CREDIT, PACKAGES, PRICE_DEFAULTS, PROMOTER_LINKS,
-    QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS,
-    WITHDRAWALS,
+    LOST_CHANGES, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES, NAMED_CREDIT, ORDER_LINES, PACKAGES, PRICE_DEFAULTS,
+    PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES,
+    UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
+use crate::selling::extras::{self, Extra};
 use crate::selling::holds::{self, Hold};
 use crate::selling::orders::{self, Order};
 use crate::selling::packages::renewal::Answer;
@@ -1384,5 +1386,24 @@ commands! {
         since: PACKAGES, priority: InProgress, weight: 64,
         audit: entry(c.organization?, A::SubscriptionCancelled, c.season_ticket),
         lost: Repeated(T::OrderDetails),
+    }
+    200 SetExtra(Box<SetExtra>) -> Arc<Extra> {
+        rule: extras::set(state, cx, c)?,
+        since: ORDER_LINES, priority: New, weight: 16,
+        audit: entry(c.organization, A::ExtraSaved, c.id).named(&c.details.name),
+        lost: Counted(T::Programme),
+    }
+    201 SetFund(Box<SetFund>) -> Arc<Fund> {
+        rule: donations::set(state, cx, c)?,
+        since: ORDER_LINES, priority: New, weight: 1,
+        audit: entry(c.organization, A::FundSaved, c.id).named(&c.details.name),
+        lost: Counted(T::Settings),
+    }
+    /// Marks the extras that go with a ticket as handed out, or undoes that.
+    202 CollectExtras(Box<CollectExtras>) -> Box<[(OrderId, u16)]> {
+        rule: extras::collecting::collect(state, cx, actor, c)?,
+        since: ORDER_LINES, priority: InProgress, weight: 4,
+        audit: None,
+        lost: Counted(T::Scans),
     }
 }

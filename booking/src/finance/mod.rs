@@ -4,6 +4,7 @@
 //! - `payments/`, `refunds/`, `tasks`: payments, refunds, and the outbox of calls to the provider
 //! - `merchants/`: organizations' own Stripe accounts, and disputes
 //! - `bank_transfers/`: orders that await a bank transfer, and the credits that pay them
+//! - `donations`: funds, and what is given to them
 //! - `gift_vouchers/`: selling, spending and changing gift vouchers
 //! - `books/`: the ledger, tills, invoices, reports and the month end
 //! - `lost_sales/`: sales that a restored cluster has forgotten
@@ -12,6 +13,7 @@
 
 pub mod bank_transfers;
 pub mod books;
+pub mod donations;
 pub mod gift_vouchers;
 pub mod lost_sales;
 pub mod merchants;

@@ -254,8 +254,8 @@ pub(crate) fn archived_gift_orders_due(state: &State) -> impl Iterator<Item = Or
     })
 }
 
-/// The next gift voucher order to anonymize, with the time in ms at which that is due. Such an order has no showtime,
-/// so the retention period starts when the order was placed.
+/// The next order for a gift voucher or a donation to anonymize, with the time in ms at which that is due. Such an
+/// order has no showtime, so the retention period starts when the order was placed.
 fn next_gift_order(state: &State) -> Option<(u64, OrderId)> {
     let first = |retention: &Retention| {
         let (placed_at_ms, id) = state.oldest_gift_order(retention.organization)?;
@@ -326,7 +326,7 @@ fn anonymize_showtime(
         state.orders_of_showtime_within(start.1, from..=OrderId(u128::MAX)).take(limit).cloned().collect();
     let cutoff_ms = cx.now_ms.saturating_sub(retention.period_ms());
     for order in &batch {
-        let showtimes = order.parts.iter().filter_map(|part| state.showtime(part.showtime));
+        let showtimes = order.each_showtime().filter_map(|id| state.showtime(id));
         // An order for several showtimes is kept until the retention period of the last one has ended.
         if showtimes.map(|showtime| showtime.details.starts_at_ms).max().is_some_and(|last| last <= cutoff_ms) {
             editing::erase_personal_data(state, cx, Actor::Node, order, true, EraseHolders::All);

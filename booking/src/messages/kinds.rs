@@ -92,6 +92,8 @@ pub enum MessageKind {
     DisputeDecided(OrderId, RefundId),
     SeatRight(Box<RightMessage>),
     SubscriptionCancelled(OrderId, SeasonTicketId),
+    /// The receipt for a paid order that has extras or donations, but no tickets.
+    Confirmation(OrderId),
 }
 
 #[derive(Clone, Copy)]
@@ -165,6 +167,7 @@ impl MessageKind {
             Self::Resale(order) => row("resale", Buyer(*order), None, &[]),
             Self::OrderLinks(order) => row("orders", Buyer(*order), None, &[]),
             Self::BankTransfer(order, _) => row("transfer", Buyer(*order), None, &[]),
+            Self::Confirmation(order) => row("confirmation", Buyer(*order), None, &[]),
             Self::Gift(order) => row("gift_voucher", Buyer(*order), None, &[]),
             Self::Withdrawal(order, _) => row("withdrawal", Buyer(*order), None, &[]),
             Self::Invoice(order, _) | Self::InvoiceDue(order, _) => row("invoice", Buyer(*order), None, &[]),
@@ -187,9 +190,11 @@ impl MessageKind {
         }
     }
 
-    /// The message that delivers a paid order's tickets or gift voucher.
-    pub(crate) fn for_paid_order(order: &Order) -> Self {
-        if order.gift_purchase().is_some() { Self::Gift(order.id) } else { Self::Tickets(order.id) }
+    /// The messages that deliver a paid order. A gift voucher has its own, because the buyer passes it on.
+    pub(crate) fn for_paid_order(order: &Order) -> Vec<Self> {
+        let main = if order.parts.is_empty() { Self::Confirmation(order.id) } else { Self::Tickets(order.id) };
+        let gift = order.gift_line().filter(|(nth, _)| order.is_only_gift() || order.left_of_line(*nth) > 0);
+        (!order.is_only_gift()).then_some(main).into_iter().chain(gift.map(|_| Self::Gift(order.id))).collect()
     }
 
     pub fn name(&self) -> &'static str {

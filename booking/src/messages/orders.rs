@@ -23,6 +23,12 @@ pub(crate) fn notify_buyer(state: &mut State, cx: &mut Context, order: OrderId, 
     }
 }
 
+pub(crate) fn notify_paid(state: &mut State, cx: &mut Context, order: &Order) {
+    for kind in MessageKind::for_paid_order(order) {
+        notify_buyer(state, cx, order.id, kind);
+    }
+}
+
 /// Notifies the new holder of a transferred ticket.
 pub(crate) fn notify_transferred(state: &mut State, cx: &mut Context, order: OrderId, id: TicketId) {
     let ticket = state.order(order).and_then(|order| order.ticket(id));
@@ -90,14 +96,14 @@ pub(crate) fn resend_tickets(state: &mut State, cx: &mut Context, c: &SendTicket
     if order.buyer.email.trim_ascii().is_empty() {
         return Err(Conflict::NoEmailAddress.into());
     }
-    let delivery_kind = MessageKind::for_paid_order(&order);
+    let kinds = MessageKind::for_paid_order(&order);
     let is_queued = |state: &State| {
-        state.messages_of_order(c.order).any(|message| message.is_waiting() && message.kind == delivery_kind)
+        state.messages_of_order(c.order).any(|message| message.is_waiting() && kinds.contains(&message.kind))
     };
     if is_queued(state) {
         return Err(Conflict::TicketsBeingSent.into());
     }
-    notify_buyer(state, cx, c.order, delivery_kind);
+    notify_paid(state, cx, &order);
     Ok(order)
 }
 

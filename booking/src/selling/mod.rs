@@ -5,6 +5,7 @@
 //! - `holds/`, `reservations`, `orders/`: places that are kept until a deadline, kept under a name, and sold
 //! - `exchanges/`: swapping tickets for others within an order
 //! - `packages/`: showtimes that are sold together, and the season tickets for them
+//! - `extras/`: drinks, programmes and parking that go with tickets
 //! - `promo_codes/`: codes that lower prices or unlock places; the API and the types call them vouchers
 //! - `queues/`, `waitlist/`: the waiting room of a busy on-sale; people who wait for returned seats
 //! - `door/`, `wallets`: scans and ticket transfers; passes in Apple Wallet and Google Wallet
@@ -15,11 +16,14 @@
 //! - `orders` → `finance`: an order begins its payment before the reply, takes its payer's data when it is erased, and
 //!   its credit to another customer.
 //! - `exchanges` → `finance`: an exchange refunds, sells and posts in a fixed order within one command.
+//! - `extras` → `finance`: an extra that cannot follow its tickets is refunded.
+//! - `packages` → `finance`: a continuing subscription is renewed on invoice.
 //! - `holds` → `finance`: holds and unpaid orders expire together, earliest first.
 
 pub mod best_available;
 pub mod door;
 pub mod exchanges;
+pub mod extras;
 pub mod holds;
 pub mod imports;
 pub mod inventory;

@@ -16,6 +16,7 @@ use crate::ids::{CustomerId, HoldId, OrganizationId, ShowtimeId};
 use crate::messages::showtime::{ScheduleChange, schedule_change};
 use crate::messages::{self, MessageKind};
 use crate::selling::holds::{self, Hold, HoldState};
+use crate::selling::orders::new_lines::Seller;
 use crate::selling::orders::{Buyer, OrderPart, Quote, Waiver, placing};
 use crate::selling::promo_codes::redemption;
 use crate::state::{Context, State};
@@ -148,6 +149,7 @@ impl Reserve {
 fn deadline_ms(state: &State, c: &Reserve, hold: &Hold, now_ms: u64) -> Result<u64, Rejection> {
     hold.check_usable_for(None)?;
     hold.check_single()?;
+    hold.check_without_extras()?;
     let showtime = state.showtime(hold.showtime).ok_or(Rejection::NotFound(Resource::Showtime))?;
     if showtime.details.state == ShowtimeState::Cancelled {
         return Err(Rejection::NotOnSale { from_ms: None });
@@ -362,7 +364,8 @@ impl State {
     pub fn quote_reservation(&self, c: &Reserve, now_ms: u64) -> Result<Quote, Rejection> {
         let Checked { holds, mut parts, waiver, .. } = check(self, c, now_ms)?;
         redemption::for_order(self, None, c.organization, &holds, now_ms, &mut parts)?;
-        let quote = Quote::new(self, holds.first().ok_or(Rejection::NotFound(Resource::Hold))?, parts.into(), None)?;
+        let seller = Seller::of(holds.first().ok_or(Rejection::NotFound(Resource::Hold))?);
+        let quote = Quote::new(self, seller, parts.into(), None)?;
         Ok(Quote { waiver: waiver.or(quote.waiver), ..quote })
     }
 

@@ -34,7 +34,7 @@ use crate::selling::waitlist::Waitlists;
 use crate::selling::waitlist::allocation::{self, FreedPlaces};
 use crate::selling::waitlist::extra_dates::ExtraDates;
 use crate::selling::wallets::{self, Wallets};
-use crate::selling::{imports, inventory, packages, promo_codes, reservations, widget};
+use crate::selling::{extras, imports, inventory, packages, promo_codes, reservations, widget};
 use crate::store::digest::Digest;
 use crate::store::legacy::records::{self as legacy, DigestOffset, SideTables};
 use crate::store::record::RecordKey;
@@ -122,6 +122,8 @@ pub struct State {
     pub(crate) orders: orders::Orders,
     pub(crate) packages: packages::Packages,
     pub(crate) renewals: packages::renewal::Renewals,
+    pub(crate) extras: extras::Extras,
+    pub(crate) funds: crate::finance::donations::Funds,
     pub(crate) customers: customers::Customers,
     pub(crate) vouchers: promo_codes::Vouchers,
     pub(crate) imports: imports::Imports,
@@ -231,6 +233,7 @@ impl State {
         allocation::run_scheduled(self, cx);
         resale::settle(self, cx);
         lost_sales::block_vacated(self, cx);
+        extras::following::follow_orders(self, cx);
         order_postings::post_changes(self, cx, request.actor, &request.command);
     }
 

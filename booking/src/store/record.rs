@@ -15,9 +15,9 @@ use crate::finance::gift_vouchers::{self, shop};
 use crate::finance::{bank_transfers, books, lost_sales, merchants, tasks};
 use crate::identity::{accounts, api_keys, audit, openid, organizations, privacy};
 use crate::ids::{
-    BlockId, ChangeEventId, ClientId, CreditId, CustomerId, EntryId, EventId, GiftId, GrantId, HoldId, ImageId, KeyId,
-    LinkId, MailingId, MessageId, OrderId, OrganizationId, PackageId, PlanId, RightId, SeasonTicketId, SessionId,
-    ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId, WebhookId,
+    BlockId, ChangeEventId, ClientId, CreditId, CustomerId, EntryId, EventId, ExtraId, FundId, GiftId, GrantId, HoldId,
+    ImageId, KeyId, LinkId, MailingId, MessageId, OrderId, OrganizationId, PackageId, PlanId, RightId, SeasonTicketId,
+    SessionId, ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId, WebhookId,
 };
 use crate::integrations::{change_feed, webhooks};
 use crate::messages::{self, contacts, mailings, sale_alerts};
@@ -313,4 +313,6 @@ records! {
     SeasonTicket(id: SeasonTicketId) => packages: packages::SeasonTicket,
     Renewal(id: PackageId) => renewals: packages::renewal::Renewal,
     SeatRight(id: RightId) => renewals: packages::renewal::SeatRight,
+    Extra(id: ExtraId) => extras: crate::selling::extras::Extra,
+    Fund(id: FundId) => funds: crate::finance::donations::Fund,
 }

@@ -63,6 +63,8 @@ fn refund_tickets(fixture: &mut Fixture, nth: u128, tickets: &[TicketPlace]) {
         keeps_fees: false,
         reason: "".into(),
         gift: Added(None),
+        lines: Added(None),
+        donate_to: Added(None),
     };
     fixture.must(Command::RefundOrder(refund.into()));
     assert_eq!(invariants::check(&fixture.state), Vec::<String>::new());

@@ -230,6 +230,7 @@ pub(crate) fn empty_hold(id: u128, showtime: ShowtimeId, plan: PlanId) -> PlaceH
         voucher: None,
         access: Added(None),
         replaces: Added(None),
+        extras: Added(None),
     }
 }
 
@@ -375,6 +376,7 @@ pub(crate) fn plain_order(id: OrderId, holds: Vec<HoldId>, buyer: Buyer, pay: Pa
         waiver: Added(None),
         customer: Added(None),
         consent: Added(None),
+        lines: Added(None),
     }
 }
 

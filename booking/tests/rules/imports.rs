@@ -180,6 +180,8 @@ fn old_code_admits_one_person_until_transfer_or_refund() {
         keeps_fees: false,
         reason,
         gift: Added(None),
+        lines: Added(None),
+        donate_to: Added(None),
     })));
     assert_eq!(scan(&mut fixture, 3), Verdict::Void);
     let refund = fixture.state.order(order).unwrap().refunds[0].clone();

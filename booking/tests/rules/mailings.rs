@@ -78,6 +78,8 @@ fn refund(fixture: &mut Fixture, order: u128) {
         keeps_fees: false,
         reason: "".into(),
         gift: Added(None),
+        lines: Added(None),
+        donate_to: Added(None),
     })));
 }
 

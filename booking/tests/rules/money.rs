@@ -109,6 +109,7 @@ fn maximum_amounts_do_not_overflow() {
             waiver: booking::Added(None),
             customer: booking::Added(None),
             consent: booking::Added(None),
+            lines: booking::Added(None),
         }
     };
     let rejected = fixture.apply(Command::PlaceOrder(Box::new(order(hold_ids))), None);

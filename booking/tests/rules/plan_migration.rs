@@ -111,6 +111,7 @@ fn hold(n: u128, seats: Vec<u32>, areas: &[AreaQuantity], voucher: Option<&str>)
         voucher: voucher.map(Into::into),
         access: Added(None),
         replaces: Added(None),
+        extras: Added(None),
     })
 }
 

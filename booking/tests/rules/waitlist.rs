@@ -80,6 +80,8 @@ pub(crate) fn refund_seats(fixture: &mut Fixture, seats: &[u128]) {
             keeps_fees: false,
             reason: "".into(),
             gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
         })));
         assert_eq!(invariants::check(&fixture.state), Vec::<String>::new());
     }

@@ -133,6 +133,8 @@ fn request_is_encoded_in_the_newest_form_that_the_rules_version_allows() {
         keeps_fees: false,
         reason: "".into(),
         gift: Added(Some(NewGift { id: GiftId(1), code: "G".into() })),
+        lines: Added(None),
+        donate_to: Added(None),
     };
     let request = Request::from_node(refund).untyped();
     let under = |rules| encode_request_under(&request, || rules);

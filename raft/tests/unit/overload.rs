@@ -76,6 +76,8 @@ fn scans_cancellations_and_refunds_are_admitted_when_new_requests_are_not() {
         keeps_fees: false,
         reason: "".into(),
         gift: Added(None),
+        lines: Added(None),
+        donate_to: Added(None),
     }));
     let new_request = Command::DeleteVenue(DeleteVenue { id: VenueId(1), organization: OrganizationId(1) });
     let (_clock, admission) = setup(100);

@@ -47,6 +47,7 @@ fn base_fixture() -> &'static Fixture {
                 waiver: Added(None),
                 customer: Added(None),
                 consent: Added(None),
+                lines: Added(None),
             };
             fixture.must(Command::PlaceOrder(Box::new(order)));
         }
@@ -59,7 +60,17 @@ fn base_fixture() -> &'static Fixture {
         }
         let (id, order, organization, reason) = (RefundId(1), OrderId(3), Some(SHOP), "ill".into());
         let tickets = Vec::new();
-        let refund = RefundOrder { id, order, organization, tickets, keeps_fees: false, reason, gift: Added(None) };
+        let refund = RefundOrder {
+            id,
+            order,
+            organization,
+            tickets,
+            keeps_fees: false,
+            reason,
+            gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
+        };
         fixture.must(Command::RefundOrder(Box::new(refund)));
         fixture
     })

@@ -45,15 +45,41 @@ async fn submit(workload: &Workload, rng: &mut Rng, command: Command) -> Option<
 fn hold(id: HoldId, seat: u32) -> Command {
     let (showtime, plan, seats) = (ShowtimeId(id.0), PlanId(ID), vec![seat]);
     let (best, areas, types, voucher, access) = Default::default();
-    PlaceHold { id, showtime, plan, seats, best, areas, types, voucher, access, replaces: Added(None) }.into_command()
+    PlaceHold {
+        id,
+        showtime,
+        plan,
+        seats,
+        best,
+        areas,
+        types,
+        voucher,
+        access,
+        replaces: Added(None),
+        extras: Added(None),
+    }
+    .into_command()
 }
 
 fn sell(id: OrderId, hold: HoldId) -> Command {
     let (organization, holds, pay) = (Some(MUSEUM), vec![hold], Pay::Cash);
     let buyer = Buyer { name: "Ada".into(), phone: Some("+4930123456".into()), ..Buyer::default() };
     let (voucher, answers, beyond_limit, waiver, customer, consent) = Default::default();
-    PlaceOrder { id, organization, holds, buyer, pay, voucher, answers, beyond_limit, waiver, customer, consent }
-        .into_command()
+    PlaceOrder {
+        id,
+        organization,
+        holds,
+        buyer,
+        pay,
+        voucher,
+        answers,
+        beyond_limit,
+        waiver,
+        customer,
+        consent,
+        lines: Added(None),
+    }
+    .into_command()
 }
 
 fn write_note(order: OrderId, text: u32) -> Command {

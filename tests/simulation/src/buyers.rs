@@ -254,6 +254,7 @@ impl Client {
             voucher,
             access: Added(None),
             replaces: Added(None),
+            extras: Added(None),
         }
     }
 
@@ -283,6 +284,7 @@ impl Client {
             waiver: Added(None),
             customer: Added(None),
             consent: Added(None),
+            lines: Added(None),
         }))
     }
 
@@ -301,6 +303,8 @@ impl Client {
             keeps_fees,
             reason,
             gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
         }))
     }
 

@@ -161,6 +161,7 @@ impl Cashier {
             voucher: None,
             access: Added(None),
             replaces: Added(None),
+            extras: Added(None),
         };
         self.submit(Command::PlaceHold(hold)).await?;
         let (holds, id, organization) = (vec![id], OrderId(self.id()), pay.is_at_desk().then_some(SHOP));
@@ -204,6 +205,8 @@ impl Cashier {
             keeps_fees: false,
             reason: "ill".into(),
             gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
         };
         self.submit(Command::RefundOrder(refund.into())).await?;
         let (gift, tendering) = (self.new_gift(), tendering_with(&[(Method::Cash, None, "")]));

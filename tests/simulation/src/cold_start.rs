@@ -215,6 +215,7 @@ impl Script {
             voucher: None,
             access,
             replaces: Added(None),
+            extras: Added(None),
         };
         self.propose(Command::PlaceHold(hold)).await
     }

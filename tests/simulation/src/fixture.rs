@@ -217,5 +217,6 @@ pub(crate) fn plain_order(id: OrderId, holds: Vec<HoldId>, buyer: Buyer, pay: Pa
         waiver: Added(None),
         customer: Added(None),
         consent: Added(None),
+        lines: Added(None),
     }
 }

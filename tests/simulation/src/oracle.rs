@@ -253,6 +253,9 @@ impl Oracle {
                 | Reply::Customer(_)
                 | Reply::ImportedCustomers(_)
                 | Reply::Package(_)
+                | Reply::Extra(_)
+                | Reply::Fund(_)
+                | Reply::Lines(_)
                 | Reply::Credit(_),
             )
             | Err(_) => {}

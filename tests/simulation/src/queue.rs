@@ -110,6 +110,7 @@ impl QueueClient {
             voucher: None,
             access: Added(None),
             replaces: Added(None),
+            extras: Added(None),
         };
         let entrance = QueuePosition { serial, line: Line::Public, position };
         match self.submit(Command::PlaceHold(hold.with_access(Access::Queue(entrance)))).await?.outcome {

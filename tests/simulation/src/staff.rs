@@ -149,6 +149,7 @@ impl StaffClient {
             voucher,
             access,
             replaces: Added(None),
+            extras: Added(None),
         };
         self.submit(Command::PlaceHold(hold)).await?.outcome.ok()?;
         let online = Pay::Online { id: PaymentId(id), return_url: None, token: None };

@@ -89,6 +89,7 @@ impl SubscriberClient {
             voucher: None,
             access: Added(None),
             replaces: Added(None),
+            extras: Added(None),
         }
     }
 
@@ -138,6 +139,8 @@ impl SubscriberClient {
             keeps_fees: false,
             reason: "moved away".into(),
             gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
         };
         self.submit(Command::RefundOrder(refund.into())).await
     }

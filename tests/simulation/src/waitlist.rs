@@ -134,6 +134,7 @@ impl WaitlistClient {
             waiver: booking::Added(None),
             customer: booking::Added(None),
             consent: booking::Added(None),
+            lines: booking::Added(None),
         };
         self.submit(Command::PlaceOrder(Box::new(order))).await?.outcome.ok()?;
         self.workload.machines.trace.count("offers taken");

@@ -6,6 +6,7 @@
 //! - `exchanges`: exchanges, resale, and the choice after a cancellation
 //! - `holders`: transferred tickets
 //! - `money`: bank transfers, gift vouchers and invoices
+//! - `lines`: extras and donations
 //! - `credit`: what is left on gift vouchers
 //! - `order_list`: the tickets and credit that somebody has asked for
 //! - `withdrawal`: withdrawing from the purchase of a gift voucher
@@ -26,6 +27,7 @@ pub(crate) mod examples;
 mod exchanges;
 mod frame;
 mod holders;
+mod lines;
 pub(crate) mod mailings;
 mod money;
 mod order_list;
@@ -211,6 +213,7 @@ impl EmailContent {
             MessageKind::Exchanged(_, nth) => order(&|o| o.exchanged(message, *nth)),
             MessageKind::ExchangeFailed(_) => order(&|o| o.exchange_failed()),
             MessageKind::Resale(_) => order(&|o| o.returned_for_resale()),
+            MessageKind::Confirmation(_) => order(&|o| Some(o.confirmation(message))),
             MessageKind::Gift(_) => order(&|o| o.gift()),
             MessageKind::Withdrawal(_, kind) => order(&|o| o.withdrawal(*kind, to)),
             MessageKind::Invoice(_, sequence) => order(&|o| o.invoice(*sequence, false)),

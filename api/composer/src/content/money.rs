@@ -20,9 +20,9 @@ use crate::refund_amounts::written_at_ms;
 use crate::{BankTransfer, Links};
 
 impl OrderContext<'_> {
-    /// The title of the order's first event, or "Gift voucher" if the order has no showtime.
+    /// The title of the order's first event, or else the name of its first line.
     fn order_title(&self) -> String {
-        self.showtimes.first().map_or_else(|| self.texts.gift_voucher.title.to_owned(), |view| self.title(view))
+        self.showtimes.first().map_or_else(|| self.lines_title(), |view| self.title(view))
     }
 
     /// Formats a date in the time zone of the order's first showtime.
@@ -46,7 +46,7 @@ impl OrderContext<'_> {
         if self.links == Links::Shown { code } else { "…" }
     }
 
-    fn base_content(&self, email: EmailText, values: &[(&str, &str)]) -> EmailContent {
+    pub(super) fn base_content(&self, email: EmailText, values: &[(&str, &str)]) -> EmailContent {
         let what = self.order_title();
         let values = [values, &[("what", &what)]].concat();
         EmailContent {
@@ -151,8 +151,10 @@ impl OrderContext<'_> {
     }
 
     pub(super) fn gift(&self) -> Option<EmailContent> {
-        let ordered = self.order.gift_purchase().filter(|_| self.order.state == OrderState::Paid)?;
-        let (gift, amount) = (self.state.gift(ordered.gift.id)?, self.format_money(self.order.total.amount));
+        let (nth, value) = self.order.gift_line()?;
+        let ordered =
+            self.order.gift_purchase().filter(|_| self.order.was_paid() && self.order.left_of_line(nth) > 0)?;
+        let (gift, amount) = (self.state.gift(ordered.gift.id)?, self.format_money(value));
         let code = format!("{}: {}", self.texts.gift_voucher.code, self.code(&gift.code));
         let lines = std::iter::once(code).chain(ordered.message.lines().map(str::to_owned)).collect();
         let card = Card {
@@ -163,14 +165,17 @@ impl OrderContext<'_> {
         };
         let mut content = self.base_content(self.texts.gift_voucher.purchased, &[("amount", &amount)]);
         content.before.extend(self.order.was_restored().then(|| self.texts.gift_voucher.restored.to_owned()));
-        Some(EmailContent { cards: vec![card, self.withdrawal_card()], ..content })
+        let withdrawal = self.order.withdrawal_ends_at_ms().map(|_| self.withdrawal_card());
+        Some(EmailContent { cards: [card].into_iter().chain(withdrawal).collect(), ..content })
     }
 
     pub(super) fn repaid(&self, message: &Message, id: RefundId, amounts: RefundAmounts) -> Option<EmailContent> {
         let refund = self.order.refunds.iter().find(|refund| refund.id == id)?;
         let texts = &self.texts.refund;
-        let text = if self.order.gift_purchase().is_some() {
+        let text = if self.order.is_only_gift() {
             texts.gift_voucher_cancelled
+        } else if refund.tickets.is_empty() && refund.lines.is_some() {
+            self.texts.lines.only_cancelled
         } else if *refund.cause == Some(RefundCause::Resale) {
             self.texts.exchange.resold
         } else if refund.tickets.len() == 1 {
@@ -183,7 +188,9 @@ impl OrderContext<'_> {
         let is_refunded = |ticket: &Ticket| refund.tickets.contains(&ticket.id);
         let balances = self.refund_balance_cards(message, id);
         let is_credit = amounts.in_money == 0 && self.order.refund_parts(id).count() == 1 && self.is_new_credit(id);
-        let subject = if amounts.returns_nothing() {
+        let subject = if self.order.donation_of(refund).is_some() {
+            self.texts.lines.donation_subject
+        } else if amounts.returns_nothing() {
             texts.cancellation_subject
         } else if is_credit {
             texts.credit_subject
@@ -199,7 +206,8 @@ impl OrderContext<'_> {
             content.subject = fill(subject, &[("what", &content.banner.title)]);
         }
         content.before.extend(self.money_back(message, id));
-        let cards = balances.into_iter().chain(self.cards(is_refunded)).collect();
+        let cards =
+            balances.into_iter().chain(self.cards(is_refunded)).chain(self.refunded_line_cards(refund)).collect();
         Some(EmailContent { cards, skips_template: true, ..content })
     }
 

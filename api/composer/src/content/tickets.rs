@@ -5,8 +5,11 @@ use std::sync::Arc;
 use booking::catalogue::prices::reductions::Reason;
 use booking::catalogue::prices::terms::CapReason;
 use booking::messages::Message;
+use booking::selling::orders::lines;
 use booking::selling::orders::{Order, Ticket};
+use documents::receipt;
 use documents::receipt::{EXCHANGE_FEE, PRICE_DIFFERENCE, Receipt, TIER_FEES};
+use documents::spreadsheet::Locale;
 use documents::ticket::Printable;
 use translations::fill;
 
@@ -46,7 +49,11 @@ pub(super) fn is_buyers(ticket: &Ticket) -> bool {
 
 impl OrderContext<'_> {
     pub(super) fn tickets(&self, message: &Message) -> Option<EmailContent> {
-        self.selected_tickets(message, |_| true).map(|content| self.with_season_tickets(content))
+        self.selected_tickets(message, |_| true).map(|content| {
+            let mut content = self.with_season_tickets(content);
+            content.cards.extend(self.extra_cards());
+            content
+        })
     }
 
     /// The selected tickets that are valid, with the receipt of the whole order.
@@ -135,8 +142,9 @@ impl OrderContext<'_> {
     pub(super) fn totals(&self) -> Vec<(String, String)> {
         let (receipt, texts) = (Receipt::for_order(&self.order, &self.showtimes), &self.texts.receipt);
         let mut rows = self.ticket_rows();
-        if rows.iter().map(|(_, amount)| amount).sum::<i64>() != receipt.subtotal {
-            rows = vec![(texts.subtotal.to_owned(), receipt.subtotal)];
+        let for_tickets = receipt.subtotal - lines::total(self.order.stored_lines());
+        if rows.iter().map(|(_, amount)| amount).sum::<i64>() != for_tickets {
+            rows = vec![(texts.subtotal.to_owned(), for_tickets)];
         }
         let mut totals: Vec<_> = rows.into_iter().map(|(name, amount)| (name, self.format_money(amount))).collect();
         for reduction in &receipt.reductions {
@@ -161,6 +169,7 @@ impl OrderContext<'_> {
         }
         let added_taxes = receipt.taxes.iter().filter(|tax| !tax.included);
         totals.extend(added_taxes.map(|tax| (tax.name.to_string(), self.format_money(tax.amount))));
+        totals.extend(self.line_rows().into_iter().map(|(name, amount)| (name, self.format_money(amount))));
         totals.push((texts.total.to_owned(), self.format_money(receipt.total)));
         totals
     }
@@ -193,15 +202,25 @@ impl OrderContext<'_> {
     }
 
     /// The receipt still has the tickets that were refunded, so this says what has gone back for them.
-    fn refunded_row(&self, message: &Message) -> Vec<(String, String)> {
+    pub(super) fn refunded_row(&self, message: &Message) -> Vec<(String, String)> {
         let refunds = self.order.refunds.iter().filter(|refund| refund.requested_at_ms <= written_at_ms(message));
-        let sum: i64 = refunds.filter(|one| !one.tickets.is_empty()).map(|one| self.order.refund_total(one.id)).sum();
+        let sum: i64 = refunds
+            .filter(|one| !one.tickets.is_empty() || one.lines.is_some())
+            .map(|one| self.order.refund_total(one.id))
+            .sum();
         Vec::from_iter((sum > 0).then(|| (self.texts.receipt.refunded.to_owned(), self.format_money(sum))))
     }
 
     pub(super) fn included_taxes(&self) -> Vec<(String, String)> {
         let taxes = Receipt::for_order(&self.order, &self.showtimes).taxes.into_iter().filter(|tax| tax.included);
         let label = |name: &str| fill(self.texts.receipt.included_tax, &[("name", name)]);
-        taxes.map(|tax| (label(&tax.name), self.format_money(tax.amount))).collect()
+        let has_extras = self.order.extras().next().is_some();
+        // Extras may have another rate than the tickets.
+        let name = |tax: &receipt::Tax| {
+            let name = if *tax.name == *receipt::VAT && has_extras { self.texts.lines.vat } else { &tax.name };
+            let rate = Locale::for_language(Some(self.texts.language)).rate(tax.basis_points);
+            if has_extras { format!("{name} {rate}") } else { name.to_owned() }
+        };
+        taxes.map(|tax| (label(&name(&tax)), self.format_money(tax.amount))).collect()
     }
 }

@@ -1,6 +1,7 @@
 //! The e-mails about withdrawing from the purchase of a gift voucher.
 
 use booking::finance::gift_vouchers::withdrawal::WithdrawalMessage;
+use booking::finance::money::Money;
 use booking::selling::orders::Order;
 use translations::fill;
 
@@ -35,8 +36,9 @@ impl OrderContext<'_> {
 
     fn contract_card(&self, order: &Order) -> Card {
         let texts = &self.texts.withdrawal;
+        let value = Money { amount: order.gift_line().map_or(0, |(_, value)| value), ..order.total };
         Card {
-            title: format!("{} · {}", self.texts.gift_voucher.title, self.formatter.format_money(order.total)),
+            title: format!("{} · {}", self.texts.gift_voucher.title, self.formatter.format_money(value)),
             lines: vec![
                 fill(texts.reference, &[("reference", &order.booking_reference().to_string())]),
                 fill(texts.ordered, &[("time", &self.format_local_time(order.placed_at_ms))]),

@@ -21,7 +21,7 @@ use crate::spreadsheet::Locale;
 use crate::{labels, time};
 
 /// The name of each account in the settings, with its number in SKR03 and in SKR04.
-pub const ACCOUNTS: [(&str, u32, u32); 25] = [
+pub const ACCOUNTS: [(&str, u32, u32); 26] = [
     ("revenue_19", 8400, 4400),
     ("revenue_7", 8300, 4300),
     ("revenue_0", 8100, 4100),
@@ -47,6 +47,7 @@ pub const ACCOUNTS: [(&str, u32, u32); 25] = [
     ("differences", 4900, 6300),
     ("provider_fees", 4970, 6855),
     ("chargebacks", 2400, 6930),
+    ("donations", 2709, 4839),
 ];
 
 const COLUMNS_LEN: usize = 125;
@@ -100,7 +101,8 @@ fn write_line(out: &mut impl Write, line: &str) -> io::Result<()> {
 /// The accounts and amounts that a line is booked to.
 fn parts(line: &EntryLine<'_>) -> Vec<(&'static str, i64)> {
     let name = match line.account {
-        Account::Tickets | Account::Fees => "revenue_other",
+        Account::Tickets | Account::Fees | Account::Extras => "revenue_other",
+        Account::Donations => "donations",
         Account::Method(Method::Gift) => "gifts",
         Account::Method(Method::Invoice) => "receivables",
         Account::Method(method) => labels::method_name(method),

@@ -129,6 +129,8 @@ impl<'a> Journal<'a> {
             Account::Method(method) => labels::method_label(method, self.locale),
             Account::Tickets => texts.tickets,
             Account::Fees => texts.fees,
+            Account::Extras => texts.extras,
+            Account::Donations => texts.donations,
             Account::Levies => self.locale.texts.month.levies,
             Account::Imported => self.locale.texts.month.imported,
             Account::Rounding => texts.cash_rounding,
@@ -157,13 +159,15 @@ impl<'a> Journal<'a> {
         let correction = posting.correction.as_ref();
         let booking_reference = order.map(|order| order.booking_reference().to_string());
         let row = |line: EntryLine<'_>| {
-            let part = line.item.and_then(|item| order?.parts.get(usize::from(item.part)));
-            let performance = part.and_then(|part| self.performance(closed, part.showtime));
+            let performance = line.item.and_then(|item| self.performance(closed, item.showtime(order?)?));
+            let name = line.item.and_then(|item| Some(&item.order_line(order?)?.name));
             let description = match (line.tender, &performance) {
                 // Show a gift voucher's id, never its code, which is as good as money.
                 (Some(tender), _) => tender.gift.map_or_else(|| tender.reference.to_string(), |gift| gift.to_string()),
-                (None, Some((title, starts))) => format!("{title}, {starts}"),
-                (None, None) => String::new(),
+                (None, Some((title, starts))) => {
+                    format!("{title}, {starts}{}", name.map(|name| format!(": {name}")).unwrap_or_default())
+                }
+                (None, None) => name.map(ToString::to_string).unwrap_or_default(),
             };
             vec![
                 Cell::DateTime(at.clone()),

@@ -61,9 +61,12 @@ fn summary_rows(figures: &MonthFigures, zone: &str, locale: Locale) -> Vec<(Stri
         add(name, &[(month.opening, balance.opening), (month.added, balance.added)]);
         add(name, &[(month.released, -balance.released), (month.closing, balance.closing())]);
     }
-    for (name, sums) in
-        [(texts.tickets, &figures.tickets), (texts.fees, &figures.fees), (month.taxed_gifts, &figures.taxed_gifts)]
-    {
+    for (name, sums) in [
+        (texts.tickets, &*figures.tickets),
+        (texts.fees, &figures.fees),
+        (texts.extras, figures.extras()),
+        (month.taxed_gifts, &figures.taxed_gifts),
+    ] {
         for sum in sums {
             let amounts = [(texts.net, sum.gross - sum.tax), (texts.tax, sum.tax), (month.gross, sum.gross)];
             add(&format!("{name} {}", locale.rate(sum.rate)), &amounts);
@@ -90,6 +93,7 @@ fn summary_rows(figures: &MonthFigures, zone: &str, locale: Locale) -> Vec<(Stri
     }
     let details = figures.details.unwrap_or_default();
     for (heading, amount) in [
+        (texts.donations, figures.donations.unwrap_or(0)),
         (month.levies, details.levies),
         (month.imported, details.imported),
         (month.unconfirmed, details.unconfirmed),

@@ -250,6 +250,7 @@ impl ExampleBuilder<'_> {
             voucher: None,
             access: Added(None),
             replaces: Added(None),
+            extras: Added(None),
         };
         let order = PlaceOrder {
             id: self.app.mint(OrderId::mint),
@@ -264,6 +265,7 @@ impl ExampleBuilder<'_> {
             waiver: Added(None),
             customer: Added(None),
             consent: Added(None),
+            lines: Added(None),
         };
         ExampleSale { hold, order }
     }

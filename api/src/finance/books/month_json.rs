@@ -215,15 +215,20 @@ struct MonthProvider {
 struct MonthSection {
     #[schema(value_type = String)]
     currency: Currency,
-    /// Money received minus money paid back or charged back, with tax.
+    /// Money received minus money paid back or charged back, with tax and without donations.
     takings: i64,
-    /// Without tax: tickets for the performances that have begun, and fees.
+    /// Without tax: tickets and extras for the performances that have begun, and fees.
     earned: i64,
     tax: i64,
     methods: Vec<FlowJson>,
     /// Sales minus refunds, by tax rate.
     tickets: Vec<TaxJson>,
     fees: Vec<TaxJson>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    extras: Vec<TaxJson>,
+    /// Less those refunded; absent if there were none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    donations: Option<i64>,
     /// Gift vouchers that are taxed when sold: those sold minus those spent.
     taxed_gift_vouchers: Vec<TaxJson>,
     /// Without tax.
@@ -270,6 +275,8 @@ impl MonthSection {
             methods: figures.flows.iter().map(Into::into).collect(),
             tickets: taxes(&figures.tickets),
             fees: taxes(&figures.fees),
+            extras: taxes(figures.extras()),
+            donations: *figures.donations,
             taxed_gift_vouchers: taxes(&figures.taxed_gifts),
             deferred_revenue: figures.deferred.into(),
             gift_vouchers: figures.gifts.into(),

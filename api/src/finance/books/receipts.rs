@@ -20,6 +20,7 @@ use crate::http::read_request::{Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::places::{self, ReductionJson};
 use crate::json::time::Time;
+use crate::selling::orders::lines::kind_name;
 
 /// How many characters of a gift voucher's code are shown at most.
 const CODE_CHARS_SHOWN: usize = 4;
@@ -50,7 +51,7 @@ struct SellerJson<'a> {
 struct LineJson<'a> {
     /// The event's title.
     title: &'a str,
-    /// The names of the tier and the ticket type; empty for fees per order.
+    /// The names of the tier and the ticket type, or of an extra; empty for fees per order.
     kind: &'a str,
     fee: bool,
     starts_at: Time,
@@ -67,6 +68,16 @@ impl<'a> From<&'a InvoiceLine> for LineJson<'a> {
         let starts_at = Time(line.starts_at_ms);
         Self { title: &line.title, kind: &line.kind, fee, starts_at, zone: &line.zone, quantity, gross, rate }
     }
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = DeskReceiptOtherLine)]
+struct OtherLineJson<'a> {
+    /// `donation` or `gift_voucher`.
+    kind: &'static str,
+    /// Of the fund.
+    name: &'a str,
+    gross: i64,
 }
 
 /// An amount that was received, or paid out if it is negative.
@@ -113,8 +124,11 @@ struct ReceiptJson<'a> {
     clerk: Option<&'a str>,
     #[schema(value_type = String)]
     currency: Currency,
-    /// Tickets and fees. Receipts for gift vouchers and invoice payments have none.
+    /// Tickets, fees and extras. Receipts for gift vouchers alone and for invoice payments have none.
     lines: Vec<LineJson<'a>>,
+    /// They are in `total`, but not in `taxes`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    other_lines: Vec<OtherLineJson<'a>>,
     /// What has already been taken off the lines of the tickets that were sold, and why.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     reductions: Vec<ReductionJson>,
@@ -170,6 +184,11 @@ fn receipt_json<'a>(state: &'a State, receipt: &'a Receipt) -> ReceiptJson<'a> {
             .or_else(|| state.actor_name(receipt.by).filter(|_| is_by_staff)),
         currency: receipt.currency,
         lines: receipt.lines.iter().map(Into::into).collect(),
+        other_lines: receipt
+            .others
+            .iter()
+            .map(|one| OtherLineJson { kind: kind_name(one.kind), name: &one.name, gross: one.amount })
+            .collect(),
         reductions,
         fees_waived,
         total: receipt.total(),

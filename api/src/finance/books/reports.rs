@@ -117,6 +117,12 @@ pub(super) struct FiguresJson {
     /// Gift vouchers that are taxed when sold: those sold minus those spent. Only with `by=tax`, where `tax` and `net`
     /// include them.
     pub(super) taxed_gift_vouchers: i64,
+    /// The extras in `takings`; absent if 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) extras: Option<i64>,
+    /// Less those refunded; absent if 0. They are in no other figure.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) donations: Option<i64>,
 }
 
 impl From<Figures> for FiguresJson {
@@ -135,6 +141,8 @@ impl From<Figures> for FiguresJson {
             discounts,
             tax,
             gifts: taxed_gift_vouchers,
+            extras,
+            donations,
         } = figures;
         let takings = figures.takings();
         let net = takings + taxed_gift_vouchers - tax;
@@ -154,6 +162,8 @@ impl From<Figures> for FiguresJson {
             tax,
             net,
             taxed_gift_vouchers,
+            extras: (extras != 0).then_some(extras),
+            donations: (donations != 0).then_some(donations),
         }
     }
 }

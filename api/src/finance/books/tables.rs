@@ -68,6 +68,8 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
     let has_gifts = report.sections.iter().flat_map(|s| &s.rows).any(|row| row.figures.taxed_gift_vouchers != 0);
     let has_exchanges = report.sections.iter().any(|s| s.total.exchanged_in + s.total.exchanged_out > 0);
     let exchange_columns = if has_exchanges { 3 } else { 0 };
+    let figures = || report.sections.iter().flat_map(|section| &section.rows).map(|row| &row.figures);
+    let line_columns = if figures().any(|sums| sums.extras.or(sums.donations).is_some()) { 2 } else { 0 };
     // Payments have a column of their own, so that they never end up in a sum of the takings.
     let has_payments = report.sections.iter().any(|section| section.payments.is_some());
     let columns: Vec<&str> = [labels::grouping_label(by, locale)]
@@ -78,6 +80,7 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
         .chain(has_gifts.then_some(month.taxed_gifts))
         .chain(has_payments.then_some(texts.amount))
         .chain([texts.exchanged_in, texts.exchanged_out, texts.exchanges].into_iter().take(exchange_columns))
+        .chain([texts.extras, texts.donations].into_iter().take(line_columns))
         .collect();
     let context = || {
         let days = days.map(|day| day.map_or(Cell::Empty, |day| Cell::DateTime(day.to_string())));
@@ -95,7 +98,8 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
             let optional = gifts
                 .into_iter()
                 .chain(has_payments.then_some(Cell::Empty))
-                .chain(exchanges.into_iter().take(exchange_columns));
+                .chain(exchanges.into_iter().take(exchange_columns))
+                .chain([sums.extras, sums.donations].map(|sum| money(sum.unwrap_or(0))).into_iter().take(line_columns));
             rows.push(cells.chain(figure_cells(sums, section.currency)).chain(context()).chain(optional).collect());
         }
     }
@@ -106,7 +110,12 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
             let cells = [Cell::Text(name)].into_iter().chain(empty(occupancy_columns));
             let cells = cells.chain([Cell::Text(currency.to_string())]).chain(empty(sums.len() - 2)).chain(context());
             let cells = cells.chain(empty(usize::from(has_gifts)));
-            rows.push(cells.chain([Cell::Money(Money { amount, currency })]).chain(empty(exchange_columns)).collect());
+            rows.push(
+                cells
+                    .chain([Cell::Money(Money { amount, currency })])
+                    .chain(empty(exchange_columns + line_columns))
+                    .collect(),
+            );
         }
     }
     Table { locale, columns, rows }

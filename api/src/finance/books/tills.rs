@@ -156,6 +156,9 @@ pub(crate) struct TillJson<'a> {
     tickets_refunded: i64,
     rounding: i64,
     gifts_sold: i64,
+    /// Less those refunded; absent if there were none. They are not in `taxes`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    donations: Option<i64>,
     methods: Vec<FlowJson>,
     taxes: Vec<TaxJson>,
     movements: Vec<MovementJson<'a>>,
@@ -233,6 +236,7 @@ pub(crate) fn till_json<'a>(state: &State, till: &'a Till) -> TillJson<'a> {
         tickets_refunded: totals.tickets_refunded,
         rounding: totals.rounding,
         gifts_sold: totals.gifts_sold,
+        donations: *totals.donations,
         methods: totals.flows.iter().map(Into::into).collect(),
         taxes: totals.taxes.iter().map(Into::into).collect(),
         movements: movements_json(state, till),

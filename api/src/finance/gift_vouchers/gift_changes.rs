@@ -84,7 +84,7 @@ pub(super) struct VoidingJson {
     /// The desk of the till in which that would count.
     #[serde(skip_serializing_if = "Option::is_none")]
     sale_desk: Option<String>,
-    /// The order that bought it online. Refunding that order voids it.
+    /// The order that bought it online. Refunding its line of that order voids it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     order: Option<OrderId>,

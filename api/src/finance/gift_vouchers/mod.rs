@@ -129,7 +129,8 @@ pub(super) fn gift_json(gift: &Gift, reserved: i64) -> GiftJson<'_> {
 /// What a posting did to a voucher, and by how much it changed the balance.
 pub(crate) fn use_of(posting: &Posting, gift: GiftId) -> (&'static str, i64) {
     let amount: i64 = posting.tenders.iter().filter(|tender| tender.gift == Some(gift)).map(|one| -one.amount).sum();
-    let is_sale = matches!(posting.kind, PostingKind::GiftSold(_) | PostingKind::GiftOrdered(_));
+    let is_sale = matches!(posting.kind, PostingKind::GiftSold(_) | PostingKind::GiftOrdered(_))
+        || (matches!(posting.kind, PostingKind::Sale(_)) && amount > 0);
     let kind = if matches!(posting.kind, PostingKind::GiftReplaced(_)) {
         MOVED
     } else if matches!(posting.kind, PostingKind::CreditRestored(_)) {

@@ -1,9 +1,9 @@
-//! `POST /api/v1/orders/{order}/refunds`: refunds tickets, or previews the amount.
+//! `POST /api/v1/orders/{order}/refunds`: refunds tickets and lines, or previews the amount.
 
 use axum::extract::State as AxumState;
 use booking::Added;
-use booking::command::RefundOrder;
-use booking::ids::{OrderId, OrganizationId, RefundId, TicketId};
+use booking::command::{LineQuantity, RefundOrder};
+use booking::ids::{FundId, OrderId, OrganizationId, RefundId, TicketId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -15,15 +15,31 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::selling::orders::balance::ReturnedJson;
+use crate::selling::orders::lines::RefundedLineJson;
 use crate::selling::orders::view::{OrderJson, OrderViewer};
 use crate::selling::orders::{authorize_change, respond_with_order};
+
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = LineToRefund)]
+struct LineBody {
+    line: u16,
+    /// By default all that is left.
+    quantity: Option<u32>,
+}
 
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct RefundBody {
-    /// IDs of the tickets; by default all valid ones.
+    /// IDs of the tickets; by default all valid ones, unless `lines` names any. With the last ticket for a showtime,
+    /// the extras for it that have not been collected are refunded too.
     #[schema(value_type = Vec<String>)]
     tickets: Vec<TicketId>,
+    /// Staff only. A donation or a gift voucher is refunded only if it is named, or if the order never had tickets.
+    lines: Vec<LineBody>,
+    /// A fund that gets the money instead of the buyer.
+    #[schema(value_type = Option<String>)]
+    donate_to: Option<FundId>,
     /// Whether the organization keeps the fees. Ignored for buyers, for whom the event's refund rule decides.
     keep_fees: bool,
     /// Refund to a gift voucher instead of in money: vouchers get back what they paid, and the rest becomes the
@@ -34,7 +50,8 @@ pub(crate) struct RefundBody {
 }
 
 fn command(app: &App, order: OrderId, organization: Option<OrganizationId>, body: RefundBody) -> RefundOrder {
-    let RefundBody { tickets, keep_fees, reason, to_gift_voucher } = body;
+    let RefundBody { tickets, keep_fees, reason, to_gift_voucher, lines, donate_to } = body;
+    let lines: Box<[_]> = lines.iter().map(|one| LineQuantity { line: one.line, quantity: one.quantity }).collect();
     RefundOrder {
         id: app.mint(RefundId::mint),
         order,
@@ -43,6 +60,8 @@ fn command(app: &App, order: OrderId, organization: Option<OrganizationId>, body
         keeps_fees: keep_fees,
         reason,
         gift: Added(to_gift_voucher.then(|| gift_vouchers::new_gift(app, None))),
+        lines: Added((!lines.is_empty()).then_some(lines)),
+        donate_to: Added(donate_to),
     }
 }
 
@@ -67,8 +86,12 @@ pub(crate) async fn create(
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = RefundPreview)]
 pub(crate) struct PreviewJson {
+    /// With `donate_to`, what would be donated.
     amount: MoneyJson,
     returned: ReturnedJson,
+    /// The lines that are in `amount`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lines: Vec<RefundedLineJson>,
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/refunds/preview", tag = "Holds and orders",
@@ -83,7 +106,10 @@ pub(crate) async fn preview(
     let refund = command(&app, id, organization, request.json()?);
     let state = app.cluster.state();
     let currency = state.order(id).ok_or_else(|| Kind::NotFound.problem())?.total.currency;
-    let split = state.preview_refund_split(&refund).map_err(|rejection| Problem::rejected(&rejection, None))?;
-    let (amount, returned) = (MoneyJson::new(split.total(), currency), ReturnedJson::new(&split, currency));
-    Ok(ApiResponse::ok(&PreviewJson { amount, returned })?.at_index(state.index()))
+    let to_problem = |rejection| Problem::rejected(&rejection, None);
+    let split = state.preview_refund_split(&refund).map_err(to_problem)?;
+    let (amount, lines) = state.preview_refund_lines(&refund).map_err(to_problem)?;
+    let (amount, returned) = (MoneyJson::new(amount, currency), ReturnedJson::new(&split, currency));
+    Ok(ApiResponse::ok(&PreviewJson { amount, returned, lines: RefundedLineJson::all(&lines, currency) })?
+        .at_index(state.index()))
 }

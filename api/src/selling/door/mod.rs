@@ -49,7 +49,7 @@ pub(crate) enum DirectionJson {
 
 /// A ticket as door staff type it in. Tickets from older versions have their ID printed on them instead of a number.
 #[derive(Debug)]
-enum TypedTicket {
+pub(super) enum TypedTicket {
     Id(TicketId),
     Number(TicketNumber),
 }
@@ -81,6 +81,12 @@ pub(crate) struct ScanBody {
     #[serde(default)]
     #[schema(value_type = String, max_length = 64)]
     gate: Box<str>,
+}
+
+impl ScanBody {
+    pub(super) fn of_ticket(code: Option<Box<str>>, ticket: Option<TypedTicket>) -> Self {
+        Self { code, ticket, generation: None, slots: None, way: DirectionJson::default(), gate: Box::default() }
+    }
 }
 
 #[derive(Debug, Default, Serialize, ToSchema)]
@@ -185,10 +191,10 @@ fn describe_verdict(verdict: &Verdict) -> (&'static str, bool, Option<(u64, &str
 }
 
 /// The verdict on a code that names no known ticket.
-struct NoTicket(&'static str);
+pub(super) struct NoTicket(pub(super) &'static str);
 
 /// Builds the command for a scan. `at` is when it was made, if the door was offline.
-async fn scan_command(
+pub(super) async fn scan_command(
     app: &App,
     organization: OrganizationId,
     showtime: ShowtimeId,
@@ -309,7 +315,7 @@ pub(crate) async fn scan(
 }
 
 /// The caller's organization. Fails with 404 unless the showtime belongs to it.
-async fn authorize_door(app: &App, caller: &Caller, id: ShowtimeId) -> Result<OrganizationId, Problem> {
+pub(super) async fn authorize_door(app: &App, caller: &Caller, id: ShowtimeId) -> Result<OrganizationId, Problem> {
     let organization = caller.authorized()?.organization;
     app.must_find(|s| s.showtime(id).filter(|showtime| showtime.organization == organization).map(|_| ())).await?;
     Ok(organization)

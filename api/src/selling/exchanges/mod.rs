@@ -100,6 +100,20 @@ struct PreviewJson {
     receipt: ReceiptJson,
     #[serde(skip_serializing_if = "Option::is_none")]
     returned: Option<ReturnedJson>,
+    /// The extras that would be left without a ticket. They are not part of the difference.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    extras: Vec<FollowingJson>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = FollowingExtra)]
+struct FollowingJson {
+    name: String,
+    quantity: u32,
+    total: MoneyJson,
+    /// Null if it is not offered or sold out there, and would be refunded.
+    #[schema(value_type = Option<String>)]
+    moves_to: Option<booking::ids::ShowtimeId>,
 }
 
 /// Reads and authorizes the request. Also returns the order's organization.
@@ -215,7 +229,14 @@ pub(crate) async fn preview(
     check_minimum(&app, tenant, (pays_online && due.amount > 0).then_some(due))?;
     let receipt = places::receipt_of_parts(&app.cluster.state(), due.currency, quote.new_parts())?;
     let returned = (due.amount < 0).then(|| ReturnedJson::new(returned, due.currency));
-    ApiResponse::ok(&PreviewJson { amounts: AmountsJson::new(exchange.amounts, due.currency), receipt, returned })
+    let extras = quote.following_extras(&app.cluster.state()).into_iter().map(|extra| FollowingJson {
+        name: extra.line.name.to_string(),
+        quantity: extra.line.quantity,
+        total: MoneyJson::new(extra.line.total(), due.currency),
+        moves_to: extra.moves_to,
+    });
+    let amounts = AmountsJson::new(exchange.amounts, due.currency);
+    ApiResponse::ok(&PreviewJson { amounts, receipt, returned, extras: extras.collect() })
 }
 
 #[utoipa::path(delete, path = "/api/v1/orders/{order}/exchanges/{exchange}", tag = "Holds and orders",

@@ -14,7 +14,9 @@ use booking::ids::{HoldId, OrderId, OrganizationId, ShowtimeId, TicketId};
 use booking::selling::best_available;
 use booking::selling::holds::{Hold, HoldState};
 use booking::selling::inventory::Inventory;
+use booking::selling::orders::lines;
 use booking::{Added, Rejection, limits, rules_version};
+use documents::receipt::Receipt;
 use documents::showtime_view::ShowtimeView;
 use raft::CommandResult;
 use serde::de::value::MapAccessDeserializer;
@@ -32,6 +34,8 @@ use crate::json::money::MoneyJson;
 use crate::json::names;
 use crate::json::places::{self, AreaJson, ReceiptJson, SeatJson};
 use crate::json::time::Time;
+use crate::selling::orders::lines::LineJson;
+use crate::selling::orders::new_lines::ExtraBody;
 use crate::selling::packages::holds::{HeldPackage, HeldPackageJson};
 use crate::selling::queues::gate::{self, HoldPermission};
 use crate::selling::queues::{ProofHeader, TicketHeader};
@@ -165,6 +169,9 @@ pub(crate) struct HoldBody {
     #[serde(default)]
     overrides: Vec<Override>,
     replaces: Option<ReplacedJson>,
+    /// Held together with the places. When a hold is changed, it keeps its extras unless this is given.
+    #[schema(max_items = 200)]
+    extras: Option<Vec<ExtraBody>>,
 }
 
 impl HoldBody {
@@ -228,6 +235,8 @@ pub(crate) struct HoldJson<'a> {
     areas: Vec<AreaJson<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     voucher: Option<&'a str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    extras: Vec<LineJson>,
     receipt: ReceiptJson,
     /// Final price of an order from this hold, including all fees and taxes.
     total: MoneyJson,
@@ -305,8 +314,9 @@ pub(crate) fn hold_json<'a>(
         places: places::seats(showtime_view, &hold.places, choices_at_ms),
         areas: places::areas(showtime_view, &hold.places, choices_at_ms),
         voucher: showtime_view.voucher(),
-        receipt: places::receipt(showtime_view, &hold.places),
-        total: places::total(&hold.places),
+        extras: LineJson::all(hold.extras(), hold.places.currency),
+        receipt: Receipt::for_places(showtime_view, &hold.places).with_lines(hold.extras()).into(),
+        total: MoneyJson::new(hold.places.total() + lines::total(hold.extras()), hold.places.currency),
         expires_at: Time(hold.expires_at_ms),
         now: now_ms.map(Time),
         extensions_left: hold.extensions_left,
@@ -425,7 +435,12 @@ pub(crate) fn hold_command(
     // During an upgrade, the hold is an ordinary one, so that exchanges go on.
     let named = body.replaces.as_ref().filter(|_| app.cluster.state().follows(rules_version::TERMS));
     let replaces = Added(named.map(|old| Replaced { order: old.order, tickets: old.tickets.clone() }.into()));
-    let hold = PlaceHold { id, showtime, plan, seats, best, areas, types, voucher, access: Added(None), replaces };
+    // An empty list must not keep a hold from being placed during an upgrade.
+    let extras =
+        body.extras.as_deref().filter(|all| !all.is_empty() || app.cluster.state().follows(rules_version::ORDER_LINES));
+    let extras = Added(extras.map(|all| ExtraBody::for_hold(all, showtime)).transpose()?);
+    let hold =
+        PlaceHold { id, showtime, plan, seats, best, areas, types, voucher, access: Added(None), replaces, extras };
     let blocked = Added(body.overrides.contains(&Override::Blocked).then_some(()));
     let overrides = Overrides { before_sale, after_sale, group, blocked };
     Ok(match (staff, permission) {

@@ -48,8 +48,9 @@ pub(crate) fn check_minimum(app: &App, organization: OrganizationId, cost: Money
 
 /// The selling organization and the amount due after gift vouchers. `None` if the rules would reject the order.
 fn due(state: &State, order: &PlaceOrder) -> Option<(OrganizationId, Money)> {
+    let lines = order.lines.as_deref().cloned().unwrap_or_default();
     let Quote { organization, total, parts, .. } =
-        state.quote(&order.holds, order.organization, order.voucher.as_deref(), None).ok()?;
+        state.quote_with_lines(&order.holds, &lines, order.organization, order.voucher.as_deref(), None).ok()?;
     let Pay::Remote { gifts, .. } = &order.pay else { return Some((organization, total)) };
     let covered: i64 = state.gift_tenders(organization, gifts, total, &parts).ok()?.iter().map(|one| one.amount).sum();
     Some((organization, Money { amount: total.amount - covered, ..total }))

@@ -4,6 +4,7 @@
 //! - `costs`: rejects amounts that cannot be paid online
 //! - `csv`, `spreadsheet`: exports for API clients and for people
 //! - `editing`: changes by staff and buyers
+//! - `lines`, `new_lines`: extras, donations and gift vouchers, in responses and in requests
 //! - `reissuing`, `reseating`: giving tickets new codes, and moving them to other seats
 //! - `sales`: totals by day
 //! - `paying`, `options`: the requested payment method, and the available ones
@@ -24,6 +25,8 @@ pub(crate) mod editing;
 mod exchanges;
 mod history;
 pub(crate) mod index;
+pub(crate) mod lines;
+pub(crate) mod new_lines;
 pub(crate) mod options;
 pub(crate) mod paying;
 pub(crate) mod payment_status;
@@ -66,6 +69,7 @@ use crate::json::time::Time;
 use crate::messages::contacts;
 use crate::selling::holds::voucher_code;
 use answers::AnswerBody;
+use new_lines::{DonationBody, ExtraBody, GiftBody, LinesBody};
 use paying::{PaymentBody, Seller, parse_payment};
 use search::{OrderFilter, OrderPage};
 use view::{OrderJson, OrderViewer, view};
@@ -79,9 +83,20 @@ const POLL_INTERVAL_MAX: Duration = Duration::from_millis(64);
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct OrderBody {
-    /// Holds for one or more showtimes of an organization.
-    #[schema(value_type = Vec<String>, min_items = 1, max_items = 20)]
+    /// Holds for one or more showtimes of an organization. An order for a donation or with `adds_to` needs none.
+    #[serde(default)]
+    #[schema(value_type = Vec<String>, max_items = 20)]
     holds: Vec<HoldId>,
+    /// Beside those of the holds. They are sold with the places, or the order is refused.
+    #[serde(default)]
+    extras: Vec<ExtraBody>,
+    #[serde(default)]
+    donations: Vec<DonationBody>,
+    /// A gift voucher to buy.
+    gift: Option<GiftBody>,
+    /// The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used.
+    #[schema(value_type = Option<String>)]
+    adds_to: Option<OrderId>,
     #[serde(default)]
     buyer: BuyerJson,
     payment: PaymentBody,
@@ -121,16 +136,68 @@ pub(crate) struct CancelBody {
         order again.", request_body = OrderBody,
     responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn place(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let body: OrderBody = request.json_on_hot_path()?;
+    let body = request.json_on_hot_path()?;
+    place_order(app, request, body).await
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewDonationOrder)]
+pub(crate) struct DonationOrderBody {
+    #[schema(min_items = 1)]
+    donations: Vec<DonationBody>,
+    buyer: BuyerJson,
+    payment: PaymentBody,
+}
+
+#[utoipa::path(post, path = "/api/v1/donation-orders", tag = "Holds and orders", summary = "Donate without tickets",
+    description = "As creating an order, but needs no token. The order's `token` gives access to it.",
+    request_body = DonationOrderBody, responses((status = 201, description = "The order", body = OrderJson)))]
+pub(crate) async fn donate(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
+    let DonationOrderBody { donations, buyer, payment } = request.json()?;
+    if donations.is_empty() {
+        return Err(Problem::malformed("body", "/donations", "expected at least one donation"));
+    }
+    let (holds, extras, gift, adds_to, voucher, answers, waiver, customer, marketing_consent) = Default::default();
+    let body = OrderBody {
+        holds,
+        extras,
+        donations,
+        gift,
+        adds_to,
+        buyer,
+        payment,
+        voucher,
+        answers,
+        text_messages: false,
+        beyond_limit: false,
+        waiver,
+        customer,
+        marketing_consent,
+    };
+    place_order(app, request, body).await
+}
+
+async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result<ApiResponse, Problem> {
     let is_free = *body.payment.method == *paying::FREE;
     let first = body.holds.first().copied();
     let id = app.mint(OrderId::mint);
-    let (pay, organization) = parse_payment(&app, &request, body.payment, Seller::OfHold(first), id).await?;
+    let lines = LinesBody { extras: body.extras, donations: body.donations, gift: body.gift, adds_to: body.adds_to };
+    let (lines, seller) = lines.parse(&app, &request, &body.holds).await?;
+    let (pay, organization) = parse_payment(&app, &request, body.payment, seller, id).await?;
     if organization.is_none() && !body.holds.iter().all(|hold| request.caller.has_hold_token(&app, *hold)) {
         return Err(Kind::NotFound.detail("there is no such hold, or its token is missing"));
     }
     // The tenant key for fair queuing: the organization, if this node already knows the holds.
-    let tenant = body.holds.first().and_then(|hold| app.cluster.state().hold(*hold).map(|h| h.organization));
+    let tenant = match seller {
+        Seller::OfHold(hold) => hold.and_then(|hold| app.cluster.state().hold(hold).map(|h| h.organization)),
+        Seller::OfOrder(id) => app.cluster.state().order(id).map(|order| order.organization),
+        Seller::Known(organization, _) => Some(organization),
+    };
+    if organization.is_none() && first.is_none() && lines.is_some() {
+        // No hold has counted against the caller's rate limit.
+        request.limit_message_rate(&app)?;
+    }
     let tenant = organization.or(tenant).unwrap_or_default();
     let phone = contacts::requested_phone(&app, body.text_messages, body.buyer.phone.as_deref(), first).await?;
     let order = PlaceOrder {
@@ -145,6 +212,7 @@ pub(crate) async fn place(AxumState(app): AxumState<App>, request: WriteRequest)
         customer: Added(body.customer),
         consent: Added(body.marketing_consent),
         waiver: Added(body.waiver.map(|json| json.into_waiver().into())),
+        lines: Added(lines.map(Box::new)),
     };
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
@@ -158,6 +226,7 @@ pub(crate) async fn place(AxumState(app): AxumState<App>, request: WriteRequest)
     }
     let (order, showtimes) = wait_until_payable(&app, result.index, order.clone()).await?;
     let json = view(&app, &order, &showtimes, OrderViewer::from_organization(organization));
+    let json = json.with_token(lines::own_token(&app, &order));
     Ok(ApiResponse::created(&json)?.with_result(&result))
 }
 
@@ -216,8 +285,9 @@ pub(crate) async fn respond_with_order(
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/cancel", tag = "Holds and orders", summary = "Cancel an order",
-    description = "Releases the seats of an unpaid order. If it is paid, all tickets are refunded: staff with the \
-        scope `sell` can always do this, buyers if the event allows it. Refused while a payment is being captured. \
+    description = "Releases the seats of an unpaid order. If it is paid, all tickets are refunded with their \
+        extras, but not a donation or gift voucher that was bought with them. Staff with the scope `sell` can always \
+        do this, buyers if the event allows it. Refused while a payment is being captured. \
         Cancelling twice has no effect.", request_body = Option<CancelBody>,
     responses((status = 200, description = "The order", body = OrderJson)))]
 pub(crate) async fn cancel(

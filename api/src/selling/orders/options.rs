@@ -1,13 +1,17 @@
 //! `POST /api/v1/payment-options`: how holds can be paid, and what is due after gift vouchers.
 
 use axum::extract::State as AxumState;
+use booking::command::rejection::Violation;
 use booking::identity::api_keys::Scope;
-use booking::ids::HoldId;
+use booking::ids::{HoldId, OrderId};
 use booking::selling::orders::Quote;
 use booking::{State, rules_version};
+use documents::receipt::Receipt;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::lines::LineJson;
+use super::new_lines::{DonationBody, ExtraBody, GiftBody, LinesBody};
 use super::paying::OfferedTransfer;
 use super::waiver::WaiverJson;
 use crate::app::App;
@@ -18,14 +22,25 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::json::names;
-use crate::json::places::{self, ReceiptJson};
+use crate::json::places::ReceiptJson;
 use crate::selling::holds::voucher_code;
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct PaymentOptionsBody {
-    #[schema(value_type = Vec<String>, min_items = 1, max_items = 20)]
+    #[serde(default)]
+    #[schema(value_type = Vec<String>, max_items = 20)]
     holds: Vec<HoldId>,
+    /// Beside those of the holds. They are sold with the places, or the order is refused.
+    #[serde(default)]
+    extras: Vec<ExtraBody>,
+    #[serde(default)]
+    donations: Vec<DonationBody>,
+    /// A gift voucher to buy.
+    gift: Option<GiftBody>,
+    /// The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used.
+    #[schema(value_type = Option<String>)]
+    adds_to: Option<OrderId>,
     /// A voucher's code, as when creating an order.
     #[schema(value_type = Option<String>, max_length = 32)]
     voucher: Option<Box<str>>,
@@ -51,6 +66,9 @@ struct ShareJson<'a> {
 pub(crate) struct OptionsJson<'a> {
     total: MoneyJson,
     receipt: ReceiptJson,
+    /// The extras, donations and gift voucher in the total.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lines: Vec<LineJson>,
     /// For staff: the waiver in the total, which is that of the reservations unless the request has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     waiver: Option<WaiverJson>,
@@ -76,7 +94,8 @@ pub(crate) struct OptionsJson<'a> {
     description = "Changes nothing, and needs the token of each hold.", request_body = PaymentOptionsBody,
     responses((status = 200, description = "What is due, and how it can be paid", body = OptionsJson)))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let PaymentOptionsBody { holds, voucher, gift_vouchers, waiver } = request.json()?;
+    let PaymentOptionsBody { holds, voucher, gift_vouchers, waiver, extras, donations, gift, adds_to } =
+        request.json()?;
     if waiver.is_some() {
         request.caller.staff(Scope::Sell)?;
     }
@@ -87,11 +106,20 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
     app.find(|state: &State| holds.iter().all(|id| state.hold(*id).is_some()).then_some(())).await?;
     let to_problem = |rejection| Problem::rejected(&rejection, None);
     let voucher = voucher_code(voucher)?;
-    let (Quote { organization, total, parts, waiver }, discount) = {
+    let buys_gift = gift.is_some();
+    let (wanted, _) = LinesBody { extras, donations, gift, adds_to }.parse(&app, &request, &holds).await?;
+    if buys_gift && !gift_vouchers.is_empty() {
+        return Err(to_problem(Violation::GiftBoughtWithGift.into()));
+    }
+    let (Quote { organization, total, parts, waiver, lines }, discount) = {
         let waiver = waiver.map(WaiverJson::into_waiver);
         let state = app.cluster.state();
-        let quote = state.quote(&holds, staff, voucher.as_deref(), waiver.as_ref()).map_err(to_problem)?;
-        let without_voucher = voucher.and_then(|_| state.quote(&holds, staff, None, waiver.as_ref()).ok());
+        let quote_with = |code| match &wanted {
+            Some(wanted) => state.quote_with_lines(&holds, wanted, staff, code, waiver.as_ref()),
+            None => state.quote(&holds, staff, code, waiver.as_ref()),
+        };
+        let quote = quote_with(voucher.as_deref()).map_err(to_problem)?;
+        let without_voucher = voucher.as_ref().and_then(|_| quote_with(None).ok());
         let discount = without_voucher.map(|full| full.total.amount - quote.total.amount);
         (quote, discount)
     };
@@ -112,13 +140,22 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
         asks_for_consent: state.follows(rules_version::CUSTOMERS)
             && !state.customer_settings(organization).hides_consent_box,
         total: total.into(),
-        receipt: places::receipt_of_parts(&state, total.currency, &parts)?,
+        receipt: Receipt::for_parts(&state, total.currency, &parts)
+            .ok_or_else(|| Kind::NotFound.problem())?
+            .with_lines(&lines)
+            .into(),
+        lines: LineJson::all(&lines, total.currency),
         waiver: staff.and(waiver.as_ref()).map(WaiverJson::new),
         discount: discount.map(money),
         gifts: gifts.collect(),
         due: money(total.amount - tenders.iter().map(|tender| tender.amount).sum::<i64>()),
-        takes_gifts: state.meta().rules_version >= rules_version::REMOTE_PAYMENTS && state.has_gifts(organization),
-        transfer: state.transfer_deadlines(organization, total.currency, &parts, now_ms).map(OfferedTransfer::from),
+        takes_gifts: state.meta().rules_version >= rules_version::REMOTE_PAYMENTS
+            && state.has_gifts(organization)
+            && !buys_gift,
+        transfer: state
+            .transfer_deadlines(organization, total.currency, &parts, now_ms)
+            .filter(|_| adds_to.is_none())
+            .map(OfferedTransfer::from),
     };
     Ok(ApiResponse::ok(&options)?.at_index(state.index()))
 }

@@ -4,6 +4,7 @@
 use booking::command::{Pay, PayRest, TenderInput};
 use booking::finance::bank_transfers::transfers::Transfer;
 use booking::finance::books::tenders::Method;
+use booking::finance::money::Currency;
 use booking::identity::api_keys::Scope;
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId};
 use booking::rules_version;
@@ -67,6 +68,7 @@ impl App {
 pub(crate) enum Seller {
     OfHold(Option<HoldId>),
     OfOrder(OrderId),
+    Known(OrganizationId, Currency),
 }
 
 /// Converts the request's payment to the domain type. Also returns the organization if the seller is staff.
@@ -95,6 +97,7 @@ pub(crate) async fn parse_payment(
                     .find(|state| match seller {
                         Seller::OfHold(hold) => Some(state.hold(hold?)?.places.currency),
                         Seller::OfOrder(id) => Some(state.order(id)?.total.currency),
+                        Seller::Known(_, currency) => Some(currency),
                     })
                     .await?;
                 let tendering = tendering(tenders, currency);
@@ -113,6 +116,7 @@ pub(crate) async fn parse_payment(
     let organization = match seller {
         Seller::OfHold(hold) => method::seller(app, hold).await?,
         Seller::OfOrder(id) => app.cluster.state().order(id).map(|order| order.organization),
+        Seller::Known(organization, _) => Some(organization),
     };
     let (gifts, rest) = parse_remote_payment(app, body, organization, order)?;
     let pay = match rest {

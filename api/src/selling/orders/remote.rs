@@ -15,9 +15,9 @@ use crate::json::money::MoneyJson;
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = OrderedGift)]
-pub(super) struct GiftJson<'a> {
+pub(super) struct GiftJson {
     value: MoneyJson,
-    message: &'a str,
+    message: String,
     /// The gift voucher's code; absent until the order is paid. Staff get that of its replacement, if it has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<String>,
@@ -26,17 +26,36 @@ pub(super) struct GiftJson<'a> {
     withdrawal: WithdrawalJson,
 }
 
-pub(super) fn gift<'a>(state: &State, order: &'a Order, viewer: OrderViewer) -> Option<GiftJson<'a>> {
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = BoughtGift)]
+pub(super) struct BoughtGiftJson {
+    message: String,
+    /// Absent until the order is paid. Staff get that of its replacement, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    balance: Option<MoneyJson>,
+    /// Absent for a sale at the box office, and until an order with more than the voucher is paid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    withdrawal: Option<WithdrawalJson>,
+}
+
+pub(super) fn gift(state: &State, order: &Order, viewer: OrderViewer) -> Option<GiftJson> {
+    let bought = bought_gift(state, order, viewer).filter(|_| order.is_only_gift())?;
+    let BoughtGiftJson { message, code, balance, withdrawal } = bought;
+    Some(GiftJson { value: order.total.into(), message, code, balance, withdrawal: withdrawal? })
+}
+
+pub(super) fn bought_gift(state: &State, order: &Order, viewer: OrderViewer) -> Option<BoughtGiftJson> {
     let ordered = order.gift_purchase()?;
     // The order's link may have been stolen together with the code, so the buyer does not see a replacement.
     let gift =
         state.gift(if viewer == OrderViewer::Staff { state.current_gift(ordered.gift.id) } else { ordered.gift.id });
-    Some(GiftJson {
-        value: order.total.into(),
-        message: &ordered.message,
+    Some(BoughtGiftJson {
+        message: ordered.message.to_string(),
         code: gift.map(|gift| gift.code.to_string()),
         balance: gift.map(|gift| MoneyJson::new(gift.balance, gift.currency)),
-        withdrawal: WithdrawalJson::for_order(state, order)?,
+        withdrawal: WithdrawalJson::for_order(state, order),
     })
 }
 

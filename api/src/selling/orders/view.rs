@@ -19,6 +19,7 @@ use super::answers::{self, AnsweredQuestionJson};
 use super::balance::BalanceJson;
 use super::exchanges::{self, ExchangeJson, ExchangePaymentJson};
 use super::history::{StepJson, is_for_buyers, step};
+use super::lines::{AdditionJson, LineJson, RefundedLineJson};
 use super::payments::{PaymentJson, add_provider_details, exchange_payments, first_payments};
 use super::remote::{self, CreditedJson, GiftJson};
 use super::waiver::WaiverJson;
@@ -92,9 +93,15 @@ pub(crate) struct RefundJson<'a> {
     /// `pending`, `sent` (to the provider), `done`, or `failed` (staff must resolve it).
     state: &'static str,
     amount: MoneyJson,
-    /// The refunded tickets; empty with `exchange` or `part_of`, or if money arrived for which none were issued.
+    /// The refunded tickets; empty with `exchange` or `part_of`, for lines alone, or if money arrived for which none
+    /// were issued.
     #[schema(value_type = Vec<String>)]
     tickets: &'a [TicketId],
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lines: Vec<RefundedLineJson>,
+    /// What was donated instead of being paid back. `amount` is then 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    donated: Option<MoneyJson>,
     /// Whether the organization keeps the fees.
     keeps_fees: bool,
     reason: &'a str,
@@ -148,6 +155,19 @@ pub(crate) struct OrderJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     text_messages_stopped: Option<bool>,
     items: Vec<ItemJson<'a>>,
+    /// Extras, donations and a gift voucher.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lines: Vec<LineJson>,
+    /// The order with the tickets that this one's extras are for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    adds_to: Option<OrderId>,
+    /// The orders for extras that were placed later, unless they have been archived.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    additions: Vec<AdditionJson>,
+    /// Gives access to an order without holds. Only returned when it is created.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    token: Option<String>,
     /// The cost breakdown of the whole order, after its exchanges.
     receipt: ReceiptJson,
     /// Everything that was charged, including the differences of exchanges.
@@ -184,9 +204,9 @@ pub(crate) struct OrderJson<'a> {
     /// The account that the last transfer came from; staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
     payer_iban: Option<String>,
-    /// The gift voucher that this order buys. Such an order has no items and no tickets.
+    /// The gift voucher of an online order for nothing else. Such an order has no items and no tickets.
     #[serde(skip_serializing_if = "Option::is_none")]
-    gift: Option<GiftJson<'a>>,
+    gift: Option<GiftJson>,
     /// True if the order is paid in Stripe's test mode, where no money moves.
     #[serde(skip_serializing_if = "Option::is_none")]
     test: Option<bool>,
@@ -222,6 +242,12 @@ pub(crate) struct OrderJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
+}
+
+impl OrderJson<'_> {
+    pub(super) fn with_token(self, token: Option<String>) -> Self {
+        Self { token, ..self }
+    }
 }
 
 pub(crate) fn state_name(state: OrderState) -> &'static str {
@@ -281,6 +307,8 @@ pub(crate) fn refund<'a>(
         },
         amount: booking::finance::money::Money { amount: refund.amount, ..order.total }.into(),
         tickets: &refund.tickets,
+        lines: RefundedLineJson::all(refund.lines.as_deref().unwrap_or_default(), order.total.currency),
+        donated: order.donation_of(refund).map(|(_, line)| MoneyJson::new(line.price, order.total.currency)),
         exchange: matches!(*refund.cause, Some(RefundCause::Exchange(_))).then_some(ExchangeId(refund.id.0)),
         part_of: refund.part_of(),
         resale: (*refund.cause == Some(RefundCause::Resale)).then_some(true),
@@ -323,6 +351,15 @@ fn disputes(state: &State, order: &Order) -> Vec<DisputeJson> {
     state.disputes_of_order(order).map(DisputeJson::from_dispute).collect()
 }
 
+/// A buyer's view of an online payment without refunds needs neither names nor the ledger, and so no lock.
+fn is_plain(order: &Order) -> bool {
+    matches!(order.payment, Payment::Online(_))
+        && order.refunds.is_empty()
+        && order.exchanges().is_empty()
+        && order.season_seats.is_none()
+        && !order.is_only_gift()
+}
+
 /// Builds an order's JSON. The caller must not hold the cluster's state, because this function locks it.
 pub(crate) fn view<'a>(
     app: &'a App,
@@ -342,7 +379,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     viewer: OrderViewer,
 ) -> OrderJson<'a> {
     let staff = viewer == OrderViewer::Staff;
-    let (account, updated_at, text_messages_to, is_stopped, exchange_payment) = {
+    let (account, updated_at, text_messages_to, is_stopped, exchange_payment, (lines, additions)) = {
         let state = read_state();
         let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
         let phone = state.sms_phone(ContactId::Order(order.id));
@@ -353,14 +390,10 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
             phone.map(str::to_owned),
             is_stopped,
             exchanges::payment(app, &state, order),
+            (LineJson::of_order(&state, order, viewer), AdditionJson::all(app, &state, order, viewer)),
         )
     };
-    // A buyer's view of an online payment without refunds needs neither names nor the ledger, so skip the lock.
-    let is_plain = matches!(order.payment, Payment::Online(_))
-        && order.refunds.is_empty()
-        && order.exchanges().is_empty()
-        && order.season_seats.is_none();
-    let state = (staff || !is_plain).then(read_state);
+    let state = (staff || !is_plain(order)).then(read_state);
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
     let mut payments = first_payments(order, if account.is_some() { STRIPE } else { app.payment_method() }, viewer);
@@ -379,6 +412,10 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         text_messages_to,
         text_messages_stopped: is_stopped.then_some(true),
         items: order.parts.iter().zip(showtimes).map(|(part, view)| item(order, part, view)).collect(),
+        lines,
+        adds_to: *order.adds_to,
+        additions,
+        token: None,
         receipt,
         total: order.total.into(),
         payments,

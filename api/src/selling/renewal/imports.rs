@@ -1,4 +1,5 @@
-//! `/api/v1/packages/{package}/subscriber-imports`. The staff pages read the CSV or Excel file, and send its rows as JSON.
+//! `/api/v1/packages/{package}/subscriber-imports`. The staff pages read the CSV or Excel file, and send its rows as
+//! JSON.
 
 use std::collections::BTreeMap;
 

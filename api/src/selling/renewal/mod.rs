@@ -68,7 +68,8 @@ async fn await_work(app: &App, package: PackageId) {
     }
 }
 
-/// Works on a copy of the state, away from the threads that serve requests. `work` also gets its log index and the time.
+/// Works on a copy of the state, away from the threads that serve requests. `work` also gets its log index and the
+/// time.
 async fn on_copy<T: Send + 'static>(
     app: &App,
     work: impl FnOnce(&mut State, (u64, u64)) -> Result<T, Problem> + Send + 'static,

@@ -212,6 +212,7 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/season-tickets/{season_ticket}",
     "/seat-rights/{right}/offer",
     "/showtimes/{showtime}/briefing",
+    "/showtimes/{showtime}/collections",
     "/showtimes/{showtime}/reseat",
     "/showtimes/{showtime}/scans",
     "/showtimes/{showtime}/scans/upload",
@@ -307,6 +308,8 @@ async fn every_route_enforces_the_scopes_in_its_row() {
 fn fill_parameters(path: &str) -> String {
     let kinds = [
         ("{venue}", "ven"),
+        ("{extra}", "xtr"),
+        ("{fund}", "fnd"),
         ("{plan}", "pln"),
         ("{event}", "evt"),
         ("{showtime}", "sht"),

@@ -11,6 +11,7 @@ pub(crate) mod extra_dates;
 pub(crate) mod hold_changes;
 pub(crate) mod holds;
 pub(crate) mod imports;
+mod lines;
 pub(crate) mod live;
 pub(crate) mod packages;
 pub(crate) mod promo_codes;

@@ -110,9 +110,8 @@ async fn an_import_names_each_bad_row_and_its_preview_changes_nothing() {
         row("fay", "Floor", ""),
     ];
     let results = |result: &Value| {
-        Value::from_iter(
-            result["rows"].as_array().unwrap().iter().map(|one| one.get("reason").unwrap_or(&one["outcome"]).clone()),
-        )
+        let rows = result["rows"].as_array().unwrap().iter();
+        rows.map(|one| one.get("reason").unwrap_or(&one["outcome"]).clone()).collect::<Value>()
     };
     let expected = |good| json!([good, "place", "right-seat-taken", "since", "/emails/0", good, good, good]);
     let preview =

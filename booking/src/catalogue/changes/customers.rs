@@ -63,10 +63,13 @@ impl Customers {
             found.pending_orders += usize::from(is_pending);
             addresses.extend(tickets.iter().filter_map(|ticket| text::address_key(&ticket.holder.as_ref()?.email)));
             let cancelled = paid_tickets(order, |id| notices.get(&id) == Some(&ScheduleChange::Cancelled));
-            if !cancelled.is_empty() && refunds != CancellationRefunds::Later {
+            let off = order.showtimes().into_iter().filter(|id| notices.get(id) == Some(&ScheduleChange::Cancelled));
+            let off = off.filter(|_| !is_pending);
+            let extras: Vec<_> = off.flat_map(|id| refunds::lines::at_showtime(state, order, id)).collect();
+            if !(cancelled.is_empty() && extras.is_empty()) && refunds != CancellationRefunds::Later {
                 let fees =
                     if refunds == CancellationRefunds::WithoutFees { Fees::Kept } else { Fees::ReturnedAsCalledOff };
-                let amount = refunds::refund_amount(state, order, &cancelled, fees);
+                let amount = refunds::amount_with_lines(state, order, &cancelled, fees, &extras);
                 let sums = found.refunds.entry(order.total.currency).or_default();
                 sums.total += amount;
                 sums.online += order.online().map_or(0, |_| amount);

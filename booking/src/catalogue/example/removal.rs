@@ -223,7 +223,7 @@ fn cancel_or_refund(state: &mut State, cx: &mut Context, by: Actor, order: &Arc<
             by,
             order,
             &tickets,
-            NewRefund { id: refund, fees: Fees::Returned, reason: REFUND_REASON },
+            NewRefund { id: refund, fees: Fees::Returned, reason: REFUND_REASON, lines: None },
             None,
         );
     } else if order.received() > order.refunded_amount() {

@@ -17,6 +17,7 @@ pub(super) mod exchanges;
 pub(super) mod images;
 pub(super) mod imports;
 pub(super) mod issuer;
+pub(super) mod lines;
 pub(super) mod mail_server;
 pub(super) mod mailings;
 pub(super) mod merchants;

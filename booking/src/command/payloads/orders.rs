@@ -2,10 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::command::{DeskPaymentInput, NewGift};
+use crate::command::{DeskPaymentInput, LineQuantity, NewGift, NewLines};
 use crate::finance::money::Money;
 use crate::ids::{
-    CustomerId, EventId, HoldId, OrderId, OrganizationId, PaymentId, PlanId, RefundId, ShowtimeId, TaskId, TicketId,
+    CustomerId, EventId, FundId, HoldId, OrderId, OrganizationId, PaymentId, PlanId, RefundId, ShowtimeId, TaskId,
+    TicketId,
 };
 use crate::selling::door::{Direction, Holder};
 use crate::selling::orders::{Buyer, TicketPlace, Waiver};
@@ -97,6 +98,8 @@ pub struct PlaceOrder {
     pub customer: Added<CustomerId, 10>,
     /// The wording of the box for marketing e-mails, if the buyer has ticked it.
     pub consent: Added<Box<str>, 10>,
+    /// With these, there may be no holds.
+    pub lines: Added<Box<NewLines>, 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -138,7 +141,8 @@ pub struct RefundOrder {
     pub order: OrderId,
     /// The organization of a staff caller; `None` if the caller has the order's token.
     pub organization: Option<OrganizationId>,
-    /// The tickets to refund; all valid ones if empty.
+    /// The tickets to refund. If neither tickets nor `lines` are named, all valid tickets are refunded, or all lines
+    /// of an order that never had tickets.
     pub tickets: Vec<TicketId>,
     /// Whether the organization keeps the fees. For a caller with the order's token, the event's refund rule decides
     /// instead.
@@ -147,6 +151,10 @@ pub struct RefundOrder {
     /// If set, the refund goes to a gift voucher instead of being paid as money: to the voucher that paid for the order
     /// or, if none did, to this new one.
     pub gift: Added<NewGift, 9>,
+    /// Only staff may name lines.
+    pub lines: Added<Box<[LineQuantity]>, 11>,
+    /// If set, the money is donated instead of being paid back.
+    pub donate_to: Added<FundId, 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -289,4 +289,13 @@ reasons! {
     WishesTooLate => "the time for asking for other seats is over",
     PauseNotAllowed => "only a subscriber of the last season can pause",
     AlreadyWaitingForPackage => "this customer is already on the package's waitlist",
+    ExtraSoldOut { extra: Box<str>, left: u32 } => "not enough of {extra} is left: {left}",
+    ExtraNotOnSale { extra: Box<str> } => "{extra} can no longer be ordered for this performance",
+    ExtraWithoutTicket => "extras can only be ordered with a valid ticket for their performance",
+    FundClosed => "this fund does not take donations at the moment",
+    NothingToDonate => "only a refund that would be paid back in money can be donated",
+    LineAlreadyRefunded => "that is more than is left of this line",
+    TicketCannotCollect => "this ticket is no longer valid",
+    NothingToCollect => "nothing has been ordered with this ticket",
+    AlreadyCollected => "this has already been handed out",
 }

@@ -66,6 +66,9 @@ pub enum Resource {
     Package,
     SeasonTicket,
     SeatRight,
+    Extra,
+    Fund,
+    OrderLine,
 }
 
 /// Why a rule rejected a command. Append-only.

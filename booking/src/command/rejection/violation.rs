@@ -162,6 +162,17 @@ reasons! {
     WishUnsuitable => "wished seats must be side by side, on sale in the package, and have as many wheelchair spaces as \
         the present ones",
     WishAlreadyMet => "a wish must be for other seats than the present ones",
+    ExtraNamesTwice => "an extra names a variant or an event twice",
+    UnknownVariant { extra: Box<str> } => "choose one of the variants that {extra} has, if it has any",
+    OneExtraPerTicket { extra: Box<str> } => "{extra} is limited to one for each ticket",
+    DuplicateLine => "an extra, a fund or a line is named twice",
+    HoldWithExtras => "extras cannot be part of a reservation, an exchange or a package's hold: add them to the order",
+    AdditionNeedsExtras => "an order that adds to another needs extras, and cannot have holds",
+    LinesWithExample => "extras, donations and gift vouchers cannot be sold together with example data",
+    GiftBoughtWithGift => "an order that buys a gift voucher cannot be paid with another",
+    LineNeedsPayment => "donations and gift vouchers cannot be on invoice or complimentary",
+    DonationAndCredit => "a refund can be donated or become credit, but not both",
+    LineNotConvertible => "a donation or a gift voucher can only be refunded as money",
 }
 
 reasons! {

@@ -17,6 +17,7 @@ use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
 use crate::rules_version;
 use crate::selling::orders::draft::OrderDraft;
+use crate::selling::orders::lines;
 use crate::selling::orders::{Order, OrderPart, OrderState, OrderStep, Payment, add_step, answers, change, ownership};
 use crate::state::{Context, State};
 
@@ -151,13 +152,16 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, actor: Actor, order: &Ord
     notify(state, cx, order.id, TransferMessage::Ended);
 }
 
-/// Takes the places at a cancelled showtime off an order that has others.
+/// Takes the places and extras at a cancelled showtime off an order that has others.
 fn reduce(state: &mut State, cx: &mut Context, order: &Order, showtime: ShowtimeId) {
     let (gone, kept): (Vec<_>, Vec<_>) = order.parts.iter().cloned().partition(|part| part.showtime == showtime);
     ownership::release_some(state, cx, order, &gone, &kept);
     let questions = answers::without_showtime(state, order, showtime);
     change(state, cx, order.id, |order, now_ms| {
-        let mut left: i64 = kept.iter().map(|part| part.places.total()).sum();
+        let others: Vec<_> =
+            order.stored_lines().iter().filter(|one| one.showtime() != Some(showtime)).cloned().collect();
+        let mut left = kept.iter().map(|part| part.places.total()).sum::<i64>() + lines::total(&others);
+        order.lines = lines::stored(others);
         (order.total.amount, order.parts, order.questions) = (left, kept.into(), questions);
         if let Some(remote) = order.remote_mut() {
             let share = |tender: &Tender| {

@@ -302,6 +302,11 @@ fn new_tenders(state: &State, manual: &ManualPosting, input: &DeskPaymentInput) 
     }
     let due = manual.changeable_amount();
     let paid = manual.accept(state, input, due, purpose)?;
+    let order = if let PostingKind::Sale(id) = manual.original.kind { state.order(id) } else { None };
+    let mut sold = order.into_iter().flat_map(|order| order.stored_lines()).filter(|line| line.instead_of().is_none());
+    if paid.is_on_invoice() && sold.any(|line| !line.kind().booking().is_takings) {
+        return Err(Violation::LineNeedsPayment.into());
+    }
     if paid.amount().abs() != due {
         return Err(Violation::TendersDiffer { sum: paid.amount().abs(), due }.into());
     }
@@ -310,10 +315,7 @@ fn new_tenders(state: &State, manual: &ManualPosting, input: &DeskPaymentInput) 
 
 /// Whether staff entered a tender. The others are the opposite side: the invoice that was paid, or the voucher sold.
 fn is_entered(kind: PostingKind, tender: &Tender) -> bool {
-    !matches!(
-        (kind, tender.method),
-        (PostingKind::InvoicePaid(_), Method::Invoice) | (PostingKind::GiftSold(_), Method::Gift)
-    )
+    !kind.sells_gift(tender) && !matches!((kind, tender.method), (PostingKind::InvoicePaid(_), Method::Invoice))
 }
 
 impl State {

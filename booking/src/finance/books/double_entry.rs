@@ -1,7 +1,7 @@
 //! A posting as the debit and credit lines of double-entry bookkeeping. The journal and the month end are made of
 //! these.
 
-use crate::finance::books::items::{Item, TaxSum};
+use crate::finance::books::items::{Booking, Item, TaxSum};
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind};
 use crate::finance::books::tenders::{Method, Tender};
 use crate::rules_version;
@@ -13,6 +13,8 @@ pub enum Account {
     Method(Method),
     Tickets,
     Fees,
+    Extras,
+    Donations,
     Rounding,
     /// Refunds still to be paid, and transfers that have not paid for anything yet.
     RefundsDue,
@@ -52,7 +54,7 @@ pub struct EntryLine<'a> {
     pub amount: i64,
     pub tender: Option<&'a Tender>,
     pub item: Option<Item>,
-    /// What the line adds to the taxable sales. Only tickets, fees and taxed gift vouchers have this.
+    /// What the line adds to the taxable sales. Only takings and taxed gift vouchers have this.
     pub taxed: Option<TaxSum>,
 }
 
@@ -96,8 +98,8 @@ impl State {
                 lines.push(plain(Account::Levies, -item.levy));
                 item = item.without_levy();
             }
-            let account = if item.is_fee { Account::Fees } else { Account::Tickets };
-            let taxed = Some(TaxSum { rate: item.rate, gross: item.gross, tax: item.tax });
+            let Booking { account, is_takings, .. } = item.kind.booking();
+            let taxed = is_takings.then_some(TaxSum { rate: item.rate, gross: item.gross, tax: item.tax });
             lines.push(EntryLine { item: Some(item), taxed, ..plain(account, -item.gross) });
         }
         let opposite = Account::opposite(posting.kind).map(|account| (account, posting.own_account_amount()));

@@ -198,7 +198,7 @@ impl Party {
 
 /// The country of an order's first performance, from its venue or else its time zone.
 fn venue_country(state: &State, order: &Order) -> Option<Box<str>> {
-    let showtime = &state.showtime(order.parts.first()?.showtime)?.details;
+    let showtime = &state.showtime(order.each_showtime().next()?)?.details;
     let venue = state.plan(showtime.plan).and_then(|plan| state.venue(plan.venue));
     let of_zone = || COUNTRIES.iter().find(|(_, zone, _)| **zone == *showtime.zone).map(|(code, ..)| (*code).into());
     venue.map(|venue| venue.details.country.clone()).filter(|code| is_country(code)).or_else(of_zone)

@@ -11,7 +11,7 @@ use crate::command::rejection::{Conflict, Rejection, Violation};
 use crate::command::{IssueInvoice, SetInvoicing, text};
 use crate::finance::bank_transfers::reminders;
 use crate::finance::books::invoice_details::{self, InvoiceDetails, MissingDetails};
-use crate::finance::books::items::{Item, TaxSum};
+use crate::finance::books::items::{Item, ItemKind, TaxSum};
 use crate::finance::books::ledger::PostingKind;
 use crate::finance::books::tenders::Method;
 use crate::finance::books::{order_postings, require_organization};
@@ -86,7 +86,7 @@ pub struct InvoiceId {
 pub struct InvoiceLine {
     /// The event's title.
     pub title: Box<str>,
-    /// The names of the tier and the ticket type; empty for per-order fees.
+    /// The names of the tier and the ticket type, or of an extra; empty for per-order fees.
     pub kind: Box<str>,
     pub is_fee: bool,
     pub starts_at_ms: u64,
@@ -222,11 +222,11 @@ impl Invoice {
         self.lines.iter().any(|line| line.details.is_some())
     }
 
-    /// Adds the items of a sale or a refund. A credit note words them as its invoice, `credited`, does.
+    /// Adds the takings of a sale or a refund. A credit note words them as its invoice, `credited`, does.
     fn add_items(&mut self, state: &State, order: &Order, kind: PostingKind, credited: Option<&Self>) {
         let is_current = state.follows(rules_version::INVOICE_LINES);
         let has_details = credited.map_or(is_current, Self::has_line_details);
-        for item in state.posting_items(kind) {
+        for item in state.posting_items(kind).into_iter().filter(|item| item.kind.booking().is_takings) {
             for line in if has_details { detailed_lines(state, order, &item) } else { vec![line(state, order, &item)] }
             {
                 self.add(match credited.filter(|_| is_current) {
@@ -257,8 +257,7 @@ impl Invoice {
 }
 
 pub(crate) fn line(state: &State, order: &Order, item: &Item) -> InvoiceLine {
-    let part = order.parts.get(usize::from(item.part));
-    let showtime = part.and_then(|part| state.showtime(part.showtime));
+    let (part, showtime) = (item.part(order), item.showtime(order).and_then(|id| state.showtime(id)));
     let prices = part.and_then(|part| state.prices_of(part.showtime, part.places.prices)).unwrap_or_default();
     let names = item.line.and_then(|(tier, ticket_type)| {
         Some([&*prices.tier(tier)?.name, &prices.ticket_type(tier, ticket_type)?.name])
@@ -267,8 +266,8 @@ pub(crate) fn line(state: &State, order: &Order, item: &Item) -> InvoiceLine {
     let event = showtime.and_then(|showtime| state.event(showtime.event));
     InvoiceLine {
         title: event.map(|event| event.details.title.clone()).unwrap_or_default(),
-        kind: names.join(", ").into(),
-        is_fee: item.is_fee,
+        kind: item.order_line(order).map_or_else(|| names.join(", ").into(), |line| line.name.clone()),
+        is_fee: item.kind == ItemKind::Fee,
         starts_at_ms: showtime.map_or(0, |showtime| showtime.details.starts_at_ms),
         zone: showtime.map_or_else(|| "UTC".into(), |showtime| showtime.details.zone.clone()),
         quantity: item.quantity,
@@ -280,11 +279,12 @@ pub(crate) fn line(state: &State, order: &Order, item: &Item) -> InvoiceLine {
 
 /// An item's line with VAT as its only tax, and a line without VAT for its levies.
 fn detailed_lines(state: &State, order: &Order, item: &Item) -> Vec<InvoiceLine> {
-    let Some(part) = order.parts.get(usize::from(item.part)) else { return vec![line(state, order, item)] };
-    let prices = state.prices_of(part.showtime, part.places.prices).unwrap_or_default();
-    let (vat, plain) = (prices.vat(item.is_fee).map(|(_, vat)| vat), line(state, order, &item.without_levy()));
-    let details = |net_price, is_levy| Added(Some(LineDetails { showtime: part.showtime, net_price, is_levy }));
-    let levies = prices.taxes.iter().filter(|tax| tax.applies_to(item.is_fee) && Some(*tax) != vat);
+    let Some(showtime) = item.showtime(order) else { return vec![line(state, order, item)] };
+    let prices = item.part(order).and_then(|part| state.prices_of(showtime, part.places.prices)).unwrap_or_default();
+    let is_fee = item.kind == ItemKind::Fee;
+    let (vat, plain) = (prices.vat(is_fee).map(|(_, vat)| vat), line(state, order, &item.without_levy()));
+    let details = |net_price, is_levy| Added(Some(LineDetails { showtime, net_price, is_levy }));
+    let levies = prices.taxes.iter().filter(|tax| tax.applies_to(is_fee) && Some(*tax) != vat);
     let levy = (item.levy != 0).then(|| InvoiceLine {
         kind: levies.map(|tax| &*tax.name).collect::<Vec<_>>().join(", ").into(),
         is_fee: true,
@@ -353,7 +353,7 @@ fn compose(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraft,
     text::at_most("purchase_order", c.purchase_order.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
     check_exemption_reason(c.exemption_reason.as_deref())?;
     let settings = state.invoice_settings(c.organization).ok_or(Conflict::SellerMissing)?;
-    if order.tickets.is_empty() || order.received() == order.refunded_amount() {
+    if !order.was_paid() || order.kept_takings() == 0 {
         return Err(Conflict::NothingToInvoice.into());
     }
     // The credit note that cancels an earlier invoice takes a number first.
@@ -364,7 +364,7 @@ fn compose(state: &State, c: &IssueInvoice, now_ms: u64) -> Result<InvoiceDraft,
         order: c.order,
         corrects: None,
         issued_at_ms: now_ms,
-        unpaid: state.unpaid(c.organization, c.order).min(order.received() - order.refunded_amount()),
+        unpaid: state.unpaid(c.organization, c.order).min(order.kept_takings()),
         settings: InvoiceSettings::clone(settings),
         buyer: c.buyer.clone(),
         language: c.language.clone().or_else(|| order.buyer.language.clone()),
@@ -448,7 +448,10 @@ fn cancel(state: &mut State, cx: &mut Context, order: OrderId) {
 
 /// Adds a credit note for a refund, if the order has an invoice.
 pub(crate) fn issue_credit_note(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund) {
-    let is_invoiced = refund.amount != 0 && state.awaiting_note(order.id).is_none();
+    let items = || state.posting_items(PostingKind::Refund(order.id, refund.id));
+    let takes_back = || items().iter().any(|item| item.kind.booking().is_takings && item.gross != 0);
+    let is_invoiced = if order.lines.is_some() { takes_back() } else { refund.amount != 0 };
+    let is_invoiced = is_invoiced && state.awaiting_note(order.id).is_none();
     let Some(current) = net_invoice(state, order.id).filter(|_| is_invoiced) else { return };
     let mut note = current.credit_note();
     note.add_items(state, order, PostingKind::Refund(order.id, refund.id), Some(&current));
@@ -531,7 +534,7 @@ impl State {
 
     /// What the invoice lacked that should have replaced an order's old one; `None` unless it is still needed.
     pub fn missing_for_invoice(&self, order: &Order) -> Option<MissingDetails> {
-        self.awaiting_note(order.id)?.awaits_invoice.filter(|_| order.received() != order.refunded_amount())
+        self.awaiting_note(order.id)?.awaits_invoice.filter(|_| order.kept_takings() != 0)
     }
 
     /// The orders whose invoice staff have to issue, starting at id `from`, oldest first.

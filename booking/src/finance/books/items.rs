@@ -6,24 +6,68 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::prices::Prices;
-use crate::catalogue::prices::calculation::{TaxedAmount, split_discount};
+use crate::catalogue::prices::calculation::{TaxedAmount, included_tax, split_discount};
+use crate::finance::books::double_entry::Account;
 use crate::finance::books::ledger::PostingKind;
+use crate::finance::books::tenders::Method;
 use crate::finance::refunds::Refund;
 use crate::finance::refunds::charges::{OrderCharge, Returned};
-use crate::ids::{TicketId, VoucherId};
+use crate::ids::{ShowtimeId, TicketId, VoucherId};
 use crate::selling::exchanges::Exchange;
+use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, OrderPart};
 use crate::state::State;
 
-/// The tickets of one order line, their fees, or the per-order fees of a part. Amounts are totals in minor units, and
-/// negative in a refund.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ItemKind {
+    Ticket,
+    Fee,
+    Extra,
+    Donation,
+    GiftVoucher,
+}
+
+/// How the books treat a kind of item.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Booking {
+    pub account: Account,
+    /// Whether it is earned when its showtime begins, rather than at once.
+    pub is_deferred: bool,
+    /// Takings are taxable, and are what invoices list.
+    pub is_takings: bool,
+}
+
+impl ItemKind {
+    pub const ALL: [Self; 5] = [Self::Ticket, Self::Fee, Self::Extra, Self::Donation, Self::GiftVoucher];
+
+    pub const fn booking(self) -> Booking {
+        let (account, is_deferred, is_takings) = match self {
+            Self::Ticket => (Account::Tickets, true, true),
+            Self::Fee => (Account::Fees, false, true),
+            Self::Extra => (Account::Extras, true, true),
+            Self::Donation => (Account::Donations, false, false),
+            // It is a debt, and earns nothing until it pays for something else.
+            Self::GiftVoucher => (Account::Method(Method::Gift), false, false),
+        };
+        Booking { account, is_deferred, is_takings }
+    }
+}
+
+/// Where an item is in its order, as an index.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Source {
+    Part(u16),
+    Line(u16),
+}
+
+/// The tickets of one price line, their fees, the per-order fees of a part, or an order line. Amounts are totals in
+/// minor units, and negative in a refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Item {
-    /// The index of the order's part.
-    pub part: u16,
-    /// The indexes of the tier and the ticket type in that part's prices; `None` for per-order fees.
+    pub kind: ItemKind,
+    pub source: Source,
+    /// The indexes of the tier and the ticket type in the part's prices; `None` for per-order fees and order lines.
     pub line: Option<(u16, u16)>,
-    pub is_fee: bool,
     pub quantity: i64,
     /// The amount that the buyer pays, including all taxes.
     pub gross: i64,
@@ -41,16 +85,38 @@ pub struct Item {
 }
 
 impl Item {
-    /// The number of tickets; 0 for fees.
+    /// The number of tickets; 0 for anything else.
     pub fn tickets(&self) -> i64 {
-        if self.is_fee { 0 } else { self.quantity }
+        if self.kind == ItemKind::Ticket { self.quantity } else { 0 }
+    }
+
+    pub fn part<'a>(&self, order: &'a Order) -> Option<&'a OrderPart> {
+        if let Source::Part(index) = self.source { order.parts.get(usize::from(index)) } else { None }
+    }
+
+    /// `None` for the gift voucher of an order from before rules 11, too.
+    pub fn order_line<'a>(&self, order: &'a Order) -> Option<&'a OrderLine> {
+        if let Source::Line(index) = self.source { order.stored_lines().get(usize::from(index)) } else { None }
+    }
+
+    /// The showtime that it was sold for.
+    pub fn showtime(&self, order: &Order) -> Option<ShowtimeId> {
+        self.part(order).map(|part| part.showtime).or_else(|| Some(self.order_line(order)?.extra()?.sold_for))
+    }
+
+    /// `quantity` of an order line, for `gross` in all.
+    fn of_line(index: u16, line: &OrderLine, quantity: i64, gross: i64) -> Self {
+        let (rate, tax) = (line.vat_rate, included_tax(line.price, line.vat_rate) * quantity);
+        let plain = Self::fees(0, None, quantity, TaxedAmount { rate, vat_rate: rate, ..TaxedAmount::default() });
+        Self { kind: line.kind(), source: Source::Line(index), gross, tax, ..plain }
     }
 
     /// An item for `quantity` fees, each of the amount `each`.
     fn fees(part: u16, line: Option<(u16, u16)>, quantity: i64, each: TaxedAmount) -> Self {
         let (gross, tax) = (each.gross * quantity, each.tax * quantity);
         let (rate, vat_rate, levy) = (each.rate, each.vat_rate, each.levy * quantity);
-        Self { part, line, is_fee: true, quantity, gross, discount: 0, voucher: None, rate, tax, vat_rate, levy }
+        let (kind, source) = (ItemKind::Fee, Source::Part(part));
+        Self { kind, source, line, quantity, gross, discount: 0, voucher: None, rate, tax, vat_rate, levy }
     }
 
     /// The item with VAT as its only tax.
@@ -95,7 +161,7 @@ impl Collector<'_> {
         let line = Some((order_line.tier, order_line.ticket_type));
         let each = self.prices.taxed(order_line.price - order_line.discount, false);
         let ticket = Item::fees(self.index, line, quantity, each);
-        self.items.push(Item { is_fee: false, discount: order_line.discount * quantity, voucher, ..ticket });
+        self.items.push(Item { kind: ItemKind::Ticket, discount: order_line.discount * quantity, voucher, ..ticket });
         if with_fees && order_line.fees != 0 {
             let fees = Item::fees(self.index, line, quantity, self.prices.taxed(order_line.fees, true));
             self.items.push(Item { voucher, ..fees });
@@ -126,24 +192,31 @@ impl Collector<'_> {
 }
 
 impl State {
-    /// The items of a sale, an exchange or a refund. Other postings have none.
+    /// The items that a posting's tenders pay for. A gift voucher is not among them, because it is a tender itself.
     pub fn posting_items(&self, kind: PostingKind) -> Vec<Item> {
-        let Some(order) = kind.order().and_then(|id| self.order(id)).filter(|order| order.gift_purchase().is_none())
-        else {
-            return Vec::new();
-        };
+        let mut items = self.all_items(kind);
+        items.retain(|item| !matches!(item.kind.booking().account, Account::Method(_)));
+        items
+    }
+
+    /// The items of a sale, an exchange or a refund. Other postings have none.
+    pub fn all_items(&self, kind: PostingKind) -> Vec<Item> {
+        let Some(order) = kind.order().and_then(|id| self.order(id)) else { return Vec::new() };
         if let PostingKind::Refund(_, id) = kind {
             let refund = order.refund(id).filter(|refund| refund.has_own_posting());
             return refund.map(|refund| self.refund_items(order, refund)).unwrap_or_default();
         }
         let mut items = Vec::new();
-        if let PostingKind::Sale(_) = kind {
+        if let PostingKind::Sale(_) | PostingKind::GiftOrdered(_) = kind {
             self.collect_items(order, &mut items, |collector| {
                 if usize::from(collector.index) < order.first_parts().len() {
                     collector.all_tickets();
                     collector.fees_per_order(1);
                 }
             });
+            let lines = order.lines();
+            let sold = (0..).zip(&*lines).filter(|(_, line)| line.instead_of().is_none());
+            items.extend(sold.map(|(index, line)| Item::of_line(index, line, line.quantity.into(), line.total())));
         } else if let Some(exchange) = order.exchange_behind(kind) {
             items = self.void_items(order, &exchange.tickets, true);
             self.collect_items(order, &mut items, |collector| {
@@ -201,11 +274,18 @@ impl State {
         let (mut items, total) =
             (self.void_items(order, &refund.tickets, !refund.keeps_fees), order.refund_total(refund.id));
         if let Some(Returned { charges, ticket_fees }) = refund.returned.as_deref() {
-            items.extend(self.void_items(order, ticket_fees, true).into_iter().filter(|item| item.is_fee));
+            items.extend(
+                self.void_items(order, ticket_fees, true).into_iter().filter(|item| item.kind == ItemKind::Fee),
+            );
             items.extend(
                 charges.iter().filter_map(|(charge, gross)| self.returned_item(order, refund, *charge, *gross)),
             );
         }
+        let lines = order.lines();
+        items.extend(order.refunded_lines(refund).into_iter().filter_map(|one| {
+            Some(Item::of_line(one.line, lines.get(usize::from(one.line))?, -i64::from(one.quantity), -one.amount))
+        }));
+        items.extend(order.donation_of(refund).map(|(index, line)| Item::of_line(index, line, 1, line.price)));
         let unexplained = |items: &[Item]| total + items.iter().map(|item| item.gross).sum::<i64>();
         // Per-order fees are refunded with the last ticket.
         if unexplained(&items) != 0 && !refund.tickets.is_empty() && refund.returned.is_none() {

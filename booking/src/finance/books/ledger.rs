@@ -52,7 +52,7 @@ impl PostingId {
 /// The event that a posting records. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum PostingKind {
-    /// Tickets were issued in exchange for the tenders.
+    /// An order was paid with the tenders. A negative one adds its value to the gift voucher that the order buys.
     Sale(OrderId),
     /// Money arrived for which no tickets were issued. It is owed to the buyer.
     Surplus(OrderId),
@@ -71,7 +71,7 @@ pub enum PostingKind {
     Difference,
     /// All or part of a refund was credited to gift vouchers. A positive tender takes that back for a chargeback.
     Credited(OrderId, RefundId),
-    /// A gift voucher was bought online.
+    /// An order bought a gift voucher and nothing else online.
     GiftOrdered(OrderId),
     /// A bank transfer arrived for an order. The money is owed to the payer until it has paid for something.
     CreditReceived(CreditId),
@@ -151,6 +151,13 @@ impl PostingKind {
             | Self::ProviderFee
             | Self::ProviderPayout => None,
         }
+    }
+
+    /// Whether a tender of such a posting is not a payment, but a gift voucher that is sold or whose sale is refunded.
+    pub fn sells_gift(self, tender: &Tender) -> bool {
+        tender.method == Method::Gift
+            && (matches!(self, Self::GiftSold(_) | Self::GiftOrdered(_) | Self::Refund(..))
+                || (matches!(self, Self::Sale(_)) && tender.amount < 0))
     }
 
     fn is_of_refund(self) -> bool {
@@ -234,6 +241,11 @@ impl Posting {
             return 0;
         }
         self.tenders.iter().map(|tender| tender.amount).sum::<i64>() - self.rounding - self.owed
+    }
+
+    /// The tenders without the gift voucher that is sold.
+    pub fn payments(&self) -> impl Iterator<Item = &Tender> {
+        self.tenders.iter().filter(|tender| !self.kind.sells_gift(tender))
     }
 
     /// The sum of the posting's tenders that use `method`.

@@ -1,6 +1,7 @@
 //! The figures of a month end. Amounts are in minor units.
 //!
-//! Tickets count as revenue when their performance begins, and until then as deferred revenue. Fees count at once.
+//! Tickets and extras count as revenue when their performance begins, and until then as deferred revenue. Fees count
+//! at once, and donations apart.
 //! Tickets for a performance that is postponed or cancelled stay deferred until it is played or they are refunded.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,7 +13,7 @@ use crate::command::Actor;
 use crate::finance::bank_transfers::credits::CreditStatus;
 use crate::finance::books::daily_totals::Totals;
 use crate::finance::books::double_entry::{Account, EntryLine};
-use crate::finance::books::items::TaxSum;
+use crate::finance::books::items::{ItemKind, Source, TaxSum};
 use crate::finance::books::ledger::{Posting, PostingKind};
 use crate::finance::books::months::{Month, MonthPeriod};
 use crate::finance::books::reconciliation::{self, LedgerSide, Reconciliation};
@@ -23,6 +24,7 @@ use crate::finance::money::Currency;
 use crate::ids::TicketId;
 use crate::ids::{CreditId, EventId, OrganizationId, ShowtimeId};
 use crate::selling::orders::Ticket;
+use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, order_ids_around};
 use crate::state::State;
 use crate::{Added, rules_version};
@@ -94,6 +96,10 @@ pub struct MonthFigures {
     pub cash_without_till: u32,
     /// Missing in months that were closed under older rules.
     pub details: Added<MonthDetails, 10>,
+    /// Like `tickets`. This and `donations` are missing in months without any.
+    pub extras: Added<Vec<TaxSum>, 11>,
+    /// Less those refunded.
+    pub donations: Added<i64, 11>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -121,10 +127,16 @@ fn net(sums: &[TaxSum]) -> i64 {
 }
 
 impl MonthFigures {
-    /// Money received less money paid back or charged back. Months without `details` did not deduct chargebacks.
+    pub fn extras(&self) -> &[TaxSum] {
+        self.extras.as_deref().unwrap_or_default()
+    }
+
+    /// Money received less money paid back or charged back, apart from donations. Months without `details` did not
+    /// deduct chargebacks.
     pub fn takings(&self) -> i64 {
         let chargebacks = self.details.map_or(0, |_| self.chargebacks);
         self.flows.iter().map(|flow| flow.received - flow.paid_out).sum::<i64>() + chargebacks
+            - self.donations.unwrap_or(0)
     }
 
     /// The transfers received in the ledger, less those on the month's statements and those that are unconfirmed.
@@ -139,7 +151,7 @@ impl MonthFigures {
     }
 
     pub fn tax(&self) -> i64 {
-        self.tickets.iter().chain(&self.fees).chain(&self.taxed_gifts).map(|sum| sum.tax).sum()
+        self.tickets.iter().chain(&self.fees).chain(self.extras()).chain(&self.taxed_gifts).map(|sum| sum.tax).sum()
     }
 
     pub fn provider_closing(&self) -> i64 {
@@ -172,6 +184,8 @@ impl MonthFigures {
                 self.details.get_or_insert_default().imported -= line.amount;
             } else if line.account == Account::Levies {
                 self.details.get_or_insert_default().levies -= line.amount;
+            } else if line.account == Account::Donations {
+                *self.donations.get_or_insert_default() -= line.amount;
             }
         }
         let is_cash_payment = !posting.kind.has_own_account() && posting.by_method(Method::Cash) != 0;
@@ -187,10 +201,12 @@ impl MonthFigures {
 
     fn add_taxed(&mut self, line: &EntryLine<'_>) {
         let Some(TaxSum { rate, gross, tax }) = line.taxed else { return };
-        let sums = match line.item {
-            None => &mut self.taxed_gifts,
-            Some(item) if item.is_fee => &mut self.fees,
-            Some(_) => &mut self.tickets,
+        let sums = match line.item.map(|item| item.kind) {
+            None | Some(ItemKind::GiftVoucher) => &mut self.taxed_gifts,
+            Some(ItemKind::Ticket) => &mut self.tickets,
+            Some(ItemKind::Fee) => &mut self.fees,
+            Some(ItemKind::Extra) => self.extras.get_or_insert_default(),
+            Some(ItemKind::Donation) => return,
         };
         TaxSum::add(sums, rate, gross, tax);
     }
@@ -292,8 +308,10 @@ impl State {
             // A performance may have moved since the month before was closed. The difference counts in this month.
             let carried = previous.and_then(|previous| previous.report.sections.get(currency));
             let [opening, closing] = deferred.get(currency).copied().unwrap_or_default();
-            let (opening, added) =
-                (carried.map_or(opening, |carried| carried.deferred.closing()), net(&figures.tickets));
+            let (opening, added) = (
+                carried.map_or(opening, |carried| carried.deferred.closing()),
+                net(&figures.tickets) + net(figures.extras()),
+            );
             figures.deferred = RollForward { opening, added, released: opening + added - closing };
         }
         MonthReport { period, sections, checks, names }
@@ -324,11 +342,14 @@ impl State {
         }
         for (id, posting) in self.postings_of(order.id).take_while(|(id, _)| id.at_ms < period.ends_at_ms) {
             let sums = sums.entry(posting.currency).or_default();
-            for item in self.entry_lines(id, posting).iter().filter_map(|line| line.item).filter(|item| !item.is_fee) {
-                if usize::from(item.part) < imported_parts {
+            for item in self.entry_lines(id, posting).iter().filter_map(|line| line.item) {
+                let is_imported = matches!(item.source, Source::Part(index) if usize::from(index) < imported_parts);
+                if is_imported || !item.kind.booking().is_deferred {
                     continue;
                 }
-                let showtime = order.parts.get(usize::from(item.part)).and_then(|part| self.showtime(part.showtime));
+                // An extra that has followed an exchange is earned at its new showtime.
+                let showtime = item.order_line(order).map_or_else(|| item.showtime(order), OrderLine::showtime);
+                let showtime = showtime.and_then(|id| self.showtime(id));
                 let deferred_ms = id.at_ms + 1..=showtime.map_or(0, |showtime| earned_at_ms(showtime));
                 for (sum, at_ms) in sums.iter_mut().zip([period.starts_at_ms, period.ends_at_ms]) {
                     *sum += if deferred_ms.contains(&at_ms) { item.gross - item.tax } else { 0 };
@@ -360,8 +381,8 @@ impl State {
         if let Some(name) = self.actor_name(posting.by).filter(|_| !self.is_own_purchase(posting)) {
             names.people.entry(posting.by).or_insert_with(|| name.into());
         }
-        let parts = posting.kind.order().and_then(|id| self.order(id)).into_iter().flat_map(|order| &order.parts);
-        for showtime in parts.filter_map(|part| self.showtime(part.showtime)) {
+        let order = posting.kind.order().and_then(|id| self.order(id));
+        for showtime in order.into_iter().flat_map(|order| order.each_showtime()).filter_map(|id| self.showtime(id)) {
             let (event, details) = (showtime.event, &showtime.details);
             let performance = || Performance { event, starts_at_ms: details.starts_at_ms, zone: details.zone.clone() };
             names.performances.entry(showtime.id).or_insert_with(performance);

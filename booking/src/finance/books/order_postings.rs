@@ -152,7 +152,7 @@ fn post_receipt(state: &mut State, cx: &mut Context, order: &Order, till: Option
         Payment::Cash | Payment::Online(_) | Payment::Imported(_) => {
             (Tender::only(method(&order.payment), received), 0)
         }
-        Payment::Remote(remote) => (remote_tenders(state, order, &remote.gifts), 0),
+        Payment::Remote(remote) => (remote_tenders(order, &remote.gifts), 0),
     };
     // The sale is attributed to the actor who placed the order, even if the provider reported the payment.
     let (placed_at_ms, by) = last_step(order, &OrderStep::Placed).unwrap_or((order.placed_at_ms, Actor::Node));
@@ -164,8 +164,11 @@ fn post_receipt(state: &mut State, cx: &mut Context, order: &Order, till: Option
     let at_ms = last_step(order, &OrderStep::Paid).map_or(placed_at_ms, |(at_ms, _)| at_ms);
     let at_ms = order.transfer().map_or(at_ms, |_| booking_day::sale_ms(state, order, at_ms));
     let till = till.filter(|_| at_ms == cx.now_ms);
-    let kind =
-        if order.gift_purchase().is_some() { PostingKind::GiftOrdered(order.id) } else { PostingKind::Sale(order.id) };
+    let is_from_shop = order.is_only_gift() && !order.payment.is_at_desk();
+    let kind = if is_from_shop { PostingKind::GiftOrdered(order.id) } else { PostingKind::Sale(order.id) };
+    let bought = order.gift_purchase().zip(order.gift_line());
+    let bought = bought.map(|(purchase, (_, value))| shop::tender(state, purchase.gift.id, -value));
+    let tenders = tenders.into_iter().chain(bought).collect();
     // A transfer was posted when it arrived, and has been owed to its payer until now.
     let owed = order.transfer().map_or(0, |_| -order.due().amount);
     post(
@@ -178,11 +181,10 @@ fn post_receipt(state: &mut State, cx: &mut Context, order: &Order, till: Option
 }
 
 /// The tenders of an order paid remotely: the amount that the provider captured and, if the order was paid, the gift
-/// vouchers that were spent or bought.
-fn remote_tenders(state: &State, order: &Order, gifts: &[Tender]) -> Box<[Tender]> {
+/// vouchers that were spent.
+fn remote_tenders(order: &Order, gifts: &[Tender]) -> Box<[Tender]> {
     let captured = Tender::only(Method::Online, order.online().map_or(0, OnlinePayment::captured));
-    let bought = order.gift_purchase().map(|ordered| shop::tender(state, ordered.gift.id, -order.total.amount));
-    captured.into_iter().chain(gifts.iter().cloned().chain(bought).filter(|_| order.was_paid())).collect()
+    captured.into_iter().chain(gifts.iter().filter(|_| order.was_paid()).cloned()).collect()
 }
 
 fn post_refund(state: &mut State, cx: &mut Context, order: &Order, refund: &Refund, till: Option<TillId>) {
@@ -194,11 +196,12 @@ fn post_refund(state: &mut State, cx: &mut Context, order: &Order, refund: &Refu
     // A refund normally counts in a till when it is paid out. A refund of zero is never paid out, so it counts now.
     let till = till.filter(|_| refund.amount == 0 && refund.requested_at_ms == cx.now_ms);
     // Refunding the purchase of a gift voucher empties the voucher.
-    let gift = order.gift_purchase().map(|ordered| state.current_gift(ordered.gift.id));
+    let gift =
+        order.gift_purchase().map(|ordered| state.current_gift(ordered.gift.id)).zip(order.refunded_gift(refund));
     let owed = order.refund_total(refund.id);
-    let tenders = gift.map(|gift| shop::tender(state, gift, owed)).into_iter().collect();
+    let tenders = gift.map(|(gift, amount)| shop::tender(state, gift, amount)).into_iter().collect();
     post(state, cx, order.organization, refund.requested_at_ms, Posting { till, tenders, owed, ..posting });
-    if let Some(gift) = gift {
+    if let Some((gift, _)) = gift {
         gift_changes::purchase_refunded(state, cx, gift, by, &refund.reason);
     }
     invoices::issue_credit_note(state, cx, order, refund);

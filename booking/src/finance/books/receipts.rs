@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use crate::command::Actor;
 use crate::finance::books::invoices::{self, InvoiceLine};
-use crate::finance::books::items::TaxSum;
+use crate::finance::books::items::{ItemKind, TaxSum};
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind};
 use crate::finance::books::tenders::{Method, Tender};
 use crate::finance::money::Currency;
@@ -25,6 +25,15 @@ pub enum ReceiptKind {
     Exchange,
 }
 
+/// A line of a receipt that is not part of the takings.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OtherLine {
+    pub kind: ItemKind,
+    /// Of the fund.
+    pub name: Box<str>,
+    pub amount: i64,
+}
+
 /// Amounts are in minor units, and negative if the organization pays.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Receipt {
@@ -34,8 +43,10 @@ pub struct Receipt {
     pub by: Actor,
     pub till: Option<TillId>,
     pub currency: Currency,
-    /// Tickets and fees. Receipts for gift vouchers and invoice payments have none.
+    /// The takings. Receipts for gift vouchers alone and for invoice payments have none.
     pub lines: Vec<InvoiceLine>,
+    /// Donations, and the gift voucher of an order that has more.
+    pub others: Vec<OtherLine>,
     /// The indexes of the order's parts that were sold.
     pub parts: Range<usize>,
     pub taxes: Vec<TaxSum>,
@@ -100,7 +111,11 @@ impl State {
 
     fn refund_receipt(&self, order: &Order, refund: &Refund) -> Option<Receipt> {
         let ids = self.completed_refund(order, refund.id)?;
-        let kind = if order.gift_purchase().is_some() { ReceiptKind::GiftRefund } else { ReceiptKind::Refund };
+        let kind = if order.is_only_gift() && !order.payment.is_at_desk() {
+            ReceiptKind::GiftRefund
+        } else {
+            ReceiptKind::Refund
+        };
         Some(self.with_items(self.receipt(kind, &ids)?, order, PostingKind::Refund(order.id, refund.id)))
     }
 
@@ -114,7 +129,7 @@ impl State {
             ReceiptKind::GiftSale | ReceiptKind::GiftRefund => Some(Method::Gift),
             ReceiptKind::Sale | ReceiptKind::Refund | ReceiptKind::Exchange => None,
         };
-        let mut tenders = Tender::net(all().flat_map(|posting| &posting.tenders));
+        let mut tenders = Tender::net(all().flat_map(Posting::payments));
         tenders.retain(|tender| Some(tender.method) != opposite_side);
         // What a bank transfer paid was posted when it arrived, and shows here only as a debt that was used up.
         let by_transfer = if last.kind.refund().is_some() { 0 } else { -all().map(|one| one.owed).sum::<i64>() };
@@ -128,9 +143,12 @@ impl State {
         tenders.extend(Tender::only(Method::Online, charged_back.map(|posting| posting.owed).sum()));
         let rounding = all().map(|posting| posting.rounding).sum();
         let (by, till, currency) = (last.by, last.till, last.currency);
-        let (lines, taxes) = (Vec::new(), Vec::new());
-        let receipt = Receipt { posting: id, kind, by, till, currency, lines, parts: 0..0, taxes, tenders, rounding };
-        (receipt.total() != 0 || matches!(kind, ReceiptKind::Sale | ReceiptKind::Exchange)).then_some(receipt)
+        let (lines, others, taxes) = Default::default();
+        let receipt =
+            Receipt { posting: id, kind, by, till, currency, lines, others, parts: 0..0, taxes, tenders, rounding };
+        let is_donated = || self.all_items(last.kind).iter().any(|item| item.kind == ItemKind::Donation);
+        (receipt.total() != 0 || is_donated() || matches!(kind, ReceiptKind::Sale | ReceiptKind::Exchange))
+            .then_some(receipt)
     }
 
     fn with_items(&self, mut receipt: Receipt, order: &Order, kind: PostingKind) -> Receipt {
@@ -139,9 +157,13 @@ impl State {
         } else if kind == PostingKind::Sale(order.id) {
             receipt.parts = 0..order.first_parts().len();
         }
-        for item in self.posting_items(kind) {
-            receipt.lines.push(invoices::line(self, order, &item));
-            TaxSum::add(&mut receipt.taxes, item.rate, item.gross, item.tax);
+        for item in self.all_items(kind) {
+            if item.kind.booking().is_takings {
+                receipt.lines.push(invoices::line(self, order, &item));
+                TaxSum::add(&mut receipt.taxes, item.rate, item.gross, item.tax);
+            } else if let Some(line) = item.order_line(order).filter(|_| receipt.kind != ReceiptKind::GiftRefund) {
+                receipt.others.push(OtherLine { kind: item.kind, name: line.name.clone(), amount: item.gross });
+            }
         }
         receipt
     }

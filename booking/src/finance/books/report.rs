@@ -8,7 +8,7 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use crate::command::Actor;
-use crate::finance::books::items::Item;
+use crate::finance::books::items::{Item, ItemKind};
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind};
 use crate::finance::books::tenders::{DeskPayment, Method, Tender};
 use crate::finance::books::tills::Flow;
@@ -16,7 +16,7 @@ use crate::finance::gift_vouchers::gift_tax::pro_rata;
 use crate::finance::money::Currency;
 use crate::finance::payments::remote::Remainder;
 use crate::ids::{EventId, OrderId, OrganizationId, ShowtimeId, VoucherId};
-use crate::selling::orders::{Order, OrderPart, Payment};
+use crate::selling::orders::{Order, Payment};
 use crate::state::State;
 
 /// The dimension by which a report groups its rows.
@@ -55,7 +55,7 @@ pub enum RowKey {
     Showtime(ShowtimeId),
     /// The start of the day, in ms.
     Day(u64),
-    /// The name that a tier or ticket type had at the time, or a refund reason.
+    /// The name that a tier, a ticket type, an extra or a fund had at the time, or a refund reason.
     Name(Box<str>),
     /// A tax rate, in basis points.
     Rate(u32),
@@ -103,6 +103,10 @@ pub struct Figures {
     pub tax: i64,
     /// Taxed gift vouchers sold, less those spent. Only a report by tax rate has these, and its `tax` includes theirs.
     pub gifts: i64,
+    /// The extras included in the takings, net of refunds.
+    pub extras: i64,
+    /// Net of refunds. They are not part of the takings.
+    pub donations: i64,
 }
 
 impl Figures {
@@ -129,10 +133,20 @@ impl Figures {
         self.fees += share(whole.fees);
         self.discounts += share(whole.discounts);
         self.tax += share(whole.tax);
+        self.extras += share(whole.extras);
+        self.donations += share(whole.donations);
     }
 
     fn add(&mut self, item: &Item, channel: Channel, kind: PostingKind) {
-        if let PostingKind::Exchange(..) = kind {
+        match item.kind {
+            ItemKind::Ticket | ItemKind::GiftVoucher => {}
+            ItemKind::Fee => self.fees += item.gross,
+            ItemKind::Extra => self.extras += item.gross,
+            ItemKind::Donation => self.donations += item.gross,
+        }
+        if !item.kind.booking().is_takings {
+            return;
+        } else if let PostingKind::Exchange(..) = kind {
             self.exchanged_in += item.tickets().max(0);
             self.exchanged_out -= item.tickets().min(0);
             self.exchanged += item.gross;
@@ -145,7 +159,6 @@ impl Figures {
             self.refunded -= item.gross;
         }
         self.online += if channel == Channel::Online { item.gross } else { 0 };
-        self.fees += if item.is_fee { item.gross } else { 0 };
         self.discounts += item.discount;
         self.tax += item.tax;
     }
@@ -357,21 +370,20 @@ impl State {
                 }
             }
             let Some(order) = posting.kind.order().and_then(|id| state.order(id)) else { return };
-            let is_included = |part: &OrderPart| showtimes.is_none_or(|is_included| is_included(part.showtime));
-            if !order.parts.iter().any(is_included) {
+            if showtimes.is_some_and(|is_included| !order.each_showtime().any(is_included)) {
                 return;
             }
             let mut undivided = Figures::default();
             for item in state.posting_items(posting.kind) {
-                let Some(part) = order.parts.get(usize::from(item.part)).filter(|part| is_included(part)) else {
+                if showtimes.is_some_and(|is_included| !item.showtime(order).is_some_and(is_included)) {
                     continue;
-                };
+                }
                 let section = sections.entry(posting.currency).or_default();
                 section.total.add(&item, order.channel(), posting.kind);
                 if query.group_by == GroupBy::Tender {
                     undivided.add(&item, order.channel(), posting.kind);
                 } else {
-                    let key = state.row_key(query, id.at_ms, posting, order, part, &item).unwrap_or(RowKey::None);
+                    let key = state.row_key(query, id.at_ms, posting, order, &item).unwrap_or(RowKey::None);
                     section.rows.entry(key).or_default().add(&item, order.channel(), posting.kind);
                 }
             }
@@ -398,7 +410,7 @@ impl State {
             payments.flat_map(|first| std::iter::successors(Some(first), |(id, _)| self.correction_of(*id)));
         let mut amounts: BTreeMap<Method, i64> = BTreeMap::new();
         for (_, posting) in corrected.filter(|(id, _)| id.index <= index) {
-            let tenders = posting.tenders.iter().map(|tender| (tender.method, tender.amount));
+            let tenders = posting.payments().map(|tender| (tender.method, tender.amount));
             // A transfer was posted when it arrived, so the sale only uses up what was owed.
             for (method, amount) in
                 tenders.chain([(Method::Cash, -posting.rounding), (Method::Transfer, -posting.owed)])
@@ -428,18 +440,18 @@ impl State {
         at_ms: u64,
         posting: &Posting,
         order: &Order,
-        part: &OrderPart,
         item: &Item,
     ) -> Option<RowKey> {
-        let prices = || self.prices_of(part.showtime, part.places.prices);
+        let prices = || item.part(order).and_then(|part| self.prices_of(part.showtime, part.places.prices));
         let named = |name: &str| (!name.is_empty()).then(|| RowKey::Name(name.into()));
         match query.group_by {
-            GroupBy::Event => Some(RowKey::Event(self.showtime(part.showtime)?.event)),
-            GroupBy::Showtime => Some(RowKey::Showtime(part.showtime)),
+            GroupBy::Event => Some(RowKey::Event(self.showtime(item.showtime(order)?)?.event)),
+            GroupBy::Showtime => item.showtime(order).map(RowKey::Showtime),
             GroupBy::Day => Some(RowKey::Day((query.start_of_day)(at_ms))),
+            GroupBy::Tier | GroupBy::TicketType if item.part(order).is_none() => named(&item.order_line(order)?.name),
             GroupBy::Tier => named(&prices()?.tier(item.line?.0)?.name),
             GroupBy::TicketType => named(&prices()?.ticket_type(item.line?.0, item.line?.1)?.name),
-            GroupBy::Tax => Some(RowKey::Rate(item.rate)),
+            GroupBy::Tax => item.kind.booking().is_takings.then_some(RowKey::Rate(item.rate)),
             GroupBy::Method | GroupBy::Tender => {
                 // The order has its latest payment method, but a report must not see later changes.
                 let counts = |id: PostingId| id.index <= query.index && id.at_ms < query.time_ms.end;
@@ -450,7 +462,7 @@ impl State {
                 let is_staff = !matches!(posting.by, Actor::Buyer | Actor::Node) && !self.is_own_purchase(posting);
                 is_staff.then_some(RowKey::Person(posting.by))
             }
-            GroupBy::Voucher => item.voucher.or_else(|| part.places.voucher()).map(RowKey::Voucher),
+            GroupBy::Voucher => item.voucher.or_else(|| item.part(order)?.places.voucher()).map(RowKey::Voucher),
             GroupBy::Reason => {
                 let refund =
                     order.refunds.iter().find(|refund| posting.kind == PostingKind::Refund(order.id, refund.id));

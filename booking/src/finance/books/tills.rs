@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, CloseTill, MoveCash, OpenTill, text};
-use crate::finance::books::items::TaxSum;
+use crate::finance::books::items::{ItemKind, TaxSum};
 use crate::finance::books::ledger::{Posting, PostingKind, post};
 use crate::finance::books::tenders::{Method, Tender};
 use crate::finance::books::{register, require_organization};
@@ -50,6 +50,8 @@ pub struct Totals {
     /// Sorted by payment method.
     pub flows: Vec<Flow>,
     pub taxes: Vec<TaxSum>,
+    /// Less those refunded; missing if there were none.
+    pub donations: Added<i64, 11>,
 }
 
 /// The totals received and paid out with one payment method.
@@ -323,14 +325,24 @@ struct Goods {
     /// Negative if they were refunded.
     tickets: i64,
     taxes: Vec<TaxSum>,
+    donations: i64,
+    gifts: i64,
 }
 
 impl Goods {
     fn of(state: &State, kind: PostingKind) -> Self {
         let mut goods = Self::default();
-        for item in state.posting_items(kind) {
+        for item in state.all_items(kind) {
             goods.tickets += item.tickets();
-            TaxSum::add(&mut goods.taxes, item.rate, item.gross, item.tax);
+            match item.kind {
+                ItemKind::Ticket | ItemKind::Fee | ItemKind::Extra => {
+                    TaxSum::add(&mut goods.taxes, item.rate, item.gross, item.tax);
+                }
+                ItemKind::Donation => goods.donations += item.gross,
+                // Rules 10 did not count the refund of a gift voucher from the shop.
+                ItemKind::GiftVoucher if state.follows(rules_version::ORDER_LINES) => goods.gifts += item.gross,
+                ItemKind::GiftVoucher => {}
+            }
         }
         goods
     }
@@ -361,14 +373,19 @@ impl Goods {
         let before: i64 = earlier.map(|(_, other)| other.owed).sum();
         // Like the refund's items, the amounts that are settled are negative.
         let (less, more) = (before.max(before + posting.owed), before.min(before + posting.owed));
-        let mut taxes = Vec::new();
+        let untaxed = [whole.donations, whole.gifts].map(|gross| TaxSum { rate: 0, gross, tax: 0 });
+        let (all, mut share) = ([&*whole.taxes, &untaxed].concat(), Self::default());
         for (amount, sign) in [(more, 1), (less, -1)] {
-            for sum in gift_tax::divide(amount, &whole.taxes) {
-                TaxSum::add(&mut taxes, sum.rate, sign * sum.gross, sign * sum.tax);
+            let mut sums = gift_tax::divide(amount, &all);
+            for sum in sums.by_ref().take(whole.taxes.len()) {
+                TaxSum::add(&mut share.taxes, sum.rate, sign * sum.gross, sign * sum.tax);
+            }
+            for (total, sum) in [&mut share.donations, &mut share.gifts].into_iter().zip(sums) {
+                *total += sign * sum.gross;
             }
         }
-        let is_last = more == whole.taxes.iter().map(|sum| sum.gross).sum::<i64>();
-        Self { tickets: if is_last { whole.tickets } else { 0 }, taxes }
+        let is_last = more == all.iter().map(|sum| sum.gross).sum::<i64>();
+        Self { tickets: if is_last { whole.tickets } else { 0 }, ..share }
     }
 }
 
@@ -417,9 +434,18 @@ pub(crate) fn count(state: &mut State, cx: &mut Context, posting: &Posting, sign
         totals.tickets_sold += item_sign * goods.tickets.max(0);
         totals.tickets_refunded -= item_sign * goods.tickets.min(0);
         totals.rounding += sign * posting.rounding;
-        totals.gifts_sold += sign * gift;
+        totals.gifts_sold += sign * gift + item_sign * goods.gifts;
+        if goods.donations != 0 {
+            *totals.donations.get_or_insert_default() += item_sign * goods.donations;
+        }
         for (tender, direction) in posting.flows() {
             Flow::add(&mut totals.flows, &tender, sign * direction);
+        }
+        if posting.kind.refund().is_some() {
+            // The voucher itself was emptied by the refund, which counts in no till.
+            for tender in &Tender::only(Method::Gift, -goods.gifts) {
+                Flow::add(&mut totals.flows, tender, item_sign);
+            }
         }
         for sum in &goods.taxes {
             TaxSum::add(&mut totals.taxes, sum.rate, item_sign * sum.gross, item_sign * sum.tax);

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::gift_changes::{GiftOrigin, GiftState};
 use super::{Gift, shop};
 use crate::command::{Actor, NewGift};
+use crate::finance::books::items::ItemKind;
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind, post};
 use crate::finance::books::tenders::{Method, Tender};
 use crate::finance::gift_vouchers;
@@ -40,11 +41,11 @@ impl GiftFlows {
     pub(crate) fn of(state: &State, order: &Order) -> Self {
         let mut flows = Self::default();
         let has_gifts = |posting: &Posting| posting.tenders.iter().any(|tender| tender.gift.is_some());
-        let all = state.postings_of(order.id).filter(|_| order.gift_purchase().is_none());
+        let all = state.postings_of(order.id).filter(|_| !order.is_only_gift());
         let mut postings: Vec<_> = all.filter(|(id, one)| has_gifts(one) && !is_reversed(state, *id)).collect();
         postings.sort_by_key(|(id, _)| (id.index, id.nth));
         for (_, posting) in postings {
-            for (gift, amount) in posting.tenders.iter().filter_map(|tender| Some((tender.gift?, tender.amount))) {
+            for (gift, amount) in posting.payments().filter_map(|tender| Some((tender.gift?, tender.amount))) {
                 flows.add(posting.kind.refund(), gift, amount);
             }
         }
@@ -247,7 +248,8 @@ impl State {
         let mut at_risk = BTreeMap::new();
         if self.follows(rules_version::BALANCES) && self.disputes_of_order(order).next().is_some() {
             let mut left = self.balance(order).at_risk();
-            at_risk.extend(order.gift_purchase().map(|purchase| (self.current_gift(purchase.gift.id), left)));
+            let value = if order.is_only_gift() { left } else { order.kept_for(ItemKind::GiftVoucher).min(left) };
+            at_risk.extend(order.gift_purchase().map(|purchase| (self.current_gift(purchase.gift.id), value)));
             for credit in GiftFlows::of(self, order).credit.into_iter().rev() {
                 let amount = credit.standing.min(left).max(0);
                 *at_risk.entry(self.current_gift(credit.gift)).or_default() += amount;

@@ -231,7 +231,9 @@ impl State {
         let first = self.gift_entries(self.gift_lineage(id).last()?.id).next()?;
         Some(match first.kind.order() {
             None => GiftOrigin::Desk(first.id),
-            Some(order) if first.kind == PostingKind::GiftOrdered(order) => GiftOrigin::Online(order),
+            Some(order) if matches!(first.kind, PostingKind::GiftOrdered(_) | PostingKind::Sale(_)) => {
+                GiftOrigin::Online(order)
+            }
             Some(order) => GiftOrigin::Refund(order),
         })
     }
@@ -254,7 +256,8 @@ impl State {
         // Paying it out by hand would leave a payment that can still be refunded or disputed.
         if let Some(GiftOrigin::Online(order)) = self.gift_origin(gift.id) {
             self.require_in_memory([ArchiveKey::Order(order)])?;
-            if self.order(order).is_some_and(|order| order.refunds.is_empty()) {
+            if self.order(order).is_some_and(|order| order.refunds.iter().all(|one| order.refunded_gift(one).is_none()))
+            {
                 return Err(Conflict::GiftBoughtOnline.into());
             }
         }

@@ -46,15 +46,16 @@ impl State {
     /// voucher gives negative sums.
     pub fn gift_taxes(&self, posting: &Posting) -> Vec<(usize, TaxSum)> {
         let tenders = posting.tenders.iter().enumerate();
-        let taxed_tenders: Vec<(usize, i64, u32)> =
-            tenders.filter_map(|(nth, tender)| Some((nth, -tender.amount, self.tender_tax_rate(tender)?))).collect();
+        let taxed_tenders: Vec<(usize, &Tender, u32)> =
+            tenders.filter_map(|(nth, tender)| Some((nth, tender, self.tender_tax_rate(tender)?))).collect();
         if taxed_tenders.is_empty() {
             return Vec::new();
         }
         let goods = self.goods_of(posting.kind);
         let (mut taxes, mut before) = (Vec::new(), 0);
-        for (nth, gross, rate) in taxed_tenders {
-            if goods.is_empty() {
+        for (nth, tender, rate) in taxed_tenders {
+            let gross = -tender.amount;
+            if goods.is_empty() || posting.kind.sells_gift(tender) {
                 taxes.push((nth, TaxSum { rate, gross, tax: gross.signum() * included_tax(gross.abs(), rate) }));
                 continue;
             }
@@ -68,7 +69,7 @@ impl State {
         taxes
     }
 
-    /// The tickets and fees that a posting pays for or pays back, by tax rate. Empty if it is not about tickets.
+    /// What a posting pays for or pays back, by tax rate. Empty if it is about nothing but gift vouchers.
     fn goods_of(&self, kind: PostingKind) -> Vec<TaxSum> {
         let source = if let PostingKind::Payout(order, refund) | PostingKind::Credited(order, refund) = kind {
             self.order(order).map(|order| order.posting_behind(refund))

@@ -15,11 +15,12 @@ use crate::finance::money::{Currency, Money};
 use crate::finance::payments::remote::{GiftPurchase, RemotePayment};
 use crate::finance::refunds::Refund;
 use crate::ids::{GiftId, OrderId, OrganizationId, RefundId};
-use crate::limits;
 use crate::operations::archive::ArchiveKey;
 use crate::selling::orders::draft::OrderDraft;
+use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, OrderPart, Payment, placing};
 use crate::state::{Context, State};
+use crate::{Added, limits, rules_version};
 
 /// An organization's settings for selling gift vouchers online. Amounts are in minor units.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -45,6 +46,23 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetGiftShop) -> Resul
     Ok(())
 }
 
+/// The line for a gift voucher of `amount` minor units. Staff are not bound by the shop's settings.
+pub(crate) fn line(
+    state: &State,
+    organization: OrganizationId,
+    (purchase, amount): (&GiftPurchase, i64),
+    currency: Currency,
+    is_staff: bool,
+) -> Result<OrderLine, Rejection> {
+    let shop = state.gift_shop(organization).filter(|shop| shop.is_offered && shop.currency == currency);
+    let range = if is_staff { Some((1, limits::AMOUNT_MAX)) } else { shop.map(|shop| (shop.min, shop.max)) };
+    let (min, max) = range.ok_or(Conflict::GiftsNotOffered)?;
+    text::between("amount", amount, min, max)?;
+    text::at_most("message", &purchase.message, limits::REASON_CHARS_MAX)?;
+    gift_vouchers::check_new(state, organization, &purchase.gift)?;
+    Ok(OrderLine::gift_voucher(purchase.clone(), amount))
+}
+
 pub(crate) fn order(state: &mut State, cx: &mut Context, actor: Actor, c: &OrderGift) -> Result<Arc<Order>, Rejection> {
     let shop = state.gift_shop(c.organization).filter(|shop| shop.is_offered).ok_or(Conflict::GiftsNotOffered)?;
     text::between("amount", c.amount, shop.min, shop.max)?;
@@ -59,16 +77,19 @@ pub(crate) fn order(state: &mut State, cx: &mut Context, actor: Actor, c: &Order
     let total = Money { amount: c.amount, currency: shop.currency };
     let draft = OrderDraft { id: c.id, organization: c.organization, buyer: &c.buyer, total, parts: Box::default() };
     let rest = draft.remainder_payment(state, cx, &c.pay, total.amount)?;
-    let remote = RemotePayment { gifts: Box::default(), remainder: rest, gift_purchase: Some(c.ordered.clone()) };
+    let is_line = state.follows(rules_version::ORDER_LINES);
+    let lines = Added(is_line.then(|| [OrderLine::gift_voucher(c.ordered.clone(), c.amount)].into()));
+    let gift_purchase = (!is_line).then(|| c.ordered.clone());
+    let remote = RemotePayment { gifts: Box::default(), remainder: rest, gift_purchase };
     let account = if let Actor::User(id) = actor { Some(id) } else { None };
-    let order = Order { account, ..draft.into_order(cx, actor, Payment::Remote(Box::new(remote))) };
+    let order = Order { account, lines, ..draft.into_order(cx, actor, Payment::Remote(Box::new(remote))) };
     Ok(placing::store_new(state, cx, order))
 }
 
 /// Creates the gift voucher that a paid order bought. Its balance is 0 until the order is posted to the ledger.
 pub(crate) fn deliver(state: &mut State, cx: &mut Context, order: &Order) {
-    if let Some(GiftPurchase { gift, .. }) = order.gift_purchase() {
-        gift_vouchers::create(state, cx, order.organization, gift, order.total, "");
+    if let Some((GiftPurchase { gift, .. }, (_, amount))) = order.gift_purchase().zip(order.gift_line()) {
+        gift_vouchers::create(state, cx, order.organization, gift, Money { amount, ..order.total }, "");
     }
 }
 
@@ -87,7 +108,7 @@ pub(crate) fn can_pay_again(state: &State, order: &Order) -> bool {
 pub(crate) fn check_refund_to_gift(state: &State, order: &Order, new: &NewGift) -> Result<(), Rejection> {
     // An unpaid invoice must not be turned into a voucher.
     let is_unpaid = state.unpaid(order.organization, order.id) > 0;
-    if is_unpaid || order.gift_purchase().is_some() || order.parts.iter().any(|part| state.is_example(part.showtime)) {
+    if is_unpaid || order.is_only_gift() || order.parts.iter().any(|part| state.is_example(part.showtime)) {
         return Err(Violation::MethodNotAllowed.into());
     }
     gift_vouchers::check_new(state, order.organization, new)

@@ -9,8 +9,10 @@ use serde::{Deserialize, Serialize};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, CancelOrder, SendWithdrawalLinks, WithdrawOrder};
 use crate::finance::payments;
+use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{self, Fees, NewRefund};
 use crate::identity::accounts::check_email;
+use crate::ids::GiftId;
 use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
 use crate::selling::orders::{Order, OrderState, OrderStep, add_step, change};
@@ -67,26 +69,39 @@ impl Order {
         self.history.iter().find(|(.., step)| step == wanted).map(|(at_ms, ..)| *at_ms)
     }
 
+    /// A sale at the desk is no distance contract. An unpaid basket is cancelled as a whole instead.
+    fn withdrawable_gift(&self) -> Option<GiftId> {
+        let has_right = !self.payment.is_at_desk() && (self.is_only_gift() || self.was_paid());
+        self.gift_purchase().filter(|_| has_right).map(|purchase| purchase.gift.id)
+    }
+
+    /// The state of the order as far as its gift voucher is concerned.
+    fn gift_state(&self) -> OrderState {
+        let is_left = self.gift_line().is_some_and(|(nth, _)| self.left_of_line(nth) > 0);
+        if self.state == OrderState::PartlyRefunded && is_left { OrderState::Paid } else { self.state }
+    }
+
     pub fn withdrawn_at_ms(&self) -> Option<u64> {
         self.time_of_step(&OrderStep::Withdrawn)
     }
 
-    /// The midnight UTC at which the right of withdrawal ends. `None` for tickets, and until the voucher is delivered.
+    /// The midnight UTC at which the right of withdrawal ends. `None` without that right, and until the voucher is
+    /// delivered.
     pub fn withdrawal_ends_at_ms(&self) -> Option<u64> {
-        self.gift_purchase()?;
+        self.withdrawable_gift()?;
         self.time_of_step(&OrderStep::Paid).map(period_end_ms)
     }
 }
 
 impl State {
-    /// `None` if the order is not for a gift voucher.
+    /// `None` if the order has no gift voucher that could ever be withdrawn from.
     pub fn withdrawal_status(&self, order: &Order, now_ms: u64) -> Option<WithdrawalStatus> {
-        let gift = self.current_gift(order.gift_purchase()?.gift.id);
+        let gift = self.current_gift(order.withdrawable_gift()?);
         if let Some(at_ms) = order.withdrawn_at_ms() {
             return Some(WithdrawalStatus::Withdrawn { at_ms });
         }
         let is_late = order.withdrawal_ends_at_ms().is_some_and(|end_ms| now_ms >= end_ms);
-        Some(match order.state {
+        Some(match order.gift_state() {
             OrderState::Pending if order.lapses_at_ms().is_none() => WithdrawalStatus::BeingPaid,
             OrderState::Pending => WithdrawalStatus::Open { refund: 0 },
             OrderState::Paid if is_late => WithdrawalStatus::Expired,
@@ -105,15 +120,15 @@ impl State {
     /// balance above the price, but that part never turns into money.
     pub(crate) fn unspent_purchase(&self, order: &Order) -> i64 {
         let gift = order.gift_purchase().and_then(|purchase| self.gift(self.current_gift(purchase.gift.id)));
-        gift.map_or(0, |gift| gift.balance.min(order.total.amount).max(0))
+        gift.zip(order.gift_line()).map_or(0, |(gift, (_, price))| gift.balance.min(price).max(0))
     }
 
     /// The gift voucher orders of an e-mail address that are still in their withdrawal period, newest first.
     pub fn orders_in_withdrawal_period<'a>(&'a self, email: &'a str) -> impl Iterator<Item = &'a Arc<Order>> {
         let now_ms = self.now_ms();
         let newest = self.orders_in_memory_of_address(email).take(limits::ORDERS_SCANNED_MAX);
-        let live = newest.filter(|order| matches!(order.state, OrderState::Pending | OrderState::Paid));
-        let gifts = live.filter(|order| order.gift_purchase().is_some());
+        let live = newest.filter(|order| matches!(order.gift_state(), OrderState::Pending | OrderState::Paid));
+        let gifts = live.filter(|order| order.withdrawable_gift().is_some());
         let open = gifts.filter(move |order| order.withdrawal_ends_at_ms().is_none_or(|end_ms| now_ms < end_ms));
         open.take(limits::ORDER_LOOKUP_RESULTS_MAX)
     }
@@ -144,7 +159,8 @@ pub(crate) fn withdraw(
             CancelOrder { order: c.order, organization: c.organization, refund: c.refund, reason: Box::default() };
         return payments::reports::cancel(state, cx, actor, &cancel);
     }
-    let refund = NewRefund { id: c.refund, fees: Fees::Returned, reason: "" };
+    let gift = order.gift_line().and_then(|(nth, _)| LineRefund::rest_of(state, &order, nth));
+    let refund = NewRefund { id: c.refund, fees: Fees::Returned, reason: "", lines: Some(gift.as_slice()) };
     refunds::start_refund(state, cx, actor, &order, &[], refund, None);
     refunds::find(state, c.order, c.organization)
 }

@@ -13,8 +13,10 @@ use crate::finance::gift_vouchers;
 use crate::finance::gift_vouchers::gift_changes::GiftState;
 use crate::finance::merchants::disputes::{self, Dispute};
 use crate::finance::refunds::charges::Returned;
-use crate::finance::refunds::{self, Fees, NewRefund, Refund, RefundCause};
+use crate::finance::refunds::lines::LineRefund;
+use crate::finance::refunds::{self, Fees, NewRefund, Refund, RefundCause, Selection};
 use crate::ids::OrderId;
+use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, Ticket};
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
@@ -36,6 +38,7 @@ enum Step<'a> {
     /// `None` once the books have all of them.
     InvoicePayment(Option<&'a DeskPayment>),
     Refund(Box<Refund>, Vec<Ticket>, Option<&'a NewGift>),
+    Donation(Box<Refund>, Vec<Ticket>, &'a OrderLine),
 }
 
 /// Books as much of a listed order as is possible now. Returns whether there was anything.
@@ -69,6 +72,9 @@ pub(crate) fn book(state: &mut State, cx: &mut Context, id: OrderId, promised: P
             Step::InvoicePayment(None) => drop(super::change(state, cx, id, |sale| sale.invoice_payments.take())),
             Step::Refund(refund, tickets, gift) => {
                 refunds::void_and_pay_back(state, cx, Actor::Node, &order, &tickets, *refund, gift);
+            }
+            Step::Donation(refund, tickets, line) => {
+                refunds::void_and_donate(state, cx, Actor::Node, id, &tickets, *refund, line.clone());
             }
         }
         order_postings::post_order(state, cx, order.paid_order(), None);
@@ -155,15 +161,20 @@ fn new_refund<'a>(
         contents.exchange.is_none() && !state.awaits_exchange(order.id, contents.tickets_issued)
     };
     (is_wanted && is_possible && lost.contents.as_deref().is_none_or(is_in_turn)).then_some(())?;
-    let contents = lost.contents.as_deref().filter(|contents| !contents.tickets.is_empty());
+    let contents = lost.contents.as_deref().filter(|contents| !contents.tickets.is_empty() || contents.lines.is_some());
     let (refund, tickets) = if let Some(contents) = contents {
         as_it_was(state, order, contents)?
     } else {
         let command = command_for(state, order, lost)?;
-        let tickets = refunds::paid_for_tickets(order, &command.tickets).ok()?;
-        let new = NewRefund { id: lost.whole(), fees: Fees::kept_if(command.keeps_fees), reason: "" };
+        let Selection { tickets, lines, .. } = refunds::validate(state, state.now_ms(), &command).ok()?;
+        let fees = Fees::kept_if(command.keeps_fees);
+        let new = NewRefund { id: lost.whole(), fees, reason: "", lines: Some(&lines) };
         (refunds::new_record(state, order, &tickets, new), tickets)
     };
+    if let Some(line) = contents.and_then(|contents| contents.donation.as_ref()) {
+        let is_sound = line.instead_of() == Some(refund.id) && line.is_within_limits() && lost.amount == 0;
+        return is_sound.then(|| Step::Donation(refund.into(), tickets, line));
+    }
     let paid = PaidParts::select(state, order, Some(refund.id), refund.amount);
     let gift = if let RefundPaid::WithoutMoney(gift) = &lost.paid { gift.as_ref() } else { None };
     (paid.parts.len() == parts.len() && paid.credit.len() >= lost.credit().len())
@@ -179,8 +190,17 @@ fn as_it_was(state: &State, order: &Order, contents: &RefundContents) -> Option<
         let ticket_fees = order.tickets_by_origin(with_fees)?.into_iter().map(|ticket| ticket.id).collect();
         Some(Returned { charges: charges.clone(), ticket_fees })
     });
-    let new = NewRefund { id: contents.id, fees: Fees::kept_if(contents.keeps_fees), reason: "" };
-    let refund = refunds::with_amount(state, order, &tickets, new, returned, contents.total)?;
+    let lines = contents.lines.as_deref().unwrap_or_default();
+    let is_reserved = |nth: u16| {
+        let gift = order.gift_purchase().filter(|_| order.gift_line().is_some_and(|(own, _)| own == nth));
+        gift.is_some_and(|purchase| state.reserved_gift_amount(state.current_gift(purchase.gift.id)) > 0)
+    };
+    let is_left = |one: &LineRefund| LineRefund::new(state, order, one.line, one.quantity) == Some(*one);
+    (lines.iter().all(|one| is_left(one) && !is_reserved(one.line)) && lines.iter().map(|one| one.line).all_unique())
+        .then_some(())?;
+    let new = NewRefund { id: contents.id, fees: Fees::kept_if(contents.keeps_fees), reason: "", lines: Some(lines) };
+    let amount = contents.donation.as_ref().map_or(contents.total, |line| line.price);
+    let refund = refunds::with_amount(state, order, &tickets, new, returned, amount)?;
     Some((Refund { cause: Added(contents.is_resale.then_some(RefundCause::Resale)), ..refund }, tickets))
 }
 
@@ -195,6 +215,8 @@ pub(super) fn command_for(state: &State, order: &Order, lost: &LostRefund) -> Op
         keeps_fees: lost.keeps_fees,
         reason: "".into(),
         gift: Added(None),
+        lines: Added(None),
+        donate_to: Added(None),
     };
     let amount = state.preview_refund(&command).ok()?;
     (!lost.tickets.is_empty() || amount == lost.contents.as_ref().map_or(lost.amount, |contents| contents.total))

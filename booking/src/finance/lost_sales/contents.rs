@@ -10,15 +10,18 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogue::prices::places::PricedPlaces;
 use crate::command::{Actor, NewGift};
+use crate::finance::books::items::ItemKind;
 use crate::finance::books::ledger::PostingKind;
 use crate::finance::books::tenders::{DeskPayment, Method, Tender};
 use crate::finance::money::Money;
 use crate::finance::payments::OnlinePayment;
 use crate::finance::payments::remote::{GiftPurchase, Remainder, RemotePayment};
 use crate::finance::refunds::charges::OrderCharge;
+use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{Refund, RefundCause};
 use crate::ids::{GiftId, OrderId, RefundId, TicketId};
 use crate::selling::exchanges::Exchange;
+use crate::selling::orders::lines::{self, OrderLine, Product};
 use crate::selling::orders::{BookingReference, NO_SERIAL, Order, OrderPart, Payment, Ticket};
 use crate::selling::packages::SeasonSeat;
 use crate::state::State;
@@ -32,10 +35,13 @@ pub struct OrderContents {
     pub parts: Box<[OrderPart]>,
     /// The gift vouchers that pay, each with its amount in minor units.
     pub gifts: Vec<(GiftId, i64)>,
+    /// Only under rules 10.
     pub bought_gift: Option<GiftId>,
     pub language: Option<Box<str>>,
     pub exchange: Added<Box<ExchangeContents>, 11>,
     pub season_seats: Added<Shared<[SeasonSeat]>, 11>,
+    pub lines: Added<Shared<[OrderLine]>, 11>,
+    pub adds_to: Added<OrderId, 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -75,6 +81,9 @@ pub struct RefundContents {
     pub exchange: Option<OrderContents>,
     /// What went to gift vouchers. Only the log has it.
     pub credit: Vec<(NewGift, i64)>,
+    pub lines: Added<Box<[LineRefund]>, 11>,
+    /// What took the place of its money. Only the log has it.
+    pub donation: Added<OrderLine, 11>,
 }
 
 impl Order {
@@ -104,6 +113,14 @@ fn portable(part: &OrderPart) -> OrderPart {
     OrderPart { serial: NO_SERIAL, from_block: None, ..part.clone() }
 }
 
+fn without_secrets(line: &OrderLine) -> OrderLine {
+    let mut line = line.clone();
+    if let Product::GiftVoucher(purchase) = &mut line.product {
+        (purchase.gift.code, purchase.message) = Default::default();
+    }
+    line
+}
+
 impl OrderContents {
     pub(crate) fn of(state: &State, order: &Order) -> Self {
         let exchange = order.exchange_order.as_ref().and_then(|paid| {
@@ -112,10 +129,12 @@ impl OrderContents {
         Self {
             parts: order.parts.iter().map(|part| OrderPart { from_block: None, ..part.clone() }).collect(),
             gifts: order.gifts().iter().filter_map(|tender| Some((tender.gift?, tender.amount))).collect(),
-            bought_gift: order.gift_purchase().map(|purchase| purchase.gift.id),
+            bought_gift: order.gift_purchase().filter(|_| order.lines.is_none()).map(|purchase| purchase.gift.id),
             language: order.buyer.language.clone(),
             exchange: Added(exchange),
             season_seats: order.season_seats.clone(),
+            lines: lines::stored(order.stored_lines().iter().map(without_secrets).collect()),
+            adds_to: order.adds_to,
         }
     }
 
@@ -141,9 +160,11 @@ impl OrderContents {
     /// stored, so nothing in them is taken on trust.
     pub(super) fn fits(&self, paid: Money) -> bool {
         if self.bought_gift.is_some() {
-            let is_alone = self.parts.is_empty() && self.gifts.is_empty() && self.exchange.is_none();
+            let is_alone =
+                self.parts.is_empty() && self.gifts.is_empty() && self.exchange.is_none() && self.lines.is_none();
             return is_alone && paid.amount <= limits::AMOUNT_MAX;
         }
+        let lines = self.lines.as_deref().unwrap_or_default();
         let (mut holds, mut seats, mut gifts) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         let is_sound = |part: &OrderPart| {
             holds.insert(part.hold)
@@ -154,15 +175,28 @@ impl OrderContents {
         let parts = || self.exchange.iter().flat_map(|exchange| &exchange.retyped).chain(&self.parts);
         let due = || match self.exchange.as_deref() {
             Some(exchange) => exchange.is_sound(&self.parts).then(|| exchange.exchange.amounts.difference().max(0)),
-            None => Some(parts().map(|part| part.places.total()).sum()),
+            None => Some(parts().map(|part| part.places.total()).sum::<i64>() + lines::total(lines)),
         };
         self.parts.len()
             <= if self.season_seats.is_some() { limits::PARTS_PER_SALE_MAX } else { limits::HOLDS_PER_ORDER_MAX }
             && (self.exchange.is_some() || self.has_sound_shares())
-            && (1..=limits::TICKETS_PER_ORDER_MAX).contains(&parts().count())
+            && (usize::from(lines.is_empty())..=limits::TICKETS_PER_ORDER_MAX).contains(&parts().count())
+            && self.has_sound_lines(lines)
             && parts().all(is_sound)
             && self.gifts.iter().all(|(id, amount)| gifts.insert(*id) && (1..=limits::TENDER_MAX).contains(amount))
             && due() == Some(self.gift_amount() + paid.amount)
+    }
+
+    fn has_sound_lines(&self, lines: &[OrderLine]) -> bool {
+        let has_tickets = |id| self.adds_to.is_some() || self.parts.iter().any(|part| part.showtime == id);
+        let gifts = lines.iter().filter(|line| line.kind() == ItemKind::GiftVoucher).count();
+        let is_sound = |line: &OrderLine| {
+            line.is_within_limits() && line.as_sold().as_ref() == Some(line) && line.showtime().is_none_or(has_tickets)
+        };
+        lines.len() <= if self.exchange.is_some() { 0 } else { limits::LINES_PER_ORDER_MAX }
+            && gifts <= usize::from(self.gifts.is_empty())
+            && (self.adds_to.is_none() || self.parts.is_empty())
+            && lines.iter().all(is_sound)
     }
 
     /// Whether each share names one of the season tickets, which has no other on that date.
@@ -182,7 +216,8 @@ impl OrderContents {
     }
 
     pub(super) fn payment(&self, online: OnlinePayment) -> Payment {
-        if self.gifts.is_empty() && self.bought_gift.is_none() {
+        let is_from_shop = matches!(self.lines.as_deref(), Some([only]) if only.kind() == ItemKind::GiftVoucher);
+        if self.gifts.is_empty() && self.bought_gift.is_none() && !(is_from_shop && self.parts.is_empty()) {
             return Payment::Online(Box::new(online));
         }
         let tender = |&(id, amount)| Tender { method: Method::Gift, amount, reference: "".into(), gift: Some(id) };
@@ -262,6 +297,8 @@ impl State {
             tickets_issued: later.map_or(order.tickets.len() as u16, |(_, exchange)| exchange.first_ticket),
             exchange: order.exchange_behind(made).map(|exchange| OrderContents::of_exchange(order, exchange)),
             credit: Vec::new(),
+            lines: whole.lines.clone(),
+            donation: Added(order.donation_of(whole).map(|(_, line)| line.clone())),
         }
     }
 }

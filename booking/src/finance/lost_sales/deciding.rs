@@ -20,11 +20,13 @@ use crate::finance::gift_vouchers::{self, shop};
 use crate::finance::merchants::AccountId;
 use crate::finance::money::Money;
 use crate::finance::payments::remote::Remainder;
+use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{self, Fees, NewRefund};
 use crate::identity::audit::Action;
 use crate::ids::{OrderId, RefundId};
-use crate::messages::{self, MessageKind};
+use crate::messages;
 use crate::operations::archive::ArchiveKey;
+use crate::selling::extras::stock;
 use crate::selling::holds;
 use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::orders::{
@@ -44,7 +46,7 @@ pub enum Obstacle {
     /// It was paid to a Stripe account that was connected after the backup.
     AccountMissing,
     ContentsUnknown,
-    /// It is an exchange of an order that is lost too, or not paid yet.
+    /// It is an exchange of, or an addition to, an order that is lost too, or not paid yet.
     OrderMissing,
     EarlierExchange,
     /// It is an exchange of tickets that the order does not have, so staff have to make it again.
@@ -55,6 +57,8 @@ pub enum Obstacle {
     GiftUnavailable,
     ShowtimeCancelled,
     PlacesTaken,
+    /// The stock of an extra has been sold to others since.
+    ExtrasTaken,
 }
 
 pub(crate) fn decide(state: &mut State, cx: &mut Context, actor: Actor, c: &DecideLostSale) -> Result<(), Rejection> {
@@ -109,7 +113,7 @@ pub(super) fn book_if_refunded(state: &mut State, cx: &mut Context, sale: &mut L
         || state.obstacle(sale) == Some(Obstacle::ContentsUnknown)
         || sale.refunds.iter().any(|lost| lost.tickets.is_empty() && lost.contents.is_none());
     let is_paid_back = says_no_more && sale.refunded_amount() >= lost.order.due().amount.max(1);
-    let has_no_tickets = state.can_book_tickets(sale) && sale.places().is_empty();
+    let has_no_tickets = state.can_book_tickets(sale) && sale.places().is_empty() && lost.order.lines.is_none();
     let is_open_question = state.lost_exchanges_of(sale.id).next().is_some()
         || sale.refunds.iter().any(|lost| sale.is_only_promised(lost) || sale.follows_exchange(lost));
     if (is_paid_back || has_no_tickets) && !is_open_question && state.can_refund_lost(sale) {
@@ -125,7 +129,7 @@ fn restore(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSal
     } else if lost.exchange.is_some() {
         return exchanges::restore(state, cx, actor, &lost, sale);
     }
-    if let Some(purchase) = lost.order.remote_mut().and_then(|remote| remote.gift_purchase.as_mut()) {
+    if let Some(purchase) = lost.order.gift_purchase_mut() {
         // The provider is not told a voucher's code. The id is kept, because other lost orders may have spent it.
         let candidates = [purchase.gift.clone(), NewGift { id: purchase.gift.id, code: spare.code.clone() }];
         let usable =
@@ -140,7 +144,7 @@ fn restore(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSal
     if state.follows(rules_version::LOST_CHANGES) {
         // Their places were not checked, so they are refunded even if that cannot be booked as it was.
         let left = (0..).zip(&order.tickets).filter(|(nth, ticket)| ticket.is_valid() && expected.contains(nth));
-        refund_tickets(state, cx, actor, &order, &left.map(|(_, ticket)| ticket.clone()).collect::<Vec<_>>());
+        refund_tickets(state, cx, actor, &order, &left.map(|(_, ticket)| ticket.clone()).collect::<Vec<_>>(), None);
         order = state.order(order.id).cloned().unwrap_or(order);
         reload(state, sale);
     }
@@ -153,7 +157,7 @@ fn restore(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSal
     change(state, cx, order.id, |order, _| {
         order.parts.iter_mut().zip(serials).for_each(|(part, serial)| part.serial = serial);
     });
-    messages::orders::notify_buyer(state, cx, order.id, MessageKind::for_paid_order(&order));
+    messages::orders::notify_paid(state, cx, &order);
 }
 
 fn refund(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSale) {
@@ -172,7 +176,8 @@ fn refund(state: &mut State, cx: &mut Context, actor: Actor, sale: &mut LostSale
     let order = adapt(state, cx, &lost);
     let Some(order) = book_paid(state, cx, actor, order, sale) else { return };
     let tickets: Vec<_> = order.tickets.iter().filter(|ticket| ticket.is_valid()).cloned().collect();
-    refund_tickets(state, cx, actor, &order, &tickets);
+    let lines = refunds::lines::all(state, &order);
+    refund_tickets(state, cx, actor, &order, &tickets, Some(&lines));
     if state.follows(rules_version::LOST_CHANGES) {
         reload(state, sale);
     }
@@ -183,8 +188,15 @@ fn reload(state: &State, sale: &mut LostSale) {
     *sale = state.lost_sale(sale.id).map_or(LostSale::empty(sale.organization, sale.id), |left| LostSale::clone(left));
 }
 
-fn refund_tickets(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, tickets: &[Ticket]) {
-    if !tickets.is_empty() {
+fn refund_tickets(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    order: &Order,
+    tickets: &[Ticket],
+    lines: Option<&[LineRefund]>,
+) {
+    if !tickets.is_empty() || lines.is_some_and(|lines| !lines.is_empty()) {
         let id = RefundId(tickets::derive_id(cx.now_ms, cx.at, cx.refunds_created));
         cx.refunds_created += 1;
         refunds::start_refund(
@@ -193,7 +205,7 @@ fn refund_tickets(state: &mut State, cx: &mut Context, actor: Actor, order: &Ord
             actor,
             order,
             tickets,
-            NewRefund { id, fees: Fees::Returned, reason: "" },
+            NewRefund { id, fees: Fees::Returned, reason: "", lines },
             None,
         );
     }
@@ -204,6 +216,7 @@ fn refund_payment(state: &mut State, cx: &mut Context, actor: Actor, mut order: 
     let Some(online) = order.online().cloned() else { return };
     order.history = order.history.iter().take(1).cloned().collect();
     (order.parts, order.tickets, order.questions, order.exchange_order, order.season_seats) = Default::default();
+    (order.lines, order.adds_to) = Default::default();
     let (total, payment) = (Money { amount: 0, ..order.total }, Payment::Online(Box::new(online)));
     let order = insert(state, cx, actor, Order { state: OrderState::Failed, total, payment, ..order });
     let mut left = order.received();
@@ -212,7 +225,7 @@ fn refund_payment(state: &mut State, cx: &mut Context, actor: Actor, mut order: 
             // Whatever has not gone back is refunded below.
         } else if lost.is_paid() && (1..=left).contains(&lost.amount) && lost.payment.is_none_or(|id| id == order.id) {
             left -= lost.amount;
-            let new = NewRefund { id: lost.id, fees: Fees::Returned, reason: "" };
+            let new = NewRefund { id: lost.id, fees: Fees::Returned, reason: "", lines: None };
             refunds::request_without_tickets(state, cx, Actor::Node, &order, new, lost.amount);
             mark_as_paid(state, cx, order.id, &lost);
         } else {
@@ -394,25 +407,33 @@ impl State {
             self.package(seat.package).is_some_and(|package| package.organization == organization)
                 && self.season_ticket(seat.id).is_none_or(|known| known.order == order.id)
         };
-        let mut showtimes = order.parts.iter().filter_map(|part| self.showtime(part.showtime));
+        let is_own_and_paid = |other: &Arc<Order>| other.organization == organization && other.was_paid();
+        let is_own_showtime = |id| self.showtime(id).is_some_and(|showtime| showtime.organization == organization);
+        let mut showtimes = order.each_showtime().filter_map(|id| self.showtime(id));
         if order.payee.is_some_and(|number| self.merchant_account(AccountId { organization, number }).is_none()) {
             Some(Obstacle::AccountMissing)
         } else if order.exchange_order.is_some() {
             Some(Obstacle::Exchange)
         } else if let Some(obstacle) = exchanges::obstacle(self, lost) {
             Some(obstacle)
-        } else if lost.priced_parts().next().is_none() && lost.gift_sold().is_none() {
+        } else if lost.priced_parts().next().is_none() && lost.gift_sold().is_none() && order.lines.is_none() {
             Some(Obstacle::ContentsUnknown)
+        } else if order.adds_to.is_some_and(|id| !self.order(id).is_some_and(is_own_and_paid)) {
+            Some(Obstacle::OrderMissing)
         } else if lost.priced_parts().enumerate().any(|(nth, part)| prices_for(self, lost, nth, part).is_none())
             || !order.season_seats().iter().all(can_be_booked)
+            || !order.each_showtime().all(is_own_showtime)
         {
             Some(Obstacle::ShowtimeChanged)
         } else if is_code_taken || !lost.gifts_spent().all(can_pay) {
             Some(Obstacle::GiftUnavailable)
         } else if showtimes.any(|showtime| showtime.details.state == ShowtimeState::Cancelled) {
             Some(Obstacle::ShowtimeCancelled)
+        } else if !self.lost_places_taken(sale).is_empty() {
+            Some(Obstacle::PlacesTaken)
         } else {
-            (!self.lost_places_taken(sale).is_empty()).then_some(Obstacle::PlacesTaken)
+            let is_held = self.order(order.id).is_some_and(|known| known.state == OrderState::Pending);
+            (!is_held && !stock::is_available(self, order)).then_some(Obstacle::ExtrasTaken)
         }
     }
 
@@ -425,8 +446,14 @@ impl State {
     /// Whether a refund can go into the books as tickets that were sold and given back. That needs no free places.
     fn can_book_tickets(&self, sale: &LostSale) -> bool {
         let named = || sale.refunds.iter().map(|refund| refund.tickets.len());
-        sale.order.as_ref().is_some_and(|lost| !lost.order.parts.is_empty() && lost.order.transfer().is_none())
-            && matches!(self.obstacle(sale), None | Some(Obstacle::ShowtimeCancelled | Obstacle::PlacesTaken))
+        // A gift voucher would have to be issued first, and could be spent by other lost orders.
+        let can_be_sold =
+            |order: &Order| (!order.parts.is_empty() || order.lines.is_some()) && order.gift_purchase().is_none();
+        sale.order.as_ref().is_some_and(|lost| can_be_sold(&lost.order) && lost.order.transfer().is_none())
+            && matches!(
+                self.obstacle(sale),
+                None | Some(Obstacle::ShowtimeCancelled | Obstacle::PlacesTaken | Obstacle::ExtrasTaken)
+            )
             && sale.exchange().is_none()
             && (self.follows(rules_version::LOST_CHANGES)
                 || (named().all(|count| count > 0) && named().sum::<usize>() == sale.refunded_tickets().len()))

@@ -8,10 +8,11 @@ use crate::finance::books::tenders::Tender;
 use crate::finance::books::{chargebacks, order_postings, settlement};
 use crate::finance::gift_vouchers::{self, credit, shop};
 use crate::finance::money::Money;
+use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{Refund, RefundRoute, RefundState, reports, split};
 use crate::finance::tasks;
 use crate::ids::{OrderId, RefundId};
-use crate::selling::orders::{self, Order};
+use crate::selling::orders::{self, Order, OrderState};
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
 
@@ -176,7 +177,15 @@ pub(super) fn is_booked(state: &State, order: &Order, lost: &LostRefund) -> bool
     let Some(contents) = lost.contents.as_ref().filter(|_| lost.amount == 0 || !lost.is_paid()) else { return false };
     // Nothing has been paid for it, so it is of no interest once its tickets have been refunded in another way.
     let tickets = order.tickets_by_origin(&contents.tickets).unwrap_or_default();
-    let has_gone = (order.place_state().is_none() && (order.was_paid() || order.received() > 0))
+    // A line that the order lacks may be a donation that an earlier lost refund adds.
+    let is_refunded = |one: &LineRefund| {
+        order.was_paid()
+            && usize::from(one.line) < order.stored_lines().len()
+            && order.left_of_line(one.line) < one.quantity
+    };
+    let has_ended = order.place_state().is_none() && order.state != OrderState::PartlyRefunded;
+    let has_gone = (has_ended && (order.was_paid() || order.received() > 0))
+        || contents.lines.iter().flatten().any(is_refunded)
         || tickets.iter().any(|ticket| !ticket.is_paid_for());
     order.refund(contents.id).is_some() || (has_gone && contents.credit.is_empty())
 }

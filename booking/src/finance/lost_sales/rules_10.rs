@@ -17,7 +17,8 @@ pub(super) fn take_over(state: &mut State, cx: &mut Context, sale: &mut LostSale
         let Some(order) = state.order(sale.id).cloned() else { return true };
         let Some(command) = command_for(state, &order, lost) else { return !settle_repeat(state, cx, &order, lost) };
         let Ok(tickets) = refunds::tickets(&order, &command.tickets) else { return true };
-        let new = NewRefund { id: lost.id, fees: Fees::kept_if(command.keeps_fees), reason: "" };
+        let lines = refunds::lines::all(state, &order);
+        let new = NewRefund { id: lost.id, fees: Fees::kept_if(command.keeps_fees), reason: "", lines: Some(&lines) };
         let gift = if let RefundPaid::WithoutMoney(gift) = &lost.paid { gift.as_ref() } else { None };
         let gift = gift.filter(|gift| can_credit(state, &order, gift));
         refunds::record_refund(state, cx, Actor::Node, &order, &tickets, new, gift);

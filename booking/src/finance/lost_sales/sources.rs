@@ -18,6 +18,7 @@ use crate::finance::refunds::{Refund, RefundState};
 use crate::ids::{OrderId, OrganizationId, PaymentId, RefundId};
 use crate::selling::exchanges::Exchange;
 use crate::selling::orders::draft::OrderDraft;
+use crate::selling::orders::lines::{self, OrderLine};
 use crate::selling::orders::{
     Buyer, Order, OrderPart, OrderState, OrderStep, Payment, TicketPlace, TicketState, placing,
 };
@@ -57,6 +58,7 @@ impl LostOrder {
         let mut order =
             paid_order(OrderDraft { id, organization, buyer, total, parts: contents.parts }, at_ms, payment);
         (*order.payee, order.season_seats) = (payee, contents.season_seats);
+        (order.lines, order.adds_to) = (contents.lines, contents.adds_to);
         Self { places: reference.places, exchange: contents.exchange, ..Self::new(order) }
     }
 
@@ -200,6 +202,7 @@ impl Order {
         let mut order = Self { refunds: Vec::new(), ..self.before_exchanges() };
         let kept = order.history.iter().filter(|(.., step)| matches!(step, OrderStep::Placed | OrderStep::Paid));
         order.history = kept.cloned().collect();
+        order.lines = lines::stored(self.stored_lines().iter().filter_map(OrderLine::as_sold).collect());
         order.tickets.iter_mut().for_each(|ticket| (ticket.state, *ticket.resale) = (TicketState::Valid, None));
         // A ticket may have moved to a seat that another has given up, and the order cannot have a seat twice.
         let seats = order.tickets.iter().filter(|ticket| matches!(ticket.place, TicketPlace::Seat(_)));

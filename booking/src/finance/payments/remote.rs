@@ -1,5 +1,5 @@
 //! Online orders that are not simply paid in full through the provider: those paid by bank transfer or with gift
-//! vouchers, and those that buy a gift voucher.
+//! vouchers.
 //!
 //! A gift voucher is charged when the order is paid. Until then its share is only reserved (see `orders::pending`), so
 //! an order that is never paid leaves no trace in the ledger.
@@ -21,7 +21,7 @@ pub struct RemotePayment {
     /// The amounts that are paid with gift vouchers.
     pub gifts: Box<[Tender]>,
     pub remainder: Remainder,
-    /// The gift voucher that the order buys, if it is not for tickets.
+    /// The gift voucher that an order from before rules 11 buys. Since then it is a line.
     pub gift_purchase: Option<GiftPurchase>,
 }
 
@@ -34,7 +34,7 @@ pub enum Remainder {
     Transfer(Transfer),
 }
 
-/// A gift voucher that is issued once its order is paid. It is worth the order's total.
+/// A gift voucher that is issued once its order is paid.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct GiftPurchase {
     pub gift: NewGift,
@@ -56,11 +56,6 @@ impl Order {
         self.remote().map_or(&[], |remote| &remote.gifts)
     }
 
-    /// The gift voucher that the order buys. Such an order has no parts and no tickets.
-    pub fn gift_purchase(&self) -> Option<&GiftPurchase> {
-        self.remote()?.gift_purchase.as_ref()
-    }
-
     pub fn transfer(&self) -> Option<&Transfer> {
         if let Remainder::Transfer(transfer) = &self.remote()?.remainder { Some(transfer) } else { None }
     }
@@ -78,17 +73,18 @@ impl Order {
 
     /// Whether the buyer got what was ordered, even if it has been refunded since.
     pub fn was_paid(&self) -> bool {
-        let is_issued = matches!(self.state, OrderState::Paid | OrderState::Refunded);
-        !self.tickets.is_empty() || (self.gift_purchase().is_some() && is_issued)
+        let is_issued = matches!(self.state, OrderState::Paid | OrderState::PartlyRefunded | OrderState::Refunded);
+        !self.tickets.is_empty() || (is_issued && self.has_lines())
     }
 
-    /// The holds whose tokens give access to the order. A gift voucher order has no hold, so its own id is used
-    /// instead.
+    /// The holds whose tokens give access to the order. An order of lines alone has no hold, so its own id is
+    /// used instead.
     pub fn access_holds(&self) -> impl Iterator<Item = HoldId> {
         let former = self
             .history
             .iter()
             .filter_map(|(.., step)| if let OrderStep::Reduced(id) = step { Some(*id) } else { None });
-        self.parts.iter().map(|part| part.hold).chain(former).chain(self.gift_purchase().map(|_| HoldId(self.id.0)))
+        let own = (self.parts.is_empty() && self.has_lines()).then_some(HoldId(self.id.0));
+        self.parts.iter().map(|part| part.hold).chain(former).chain(own)
     }
 }

@@ -278,8 +278,8 @@ pub(crate) fn set_order_state(
     cx.changes.push(Change::OrderPaid(id));
     inviting::order_paid(state, cx, id);
     shop::deliver(state, cx, &order);
-    messages::orders::notify_buyer(state, cx, id, MessageKind::for_paid_order(&order));
-    refunds::showtime::rewind_for_late_payment(state, cx, id, &order.parts);
+    messages::orders::notify_paid(state, cx, &order);
+    refunds::showtime::rewind_for_late_payment(state, cx, id, order.each_showtime());
     if !order.gifts().is_empty() {
         // Charge the gift vouchers now: they are no longer reserved, and this command may pay another order with them.
         order_postings::post_order(state, cx, id, None);
@@ -351,6 +351,8 @@ pub(crate) fn cancel(
         }
         OrderState::Pending if order.awaits_transfer() => transfers::end(state, cx, actor, &order, false),
         OrderState::Pending => apply_input(state, cx, actor, c.order, PaymentInput::Abandoned, None),
+        // Only a donation, a gift voucher or a used extra is left, and cancelling twice must not refund those.
+        OrderState::PartlyRefunded if order.place_state().is_none() && !order.parts.is_empty() => {}
         OrderState::Paid | OrderState::PartlyRefunded => return refunds::cancel(state, cx, actor, c),
         // The order has already ended, which is what the caller wanted.
         OrderState::Refunded | OrderState::Cancelled | OrderState::Failed => {}

@@ -1,6 +1,8 @@
-//! What a refund returns: the amounts in its tickets' price lines, and the order's charges that go back with them.
+//! What a refund returns: the amounts in its tickets' price lines, the order's charges that go back with them, and its
+//! order lines.
 
 use super::charges::Returned;
+use super::lines::{self, LineRefund};
 use super::{NewRefund, Refund};
 use crate::ids::TicketId;
 use crate::selling::orders::{Order, Ticket};
@@ -8,7 +10,7 @@ use crate::state::State;
 use crate::{Added, rules_version};
 
 pub(super) fn are_last(order: &Order, tickets: &[Ticket]) -> bool {
-    order.tickets.iter().filter(|ticket| ticket.is_paid_for()).count() == tickets.len()
+    !tickets.is_empty() && order.tickets.iter().filter(|ticket| ticket.is_paid_for()).count() == tickets.len()
 }
 
 /// What becomes of the fees of refunded tickets.
@@ -37,8 +39,8 @@ fn returned(state: &State, order: &Order, tickets: &[Ticket], fees: Fees) -> Opt
     if fees == Fees::Kept || !state.follows(rules_version::CALLED_OFF_CHARGES) {
         return None;
     } else if !fees.are_kept() && are_last(order, tickets) {
-        let has_returned_some = order.refunds.iter().any(|refund| refund.returned.is_some());
-        return has_returned_some.then(|| Returned { charges: order.remaining_charges(), ..Returned::default() });
+        let is_stored = order.lines.is_some() || order.refunds.iter().any(|refund| refund.returned.is_some());
+        return is_stored.then(|| Returned { charges: order.remaining_charges(), ..Returned::default() });
     }
     let is_called_off = |ticket: &&Ticket| {
         fees == Fees::ReturnedAsCalledOff
@@ -58,18 +60,35 @@ fn returned(state: &State, order: &Order, tickets: &[Ticket], fees: Fees) -> Opt
     Some(Returned { charges, ticket_fees }).filter(|returned| *returned != Returned::default())
 }
 
-/// The amount to refund for some tickets, in minor units.
+/// The amount to refund for some tickets and the extras that go with them, in minor units.
 pub(crate) fn refund_amount(state: &State, order: &Order, tickets: &[Ticket], fees: Fees) -> i64 {
+    amount_with_lines(state, order, tickets, fees, &lines::with_tickets(state, order, tickets, fees))
+}
+
+pub(crate) fn amount_with_lines(
+    state: &State,
+    order: &Order,
+    tickets: &[Ticket],
+    fees: Fees,
+    lines: &[LineRefund],
+) -> i64 {
     let mut returned = returned(state, order, tickets, fees).unwrap_or_default();
     if !fees.are_kept() && are_last(order, tickets) {
         returned.charges = order.remaining_charges();
     }
-    amount_with(state, order, tickets, fees, &returned)
+    amount_with(state, order, tickets, fees, &returned, lines)
 }
 
-fn amount_with(state: &State, order: &Order, tickets: &[Ticket], fees: Fees, returned: &Returned) -> i64 {
+fn amount_with(
+    state: &State,
+    order: &Order,
+    tickets: &[Ticket],
+    fees: Fees,
+    returned: &Returned,
+    lines: &[LineRefund],
+) -> i64 {
     let Returned { charges, ticket_fees } = returned;
-    let mut sum = state.unspent_purchase(order);
+    let mut sum: i64 = lines.iter().map(|line| line.amount).sum();
     for ticket in tickets {
         let Some((part, line)) = order.parts.get(usize::from(ticket.part)).zip(ticket.line(order)) else { continue };
         let each = if fees.are_kept() && !ticket_fees.contains(&ticket.id) {
@@ -87,12 +106,15 @@ fn amount_with(state: &State, order: &Order, tickets: &[Ticket], fees: Fees, ret
 
 /// The record of a refund, before its money is sent on its way.
 pub(crate) fn new_record(state: &State, order: &Order, tickets: &[Ticket], new: NewRefund<'_>) -> Refund {
+    let lines = new.lines.map_or_else(|| lines::with_tickets(state, order, tickets, new.fees), <[_]>::to_vec);
+    let amount = amount_with_lines(state, order, tickets, new.fees, &lines);
     Refund {
+        lines: Added((order.lines.is_some() && !lines.is_empty()).then(|| lines.into())),
         tickets: tickets.iter().map(|ticket| ticket.id).collect(),
         keeps_fees: new.fees.are_kept(),
         reason: new.reason.into(),
         returned: Added(returned(state, order, tickets, new.fees).map(Box::new)),
-        ..Refund::new(new.id, refund_amount(state, order, tickets, new.fees), state.now_ms())
+        ..Refund::new(new.id, amount, state.now_ms())
     }
 }
 
@@ -120,7 +142,8 @@ pub(crate) fn with_amount(
             .iter()
             .all(|(charge, part)| remaining.get(charge).is_some_and(|left| (1..=*left).contains(part)))
             && returned.ticket_fees.iter().all(|id| new.fees.are_kept() && usual.tickets.contains(id))
-            && amount_with(state, order, tickets, new.fees, returned) == amount
+            && amount_with(state, order, tickets, new.fees, returned, usual.lines.as_deref().unwrap_or_default())
+                == amount
     };
     let all = Returned { charges: remaining.clone(), ..Returned::default() };
     let returned = [returned.unwrap_or_default(), all].into_iter().find(fits)?;

@@ -1,7 +1,8 @@
 //! Refunds. The tickets are voided and their places freed immediately; the money follows.
 //!
 //! - `mod`: the refund record, and starting a refund
-//! - `amounts`: what it returns
+//! - `request`: checking what a buyer or staff ask for
+//! - `amounts`, `lines`: what it returns
 //! - `rule`: what buyers may do themselves
 //! - `reports`: updates from the provider and from staff
 //! - `split`, `paying_back`: which of an order's payments get the money, and sending it there
@@ -13,14 +14,17 @@
 mod amounts;
 pub mod charges;
 pub mod choice;
+pub mod lines;
 pub(crate) mod paying_back;
 pub(crate) mod reports;
+mod request;
 pub mod resale;
 mod rule;
 pub mod showtime;
 pub mod split;
 
-pub(crate) use amounts::{Fees, new_record, refund_amount, with_amount};
+pub(crate) use amounts::{Fees, amount_with_lines, new_record, refund_amount, with_amount};
+pub(crate) use request::{Selection, cancel, refund, validate};
 pub use rule::{RefundRule, RefundTerms};
 
 use std::collections::BTreeSet;
@@ -30,25 +34,22 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogue::blocks;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
-use crate::command::{Actor, CancelOrder, NewGift, RefundOrder, text};
+use crate::command::{Actor, NewGift};
 use crate::finance::books::ledger::PostingKind;
-use crate::finance::books::order_postings;
-use crate::finance::gift_vouchers::shop;
-use crate::finance::lost_sales::rules_10 as lost_refunds;
 use crate::finance::refunds::charges::Returned;
+use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::paying_back::pay_back;
-use crate::finance::refunds::split::RefundSplit;
 use crate::finance::tasks::{self, Operation};
 use crate::ids::{OrderId, OrganizationId, RefundId, TaskId, TicketId};
 use crate::messages::{self, MessageKind};
-use crate::selling::holds;
 use crate::selling::inventory::{PlaceState, Transition};
+use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::tickets::derive_id;
 use crate::selling::orders::{
     NO_SERIAL, Order, OrderPart, OrderState, OrderStep, Ticket, TicketState, add_step, change, ownership,
 };
 use crate::state::{Context, State};
-use crate::{Added, limits, rules_version};
+use crate::{Added, rules_version};
 
 /// The state of a refund. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -91,8 +92,11 @@ pub struct Refund {
     pub cause: Added<RefundCause, 10>,
     /// Empty if the money goes back the way that the order was first paid.
     pub route: Added<RefundRoute, 10>,
-    /// Empty unless this or an earlier refund has returned charges for a showtime that was called off.
+    /// Empty unless the order has lines, or this or an earlier refund has returned charges for a showtime that was
+    /// called off.
     pub returned: Added<Box<Returned>, 11>,
+    /// Use [`Order::refunded_lines`] to read them.
+    pub lines: Added<Box<[LineRefund]>, 11>,
 }
 
 /// Append-only.
@@ -129,6 +133,7 @@ impl Refund {
             cause: Added(None),
             route: Added(None),
             returned: Added(None),
+            lines: Added(None),
         }
     }
 
@@ -202,111 +207,9 @@ pub(crate) fn find(state: &State, id: OrderId, organization: Option<Organization
     order.cloned().ok_or(Rejection::NotFound(Resource::Order))
 }
 
-/// Refunds tickets. If the command has a `gift`, the buyer wants the whole amount as a gift voucher, and `gift`
-/// supplies the id and code in case a new voucher has to be issued.
-pub(crate) fn refund(
-    state: &mut State,
-    cx: &mut Context,
-    actor: Actor,
-    c: &RefundOrder,
-) -> Result<Arc<Order>, Rejection> {
-    let as_gift = c.gift.as_ref();
-    let order = find(state, c.order, c.organization)?;
-    for part in &order.parts {
-        holds::expire_due(state, cx, part.showtime);
-    }
-    let (order, tickets, fees) = validate(state, cx.now_ms, c)?;
-    if let Some(new) = as_gift {
-        shop::check_refund_to_gift(state, &order, new)?;
-    }
-    let new = NewRefund { id: c.id, fees, reason: &c.reason };
-    if let Some(id) = lost_refunds::listed_with_amount(state, &order, refund_amount(state, &order, &tickets, fees)) {
-        record_refund(state, cx, actor, &order, &tickets, NewRefund { id, ..new }, None);
-        lost_refunds::settle(state, cx, order.id, id);
-    } else {
-        start_refund(state, cx, actor, &order, &tickets, new, as_gift);
-    }
-    if reduces_invoice(state, &order) {
-        // Post now instead of after the command, so that the reply shows the refund as set off.
-        order_postings::post_order(state, cx, order.id, Some(actor));
-    }
-    find(state, c.order, c.organization)
-}
-
 /// Whether a refund of this order is set off against its unpaid invoice.
 fn reduces_invoice(state: &State, order: &Order) -> bool {
     state.follows(rules_version::CORRECTIONS) && state.unpaid(order.organization, order.id) > 0
-}
-
-/// Validates a refund. Returns the order, the tickets to refund, and whether the organization keeps the fees.
-fn validate(state: &State, now_ms: u64, c: &RefundOrder) -> Result<(Arc<Order>, Vec<Ticket>, Fees), Rejection> {
-    text::at_most("reason", &c.reason, limits::REASON_CHARS_MAX)?;
-    let order = find(state, c.order, c.organization)?;
-    if order.place_state() != Some(PlaceState::Sold) || order.exchange_order.is_some() {
-        return Err(Conflict::NothingToRefund.into());
-    }
-    if order.refunds.len() >= limits::REFUNDS_PER_ORDER_MAX {
-        return Err(Conflict::TooManyRefunds.into());
-    }
-    let tickets = paid_for_tickets(&order, &c.tickets)?;
-    let mut fees = Fees::kept_if(c.keeps_fees && order.gift_purchase().is_none());
-    if let Some(purchase) = order.gift_purchase() {
-        // The gift voucher may have been given to somebody else, so only staff can refund it.
-        c.organization.ok_or(Violation::NotRefundable)?;
-        let gift = state.gift(state.current_gift(purchase.gift.id));
-        let unreserved = gift.map_or(0, |gift| gift.balance - state.reserved_gift_amount(gift.id));
-        // The balance of a partly spent voucher is not refunded as money, but it can be set off against a chargeback.
-        let is_charged_back = state.follows(rules_version::BALANCES)
-            && unreserved == state.unspent_purchase(&order)
-            && (1..=state.open_chargeback(order.id)).contains(&unreserved);
-        if unreserved < order.total.amount && !is_charged_back {
-            return Err(Conflict::GiftInUse.into());
-        }
-    }
-    if c.organization.is_none() {
-        fees =
-            if rule::check_buyer_refund(state, now_ms, &order, &tickets)? { Fees::KeptByRule } else { Fees::Returned };
-    }
-    if order.refunds.iter().any(|refund| refund.id == c.id) {
-        return Err(Conflict::RefundIdTaken.into());
-    }
-    Ok((order, tickets, fees))
-}
-
-impl State {
-    /// The amount that a refund would return now, in minor units, or why it would be rejected.
-    pub fn preview_refund(&self, c: &RefundOrder) -> Result<i64, Rejection> {
-        let (order, tickets, fees) = validate(self, self.now_ms(), c)?;
-        Ok(refund_amount(self, &order, &tickets, fees))
-    }
-
-    /// Where the money of a refund would go now.
-    pub fn preview_refund_split(&self, c: &RefundOrder) -> Result<RefundSplit, Rejection> {
-        let (amount, order) = (self.preview_refund(c)?, find(self, c.order, c.organization)?);
-        let is_credit = c.gift.as_ref().is_some_and(|new| shop::check_refund_to_gift(self, &order, new).is_ok());
-        Ok(RefundSplit::new(self, &order, amount, is_credit))
-    }
-}
-
-/// Cancels a paid order by refunding all of it. Fees are refunded too, unless the buyer cancels and the refund rule
-/// keeps them.
-pub(crate) fn cancel(
-    state: &mut State,
-    cx: &mut Context,
-    actor: Actor,
-    c: &CancelOrder,
-) -> Result<Arc<Order>, Rejection> {
-    let (id, tickets, keeps_fees) = (c.refund, Vec::new(), false);
-    let refund_order = RefundOrder {
-        id,
-        order: c.order,
-        organization: c.organization,
-        tickets,
-        keeps_fees,
-        reason: c.reason.clone(),
-        gift: Added(None),
-    };
-    refund(state, cx, actor, &refund_order)
 }
 
 /// Looks up tickets by id. The tickets must be valid and distinct. An empty list selects all valid tickets.
@@ -343,6 +246,8 @@ pub(crate) struct NewRefund<'a> {
     pub(crate) id: RefundId,
     pub(crate) fees: Fees,
     pub(crate) reason: &'a str,
+    /// `None` for the extras that go with the tickets.
+    pub(crate) lines: Option<&'a [LineRefund]>,
 }
 
 pub(crate) fn start_refund(
@@ -373,6 +278,22 @@ pub(crate) fn record_refund(
     void_and_pay_back(state, cx, actor, order, tickets, refund, as_gift)
 }
 
+/// Voids what a refund returns, and adds a donation of its amount in place of paying it back.
+pub(crate) fn void_and_donate(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    id: OrderId,
+    tickets: &[Ticket],
+    refund: Refund,
+    donation: OrderLine,
+) {
+    change(state, cx, id, |order, _| order.lines.get_or_insert_default().push(donation));
+    if let Some(order) = state.order(id).cloned() {
+        void_and_pay_back(state, cx, actor, &order, tickets, Refund { amount: 0, ..refund }, None);
+    }
+}
+
 pub(crate) fn void_and_pay_back(
     state: &mut State,
     cx: &mut Context,
@@ -387,11 +308,14 @@ pub(crate) fn void_and_pay_back(
     for ticket in tickets.iter().filter(|ticket| ticket.is_valid()) {
         release_place(state, cx, &mut parts, ticket);
     }
-    let is_full_refund = amounts::are_last(order, tickets);
-    if is_full_refund {
+    if amounts::are_last(order, tickets) {
         ownership::release_voucher_uses(state, cx, order);
     }
-    let is_plain = order.gift_purchase().is_none() && order.transfer().is_none() && order.exchanges().is_empty();
+    let (returned, is_donated) = (order.refunded_lines(&refund), order.donation_of(&refund).is_some());
+    let goes_back = |nth| returned.iter().find(|one| one.line == nth).map_or(0, |one| one.quantity);
+    let is_full_refund = order.tickets.iter().filter(|ticket| ticket.is_paid_for()).count() == tickets.len()
+        && (0..order.lines().len() as u16).all(|nth| order.left_of_line(nth) <= goes_back(nth));
+    let is_plain = returned.is_empty() && !is_donated && order.transfer().is_none() && order.exchanges().is_empty();
     let is_plain = is_plain && !(amount > 0 && reduces_invoice(state, order));
     let split = pay_back(state, cx, actor, order, refund, as_gift, |order, refund| {
         for ticket in order.tickets.iter_mut().filter(|t| refund.tickets.contains(&t.id)) {
@@ -434,7 +358,7 @@ pub(crate) fn refund_unfulfilled(state: &mut State, cx: &mut Context, actor: Act
             cx,
             actor,
             &order,
-            NewRefund { id: refund, fees: Fees::Returned, reason },
+            NewRefund { id: refund, fees: Fees::Returned, reason, lines: None },
             amount,
         );
     } else {

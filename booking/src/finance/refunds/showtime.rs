@@ -1,8 +1,8 @@
-//! Refunds all tickets of a cancelled showtime, a bounded number per tick, by ascending order id. Progress is stored in
-//! the showtime's record, so a new leader can continue. The work pauses while the organization has
+//! Refunds all tickets and extras of a cancelled showtime, a bounded number per tick, by ascending order id. Progress
+//! is stored in the showtime's record, so a new leader can continue. The work pauses while the organization has
 //! `REFUNDS_PENDING_MAX` refunds that the provider has not accepted yet.
 
-use super::{NewRefund, choice};
+use super::{NewRefund, choice, lines};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -15,9 +15,8 @@ use crate::finance::refunds::{Fees, start_refund};
 use crate::ids::{OrderId, RefundId, ShowtimeId};
 use crate::operations::archive::ArchiveKey;
 use crate::rules_version::SHOWTIME_CHANGES;
-use crate::selling::inventory::PlaceState;
 use crate::selling::orders::tickets::derive_id;
-use crate::selling::orders::{OrderPart, Ticket};
+use crate::selling::orders::{OrderState, Ticket};
 use crate::state::{Context, State};
 use crate::{Added, limits};
 
@@ -111,13 +110,18 @@ fn next_showtime(state: &State) -> Option<(ShowtimeId, usize)> {
 
 /// If an order is paid after the refund run of its cancelled showtime has passed its id, moves the run back so that the
 /// order is refunded too.
-pub(crate) fn rewind_for_late_payment(state: &mut State, cx: &mut Context, order: OrderId, parts: &[OrderPart]) {
-    for part in parts {
-        let found = state.showtime(part.showtime);
+pub(crate) fn rewind_for_late_payment(
+    state: &mut State,
+    cx: &mut Context,
+    order: OrderId,
+    showtimes: impl Iterator<Item = ShowtimeId>,
+) {
+    for id in showtimes {
+        let found = state.showtime(id);
         if found.is_none_or(|showtime| showtime.refunding.as_ref().is_none_or(|r| r.last_order < order)) {
             continue;
         }
-        change_refunding(state, cx, part.showtime, |stored| {
+        change_refunding(state, cx, id, |stored| {
             if let Some(stored) = stored {
                 stored.last_order = OrderId(order.0.saturating_sub(1));
                 stored.done_at_ms = None;
@@ -155,7 +159,7 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
     });
 }
 
-/// Refunds an order's tickets for the showtime, and returns how many there were.
+/// Refunds an order's tickets and extras for the showtime, and returns how many tickets there were.
 fn refund_order(
     state: &mut State,
     cx: &mut Context,
@@ -163,16 +167,16 @@ fn refund_order(
     id: OrderId,
     progress: &RefundProgress,
 ) -> u32 {
-    let Some(order) = state.order(id).filter(|order| order.place_state() == Some(PlaceState::Sold)).cloned() else {
-        return 0;
-    };
+    let paid = state.order(id).filter(|order| matches!(order.state, OrderState::Paid | OrderState::PartlyRefunded));
+    let Some(order) = paid.cloned() else { return 0 };
     let is_refundable = |ticket: &&Ticket| {
         let part = order.parts.get(usize::from(ticket.part));
         ticket.is_paid_for() && part.is_some_and(|part| part.showtime == showtime)
     };
     let tickets: Vec<Ticket> = order.tickets.iter().filter(is_refundable).cloned().collect();
+    let extras = lines::at_showtime(state, &order, showtime);
     // The limit of refunds per order is not checked here: each of its showtimes adds at most one more.
-    if tickets.is_empty() {
+    if tickets.is_empty() && extras.is_empty() {
         return 0;
     }
     let refund = RefundId(derive_id(cx.now_ms, cx.at, cx.refunds_created));
@@ -187,7 +191,12 @@ fn refund_order(
         progress.by,
         &order,
         &tickets,
-        NewRefund { id: refund, fees: Fees::kept_if(progress.keeps_fees), reason: &progress.reason },
+        NewRefund {
+            id: refund,
+            fees: Fees::kept_if(progress.keeps_fees),
+            reason: &progress.reason,
+            lines: Some(&extras),
+        },
         credit.as_ref(),
     );
     tickets.len() as u32

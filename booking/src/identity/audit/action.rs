@@ -266,4 +266,6 @@ actions! {
     SubscriptionCancelled = "subscription_cancelled",
     RightsMoved = "rights_moved",
     PackageWaitlistJoined = "package_waitlist_joined",
+    ExtraSaved = "extra_saved",
+    FundSaved = "fund_saved",
 }

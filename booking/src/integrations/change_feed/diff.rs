@@ -124,7 +124,9 @@ fn diff_order(latest: &Order, (before, after): BeforeAndAfter<Order>) -> EventLi
 
 /// The event for the order's state transition, if there was one.
 fn transition(before: Option<&Order>, after: &Order) -> Option<Kind> {
-    let refunded = |order: &Order| order.refunds.iter().map(|refund| refund.tickets.len()).sum::<usize>();
+    let refunded = |order: &Order| {
+        order.refunds.iter().map(|refund| refund.tickets.len() + usize::from(refund.lines.is_some())).sum::<usize>()
+    };
     if before.is_some_and(|before| before.exchanges().len() < after.exchanges().len()) {
         return Some(Kind::OrderExchanged);
     } else if before.is_some_and(|before| before.state == after.state && refunded(before) == refunded(after)) {
@@ -142,6 +144,7 @@ fn transition(before: Option<&Order>, after: &Order) -> Option<Kind> {
 fn differs(before: &Order, after: &Order) -> bool {
     (before.state, &before.buyer, &before.note, &before.questions, before.customer)
         != (after.state, &after.buyer, &after.note, &after.questions, after.customer)
+        || before.lines != after.lines
         || after.history.iter().skip(before.history.len()).any(|(.., step)| *step != OrderStep::Authorised)
 }
 

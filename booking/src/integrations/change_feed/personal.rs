@@ -53,9 +53,7 @@ impl State {
         (order.buyer, order.account, order.customer) = (current.buyer.clone(), current.account, current.customer);
         (order.note, order.questions) = (current.note.clone(), current.questions.clone());
         order.waiver.clone_from(&current.waiver);
-        if let (Some(ordered), Some(current)) =
-            (order.remote_mut().and_then(|remote| remote.gift_purchase.as_mut()), current.gift_purchase())
-        {
+        if let (Some(ordered), Some(current)) = (order.gift_purchase_mut(), current.gift_purchase()) {
             ordered.message.clone_from(&current.message);
         }
         for (ticket, current) in order.tickets.iter_mut().zip(&current.tickets) {

@@ -67,7 +67,7 @@ pub(super) fn set(state: &mut State, journal: &mut Journal, archived: &ArchivedO
         }
     }
     let order = &archived.order;
-    if let Some(purchase) = order.gift_purchase().filter(|_| !order.buyer.email.is_empty()) {
+    if let Some(purchase) = order.gift_purchase().filter(|_| order.is_undated() && !order.buyer.email.is_empty()) {
         let named = is_present.then_some((order.organization, order.placed_at_ms, order.id));
         edit(&mut state.archive.gifts, journal, purchase.gift.id, |summary| summary.purchase = named);
     }

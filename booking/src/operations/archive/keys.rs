@@ -98,7 +98,7 @@ impl ArchivedOrder {
             .chain([ArchiveKey::Reference(order.booking_reference())])
             .chain([ArchiveKey::OrderDay(order.organization, day_of(order.id))])
             .chain(order.tickets.iter().map(|ticket| ArchiveKey::Ticket(ticket.id)))
-            .chain(order.parts.iter().map(|part| ArchiveKey::Showtime(part.showtime)))
+            .chain(order.each_showtime().map(ArchiveKey::Showtime))
             .chain(order.customer.map(ArchiveKey::Customer))
             .chain(order.buyer_keys().into_iter().flatten().map(ArchiveKey::Buyer))
             .chain(self.holders().map(ArchiveKey::Holder))
@@ -114,7 +114,7 @@ impl ArchivedOrder {
             ArchiveKey::Order(id) => self.orders().any(|order| order.id == id),
             ArchiveKey::Reference(reference) => order.booking_reference() == reference,
             ArchiveKey::Ticket(id) => order.ticket(id).is_some(),
-            ArchiveKey::Showtime(id) => order.parts.iter().any(|part| part.showtime == id),
+            ArchiveKey::Showtime(id) => order.each_showtime().any(|own| own == id),
             ArchiveKey::Customer(id) => *order.customer == Some(id),
             ArchiveKey::Buyer(hash) => order.buyer_keys().contains(&Some(hash)),
             ArchiveKey::Holder(hash) => self.holders().any(|own| own == hash),

@@ -23,12 +23,20 @@ impl State {
             (ticket.resale.is_none() || !may_be_repaid) && self.passes_of_ticket(ticket.id).next().is_none()
         };
         let is_gift_settled = || {
-            let can_withdraw = order.withdrawal_ends_at_ms().is_none_or(|end_ms| self.now_ms() < end_ms);
-            self.follows(rules_version::ARCHIVED_GIFTS) && !can_withdraw && !privacy::is_gift_order_due(self, order)
+            let can_withdraw = order.withdrawal_ends_at_ms().is_some_and(|end_ms| self.now_ms() < end_ms);
+            // Only the summary of a gift voucher remembers that an archived order is still to be anonymized.
+            let is_remembered = order.gift_purchase().is_some() || order.buyer.email.is_empty();
+            self.follows(rules_version::ARCHIVED_GIFTS)
+                && !can_withdraw
+                && is_remembered
+                && !privacy::is_gift_order_due(self, order)
         };
         self.is_money_settled(order)
-            && (!order.parts.is_empty() || is_gift_settled())
-            && order.parts.iter().all(|part| self.showtime(part.showtime).is_some_and(|one| !self.has_job(one)))
+            && (!order.is_undated() || is_gift_settled())
+            && order.each_showtime().all(|id| self.showtime(id).is_some_and(|one| !self.has_job(one)))
+            // The stock counts only orders in memory, and an addition follows the order that it adds to.
+            && order.extras().all(|(.., extra)| self.are_extras_over(extra.showtime))
+            && self.additions_of(order.id).next().is_none()
             && order.tickets.iter().all(is_ticket_settled)
             && order.season_seats().iter().all(|seat| self.passes_of_ticket(TicketId(seat.id.0)).next().is_none())
             && self.messages_of_order(order.id).all(|message| !message.is_waiting())
@@ -81,7 +89,7 @@ impl State {
     pub fn is_due_for_archive(&self, id: OrderId, policy: ArchivePolicy) -> bool {
         let cutoff_ms = self.now_ms().saturating_sub(policy.order_age_ms);
         self.order_in_memory(id).is_some_and(|order| {
-            order.parts.iter().all(|part| self.showtime(part.showtime).is_some_and(|one| one.was_over_at(cutoff_ms)))
+            order.each_showtime().all(|id| self.showtime(id).is_some_and(|one| one.was_over_at(cutoff_ms)))
                 && self.postings_of(id).all(|(id, _)| id.at_ms <= cutoff_ms)
                 && !order.is_misdated()
                 && self.is_settled(order)
@@ -94,7 +102,7 @@ impl State {
         let cutoff_ms = self.now_ms().saturating_sub(policy.order_age_ms);
         let is_due = |id| self.is_due_for_archive(id, policy);
         let past = self.showtimes_by_start(None, (0, ShowtimeId(0)), cutoff_ms + 1);
-        let gift_orders = Order::scan(self).filter(|(_, order)| order.gift_purchase().is_some()).map(|(id, _)| id);
+        let gift_orders = Order::scan(self).filter(|(_, order)| order.is_undated()).map(|(id, _)| id);
         let ids = past.flat_map(|one| self.order_ids_in_memory(one.id, OrderId::ALL)).chain(gift_orders);
         let mut seen = BTreeSet::new();
         let due: Vec<_> = ids.filter(|id| is_due(*id) && seen.insert(*id)).collect();

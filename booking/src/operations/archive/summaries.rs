@@ -192,7 +192,7 @@ pub(super) fn set(state: &mut State, journal: &mut Journal, archived: &ArchivedO
         });
         customers::activity::set_archived_visit(state, journal, order, (id, number), is_present);
     }
-    if order.parts.is_empty() {
+    if order.is_undated() {
         // No showtime has the number 0, so this only shows that the customer has an archived order.
         customers::activity::set_archived_visit(state, journal, order, (ShowtimeId(0), 0), is_present);
     }

@@ -180,7 +180,7 @@ pub(crate) fn complete(
     invoices::correct_after_exchange(state, cx, &order);
     wallets::follow_exchange(state, cx, &order);
     inviting::order_paid(state, cx, order.id);
-    refunds::showtime::rewind_for_late_payment(state, cx, order.id, new.held);
+    refunds::showtime::rewind_for_late_payment(state, cx, order.id, new.held.iter().map(|part| part.showtime));
 }
 
 fn swap_tickets(state: &mut State, cx: &mut Context, order: &Order, exchange: &Exchange, new: NewParts<'_>) {

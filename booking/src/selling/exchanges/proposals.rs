@@ -200,6 +200,7 @@ impl<'a> ExchangeSearch<'a> {
             voucher: None,
             replaces: Added(replaced.map(Box::new)),
             access: Added(None),
+            extras: Added(None),
         };
         holds::price_as_hold(self.state, showtime, &wanted, self.by_staff, self.now_ms).ok()
     }

@@ -20,6 +20,7 @@ use crate::finance::refunds::split::RefundSplit;
 use crate::finance::refunds::{self, RefundTerms};
 use crate::ids::{HoldId, ShowtimeId, TicketId};
 use crate::operations::archive::ArchiveKey;
+use crate::selling::extras::following::FollowingExtra;
 use crate::selling::orders::{Order, OrderPart, Ticket, TicketPlace, placing};
 use crate::selling::promo_codes::redemption;
 use crate::state::State;
@@ -42,6 +43,18 @@ pub struct ExchangeQuote {
 impl ExchangeQuote {
     pub fn new_parts(&self) -> impl Iterator<Item = &OrderPart> {
         self.retyped.iter().chain(&self.held)
+    }
+
+    /// What would become of the extras that go with the old tickets.
+    pub fn following_extras(&self, state: &State) -> Vec<FollowingExtra> {
+        let (order, old) = (&self.order, &self.exchange.tickets);
+        let new = || self.new_parts().flat_map(|part| part.places.units().map(|_| part.showtime));
+        state.following_extras(order, |from| {
+            let is_from = |id: &TicketId| order.tickets_at(from).any(|ticket| ticket.id == *id);
+            let stays = order.tickets_at(from).any(|ticket| ticket.is_paid_for() && !old.contains(&ticket.id));
+            let paired = new().zip(&self.exchange.replaces).find(|(_, old)| old.as_ref().is_some_and(is_from));
+            (!stays && new().all(|to| to != from)).then(|| paired.map(|(to, _)| to).or_else(|| new().next()))
+        })
     }
 }
 
@@ -123,6 +136,7 @@ fn held_parts(state: &State, order: &Order, c: &ExchangeTickets, is_needed: bool
     }
     let holds = placing::check_holds(state, &c.holds, Some(order.organization))?;
     holds.iter().try_for_each(|hold| hold.check_usable_for(Some(order.id)).and_then(|()| hold.check_single()))?;
+    holds.iter().try_for_each(|hold| hold.check_without_extras())?;
     placing::check_showtimes(state, &holds, c.staff.is_some_and(|staff| staff.beyond_limit))?;
     // No real money was taken for example data, so it must not buy real tickets.
     let is_example = order.parts.iter().any(|part| state.is_example(part.showtime));

@@ -15,10 +15,11 @@ use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::{Actor, AreaQuantity, ChangeHold, PlaceHold};
 use crate::identity::api_keys::Scope;
+use crate::selling::extras;
 use crate::selling::holds::choice::{Choice, Chooser, PreviousPlaces};
 use crate::selling::holds::{self, FromBlock, Hold};
 use crate::selling::inventory::{Cell, Inventory, PlaceSet, PlaceState, Transition};
-use crate::selling::orders::{OrderPart, TicketPlace, Waiver, placing};
+use crate::selling::orders::{OrderPart, TicketPlace, Waiver, lines, placing};
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::queues::allowances;
 use crate::selling::waitlist::joining;
@@ -135,6 +136,7 @@ pub(crate) fn change(
     if offer.is_some() && count > held_count {
         return Err(Rejection::TooManyPlaces { max: held_count });
     }
+    let extras = extras::for_hold(state, &showtime, wanted, hold.extras(), &choice.places, chooser.is_seller)?;
     allowances::hold_changed(state, cx, &showtime, actor, entrance, &hold, count)?;
 
     if let Some(entry) = offer.filter(|_| count < held_count) {
@@ -144,7 +146,10 @@ pub(crate) fn change(
         });
     }
     move_difference(state, cx, &hold, from_block, &choice);
-    store(state, cx, &hold, choice);
+    let Choice { places, from_block, replaces } = choice;
+    set_places(state, cx, &hold, places.into(), |hold| {
+        (hold.from_block, *hold.replaces, hold.extras) = (from_block, replaces, lines::stored(extras));
+    });
     holds::reply(state, hold.id)
 }
 
@@ -242,10 +247,6 @@ fn move_difference(state: &mut State, cx: &mut Context, hold: &Hold, old_block: 
     if let Some(returned) = difference(old_block, new_block) {
         blocks::return_places(state, cx, hold.showtime, &returned, PlaceState::Held);
     }
-}
-
-fn store(state: &mut State, cx: &mut Context, hold: &Hold, Choice { places, from_block, replaces }: Choice) {
-    set_places(state, cx, hold, places.into(), |hold| (hold.from_block, *hold.replaces) = (from_block, replaces));
 }
 
 /// Stores a hold's priced places together with `edit`, and counts the use of their code.

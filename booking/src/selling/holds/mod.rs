@@ -14,8 +14,11 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Access, Actor, AreaQuantity, ExtendHold, Overrides, PlaceHold, ReleaseHold, Replaced};
 use crate::identity::api_keys::Scope;
 use crate::ids::{BlockId, HoldId, OrderId, OrganizationId, ShowtimeId};
+use crate::selling::extras;
+use crate::selling::extras::stock::ExtraCounts;
 use crate::selling::holds::choice::{Choice, Chooser};
 use crate::selling::inventory::{Inventory, PlaceSet, PlaceState, Transition};
+use crate::selling::orders::lines::{self, OrderLine};
 use crate::selling::packages::PackageHold;
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::queues::{QueuePosition, allowances};
@@ -83,6 +86,7 @@ pub struct Hold {
     pub replaces: Added<Box<Replaced>, 11>,
     /// Present if the hold is one date of a package.
     pub package: Added<Box<PackageHold>, 11>,
+    pub extras: Added<Shared<[OrderLine]>, 11>,
 }
 
 impl Hold {
@@ -106,7 +110,16 @@ impl Hold {
             replaces: Added(None),
             counts_for_quota: Added(details.prices.has_quotas().then_some(())),
             package: Added(None),
+            extras: Added(None),
         }
+    }
+
+    pub fn extras(&self) -> &[OrderLine] {
+        self.extras.as_deref().unwrap_or_default()
+    }
+
+    pub(crate) fn check_without_extras(&self) -> Result<(), Rejection> {
+        if self.extras.is_some() { Err(Violation::HoldWithExtras.into()) } else { Ok(()) }
     }
 
     /// The holds of the other dates of its package.
@@ -150,13 +163,14 @@ pub(crate) struct HoldIndex {
     /// Ended holds, keyed by when they are purged, in ms.
     ended: ChunkMap<(u64, HoldId), ()>,
     by_type: TypeCounts,
+    extras: ExtraCounts,
 }
 
 /// The fields of a hold that the index depends on.
 #[derive(PartialEq)]
 pub(crate) enum HoldEntry {
-    /// Has the places if they count for a quota.
-    Active(Due<HoldId>, Option<Shared<PricedPlaces>>),
+    /// Has the places if they count for a quota, and the extras.
+    Active(Due<HoldId>, Option<Shared<PricedPlaces>>, Option<Shared<[OrderLine]>>),
     Ended(u64, HoldId),
 }
 
@@ -166,7 +180,7 @@ impl Index<Hold> for HoldIndex {
     fn entry(id: HoldId, hold: &Arc<Hold>) -> HoldEntry {
         if hold.state == HoldState::Active {
             let counted = hold.counts_for_quota.map(|()| hold.places.clone());
-            return HoldEntry::Active((hold.expires_at_ms, hold.showtime, id), counted);
+            return HoldEntry::Active((hold.expires_at_ms, hold.showtime, id), counted, hold.extras.0.clone());
         }
         let ended_at_ms = hold.ended_at_ms.unwrap_or(hold.expires_at_ms);
         HoldEntry::Ended(ended_at_ms.saturating_add(limits::ENDED_HOLD_KEPT_MS), id)
@@ -174,8 +188,9 @@ impl Index<Hold> for HoldIndex {
 
     fn set(&mut self, hold: &HoldEntry, is_present: bool) {
         match *hold {
-            HoldEntry::Active(due, ref counted) => {
+            HoldEntry::Active(due, ref counted, ref extras) => {
                 self.deadlines.set(due, is_present);
+                self.extras.count_lines(extras.as_deref().unwrap_or_default(), is_present);
                 if let Some(places) = counted {
                     self.by_type.count_places(due.1, places, is_present);
                 }
@@ -199,6 +214,10 @@ impl State {
 
     pub(crate) fn held_by_type(&self) -> &TypeCounts {
         &self.holds.all.index().by_type
+    }
+
+    pub(crate) fn held_extras(&self) -> &ExtraCounts {
+        &self.holds.all.index().extras
     }
 
     /// The active holds of a showtime, earliest deadline first.
@@ -267,11 +286,12 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         old: None,
     };
     let Choice { places, from_block, replaces } = chooser.choose_within_quotas(state, &showtime, c, None)?;
+    let extras = lines::stored(extras::for_hold(state, &showtime, c, &[], &places, chooser.is_seller)?);
     if let Some(allowance) = allowance {
         allowance.spend(state, cx, c.id, places.count())?;
     }
 
-    let hold = Hold { from_block, replaces: Added(replaces), ..Hold::new(state, cx, c.id, &showtime, places) };
+    let hold = Hold { from_block, replaces: Added(replaces), extras, ..Hold::new(state, cx, c.id, &showtime, places) };
     let serial = hold.serial;
     let unblocked = unblocked_places(&hold.places, hold.from_block.as_deref());
     state.move_places(cx, c.showtime, serial, unblocked, Transition { from: PlaceState::Free, to: PlaceState::Held });

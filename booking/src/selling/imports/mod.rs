@@ -181,6 +181,8 @@ fn create_order(
         exchange_order: Added(None),
         season_seats: Added(None),
         customer: Added(None),
+        lines: Added(None),
+        adds_to: Added(None),
     };
     let codes = codes(&order, by_showtime);
     let imported = Imported { organization: c.organization, codes, notified: false };

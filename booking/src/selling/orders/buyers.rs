@@ -67,7 +67,7 @@ fn owning(order: Option<&Order>, keys: BuyerKeys) -> impl Iterator<Item = ((Show
 }
 
 fn gift_order_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, u64, OrderId), ())> + Clone {
-    let named = order.filter(|order| order.gift_purchase().is_some() && !order.buyer.email.is_empty());
+    let named = order.filter(|order| order.is_undated() && !order.buyer.email.is_empty());
     named.map(|order| ((order.organization, order.placed_at_ms, order.id), ())).into_iter()
 }
 

@@ -19,7 +19,7 @@ pub(crate) struct OrderDraft<'a> {
     pub(crate) organization: OrganizationId,
     pub(crate) buyer: &'a Buyer,
     pub(crate) total: Money,
-    /// Empty if the order is for a gift voucher.
+    /// Empty if the order has only lines.
     pub(crate) parts: Box<[OrderPart]>,
 }
 
@@ -116,7 +116,7 @@ impl OrderDraft<'_> {
     }
 
     /// The description for the provider's page: the titles of events and packages without consecutive repeats, or the
-    /// organization's name for a gift voucher.
+    /// organization's name for an order without places.
     fn description(&self, state: &State) -> Box<str> {
         let title = |part: &OrderPart| match state.hold(part.hold).and_then(|hold| hold.package.as_ref()) {
             Some(link) => Some(state.package_name(link.package)),
@@ -159,6 +159,8 @@ impl OrderDraft<'_> {
             exchange_order: Added(None),
             customer: Added(None),
             season_seats: Added(None),
+            lines: Added(None),
+            adds_to: Added(None),
         }
     }
 }

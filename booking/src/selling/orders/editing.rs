@@ -117,7 +117,7 @@ pub(crate) fn anonymous_buyer(buyer: &Buyer) -> Buyer {
 
 /// Removes the buyer's personal data from an order.
 pub(crate) fn anonymize(order: &mut Order) {
-    if let Some(ordered) = order.remote_mut().and_then(|remote| remote.gift_purchase.as_mut()) {
+    if let Some(ordered) = order.gift_purchase_mut() {
         ordered.message = Box::default();
     }
     if let Some(online) = order.online_mut() {
@@ -171,10 +171,10 @@ pub(crate) fn erase_personal_data(
     if after == *before {
         return;
     }
-    let (tickets, payment) = (after.tickets.clone(), after.payment.clone());
+    let (tickets, payment, lines) = (after.tickets.clone(), after.payment.clone(), after.lines.clone());
     let waiver = if state.follows(rules_version::ERASED_COPIES) { &after.waiver } else { &before.waiver }.clone();
     rewrite(state, cx, after, |order, now_ms| {
-        (order.tickets, order.payment, order.waiver) = (tickets, payment, waiver);
+        (order.tickets, order.payment, order.waiver, order.lines) = (tickets, payment, waiver, lines);
         add_step(order, now_ms, actor, OrderStep::BuyerErased);
     });
 }

@@ -16,6 +16,7 @@ use crate::limits::DAY_MS;
 use crate::operations::archive::ArchiveKey;
 use crate::operations::archive::reading::{merged, within};
 use crate::selling::door::Attendances;
+use crate::selling::extras::stock::ExtraCounts;
 use crate::selling::orders::buyers::BuyerIndex;
 use crate::selling::orders::pending::PendingIndex;
 use crate::selling::orders::takings::Takings;
@@ -55,6 +56,9 @@ pub(crate) struct OrderIndex {
     /// By the exchanged order, and the time at which they were placed.
     exchange_orders: ChunkMap<(OrderId, u64, OrderId), ()>,
     returns: Returns,
+    extras: ExtraCounts,
+    /// By the order that they add extras to.
+    additions: ChunkMap<(OrderId, OrderId), ()>,
 }
 
 impl Index<Order> for OrderIndex {
@@ -102,6 +106,8 @@ impl OrderIndex {
         self.by_type.update(before, after);
         self.exchange_orders.replace_entries(exchange_order_entries(before), exchange_order_entries(after));
         self.returns.update(before, after);
+        self.extras.update(before, after);
+        self.additions.replace_entries(addition_entries(before), addition_entries(after));
     }
 
     /// The orders of any organization that have this reference, oldest first.
@@ -147,12 +153,16 @@ fn exchange_order_entries(order: Option<&Order>) -> impl Iterator<Item = ((Order
     order.and_then(|order| Some(((order.exchange_order.as_ref()?.order, order.placed_at_ms, order.id), ()))).into_iter()
 }
 
+fn addition_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrderId, OrderId), ())> + Clone {
+    order.and_then(|order| Some((((*order.adds_to)?, order.id), ()))).into_iter()
+}
+
 fn customer_entries(order: Option<&Order>) -> impl Iterator<Item = ((CustomerId, OrderId), ())> + Clone {
     order.and_then(|order| Some(((linking::index_key(*order.customer, &order.buyer)?, order.id), ()))).into_iter()
 }
 
 fn showtime_entries(order: Option<&Order>) -> impl Iterator<Item = ((ShowtimeId, OrderId), ())> + Clone {
-    order.into_iter().flat_map(|order| order.parts.iter().map(|part| ((part.showtime, order.id), ())))
+    order.into_iter().flat_map(|order| order.each_showtime().map(|showtime| ((showtime, order.id), ())))
 }
 
 fn plans(order: Option<&Order>) -> impl Iterator<Item = PlanId> {
@@ -208,6 +218,16 @@ impl State {
         ids.rev().filter_map(|((.., id), ())| self.orders.all.get(id)).chain(archived)
     }
 
+    /// The orders in memory that add extras to an order, oldest first.
+    pub fn additions_of(&self, order: OrderId) -> impl Iterator<Item = &Arc<Order>> {
+        let ids = self.orders.all.index().additions.range((order, OrderId(0))..=(order, OrderId(u128::MAX)));
+        ids.filter_map(|((_, id), ())| self.orders.all.get(id))
+    }
+
+    pub(crate) fn ordered_extras(&self) -> &ExtraCounts {
+        &self.orders.all.index().extras
+    }
+
     pub(crate) fn returns(&self) -> &Returns {
         &self.orders.all.index().returns
     }
@@ -259,12 +279,12 @@ impl State {
         self.order(order).map(|order| order.booking_reference())
     }
 
-    /// The orders with places at a showtime, oldest first.
+    /// The orders with places or extras at a showtime, oldest first.
     pub fn orders_of_showtime(&self, showtime: ShowtimeId) -> impl DoubleEndedIterator<Item = &Arc<Order>> {
         self.orders_of_showtime_within(showtime, OrderId::ALL)
     }
 
-    /// The orders with places at a showtime, within a range of ids, oldest first.
+    /// The orders with places or extras at a showtime, within a range of ids, oldest first.
     pub fn orders_of_showtime_within(
         &self,
         showtime: ShowtimeId,
@@ -282,7 +302,7 @@ impl State {
         ids: &RangeInclusive<OrderId>,
         mut visit: impl FnMut(&Self, &Order),
     ) {
-        let first_showtime = |order: &Order| order.parts.iter().find_map(|part| showtimes.get(&part.showtime));
+        let first_showtime = |order: &Order| order.each_showtime().find_map(|id| showtimes.get(&id));
         for showtime in showtimes {
             let orders = self.order_ids_in_memory(*showtime, ids.clone()).filter_map(|id| self.order_in_memory(id));
             orders.filter(|order| first_showtime(order) == Some(showtime)).for_each(|order| visit(self, order));

@@ -5,6 +5,7 @@
 //! - `index`: the table of orders and its index
 //! - `mutations`: inserting, changing and removing an order
 //! - `placing`, `draft`: creating an order from holds, and setting up its payment
+//! - `lines`, `new_lines`: extras, donations and gift vouchers, and pricing those of a new order
 //! - `ownership`: holding, selling, releasing and retaking an order's places
 //! - `terms`: reading the terms of places and tickets, and pricing them again
 //! - `waiver`: free places and waived fees
@@ -36,6 +37,7 @@ use crate::ids::{CustomerId, ExchangeId, HoldId, OrderId, OrganizationId, Refund
 use crate::selling::exchanges::{Exchange, ExchangeOrder};
 use crate::selling::holds::FromBlock;
 use crate::selling::inventory::PlaceState;
+use crate::selling::orders::lines::OrderLine;
 use crate::selling::packages::SeasonSeat;
 use crate::store::shared::Shared;
 
@@ -45,7 +47,9 @@ mod buyers;
 pub(crate) mod draft;
 pub(crate) mod editing;
 mod index;
+pub mod lines;
 mod mutations;
+pub(crate) mod new_lines;
 pub(crate) mod ownership;
 pub(crate) mod pending;
 pub(crate) mod placing;
@@ -90,7 +94,7 @@ pub enum Payment {
     Imported(Box<str>),
     /// At the box office, with these tenders.
     Desk(Box<DeskPayment>),
-    /// Online, by bank transfer or with gift vouchers. Also used for orders that buy a gift voucher.
+    /// Online, by bank transfer or with gift vouchers. Also used for orders from the gift voucher shop.
     Remote(Box<RemotePayment>),
 }
 
@@ -113,9 +117,9 @@ pub enum OrderState {
     /// The places are held while the buyer pays.
     Pending,
     Paid,
-    /// Some of the tickets were refunded.
+    /// Some of the tickets or lines were refunded.
     PartlyRefunded,
-    /// All tickets were refunded.
+    /// All tickets and lines were refunded.
     Refunded,
     /// The buyer or staff cancelled the order before it was paid.
     Cancelled,
@@ -257,6 +261,10 @@ pub struct Order {
     pub exchange_order: Added<Box<ExchangeOrder>, 10>,
     /// The season tickets that the order buys.
     pub season_seats: Added<Shared<[SeasonSeat]>, 11>,
+    /// Use [`Order::lines()`] to read them.
+    pub lines: Added<Shared<[OrderLine]>, 11>,
+    /// The order with the tickets that this one's extras were bought for.
+    pub adds_to: Added<OrderId, 11>,
 }
 
 impl Order {
@@ -265,6 +273,7 @@ impl Order {
     pub fn place_state(&self) -> Option<PlaceState> {
         match self.state {
             OrderState::Pending => Some(PlaceState::Held),
+            OrderState::PartlyRefunded if self.lines.is_some() && !self.tickets.iter().any(Ticket::is_paid_for) => None,
             OrderState::Paid | OrderState::PartlyRefunded => Some(PlaceState::Sold),
             OrderState::Refunded | OrderState::Cancelled | OrderState::Failed => None,
         }
@@ -280,7 +289,18 @@ impl Order {
     }
 
     pub fn showtimes(&self) -> BTreeSet<ShowtimeId> {
-        self.parts.iter().map(|part| part.showtime).collect()
+        self.each_showtime().collect()
+    }
+
+    /// The showtimes of the places and of the extras. One may repeat.
+    pub(crate) fn each_showtime(&self) -> impl Iterator<Item = ShowtimeId> + Clone {
+        let of_extras = self.extras().flat_map(|(_, _, extra)| [extra.sold_for, extra.showtime]);
+        self.parts.iter().map(|part| part.showtime).chain(of_extras)
+    }
+
+    /// Counts a ticket that waits to be sold again.
+    pub fn has_paid_ticket_at(&self, showtime: ShowtimeId) -> bool {
+        self.tickets_at(showtime).any(Ticket::is_paid_for)
     }
 
     pub fn valid_tickets_at(&self, showtime: ShowtimeId) -> impl Iterator<Item = &Ticket> {

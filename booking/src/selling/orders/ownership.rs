@@ -11,6 +11,7 @@ use crate::catalogue::{ShowtimeState, blocks};
 use crate::finance::gift_vouchers::shop;
 use crate::ids::ShowtimeId;
 use crate::rules_version;
+use crate::selling::extras::stock;
 use crate::selling::holds::{move_places, unblocked_places};
 use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::orders::Order;
@@ -68,13 +69,14 @@ pub(crate) fn sell(state: &mut State, cx: &mut Context, order: &Order, serials: 
 }
 
 /// Whether a lapsed order can get its places back. They must all be free, within limits, on the same plan and at
-/// showtimes that still take place; its vouchers must have uses left; and its gift vouchers must still cover their
-/// part.
+/// showtimes that still take place; its vouchers must have uses left; its extras must be in stock; and its gift
+/// vouchers must still cover their part.
 pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
     // The buyer has been told that the old tickets of a lapsed exchange stay.
     if order.exchange_order.is_some()
         || !redemption::can_use_again(state, &order.parts, &order.buyer)
         || !shop::can_pay_again(state, order)
+        || !stock::is_available(state, order)
     {
         return false;
     }

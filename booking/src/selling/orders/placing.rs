@@ -1,5 +1,5 @@
-//! Creates an order from holds. A box office order is paid immediately. Any other order with an amount due keeps its
-//! places held until the payment arrives (see `payments`).
+//! Creates an order from holds and lines. A box office order is paid immediately. Any other order with an amount due
+//! keeps its places held until the payment arrives (see `payments`).
 
 use std::sync::Arc;
 
@@ -7,18 +7,21 @@ use crate::catalogue::ShowtimeState;
 use crate::catalogue::prices::quotas;
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
-use crate::command::{Actor, Pay, PayRest, PlaceOrder, text};
+use crate::command::{Actor, NewLines, Pay, PayRest, PlaceOrder, text};
 use crate::customers::consent::{self, ConsentAnswer};
 use crate::customers::linking;
 use crate::finance::bank_transfers::transfers;
+use crate::finance::gift_vouchers::shop;
 use crate::finance::lost_sales::contents::OrderContents;
 use crate::finance::money::Money;
 use crate::finance::refunds::resale;
 use crate::ids::{HoldId, OrganizationId, ShowtimeId, UserId};
-use crate::messages::{self, MessageKind};
+use crate::messages;
 use crate::operations::archive::ArchiveKey;
 use crate::selling::holds::{self, Hold, HoldState};
 use crate::selling::orders::draft::OrderDraft;
+use crate::selling::orders::lines::{self, OrderLine};
+use crate::selling::orders::new_lines::{self, Seller};
 use crate::selling::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Waiver, answers, ownership, tickets};
 use crate::selling::promo_codes::redemption;
 use crate::selling::waitlist::inviting;
@@ -32,7 +35,7 @@ pub(crate) fn place(
     c: &PlaceOrder,
 ) -> Result<Arc<Order>, Rejection> {
     // Checked first, because it bounds the work of everything below.
-    if c.holds.is_empty() || c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
+    if (c.holds.is_empty() && c.lines.is_none()) || c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
         return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
     }
     let hold_ids = state.with_package_dates(&c.holds);
@@ -40,6 +43,10 @@ pub(crate) fn place(
     for showtime in showtimes {
         holds::expire_due(state, cx, showtime);
     }
+    let wanted = c.lines.as_deref().cloned().unwrap_or_default();
+    let earlier = earlier_order(state, cx, &wanted, c.organization)?;
+    let for_same_buyer = earlier.as_ref().map(|order| PlaceOrder { buyer: order.buyer.clone(), ..c.clone() });
+    let c = for_same_buyer.as_ref().unwrap_or(c);
     check_buyer(&c.buyer)?;
     check_pay(c)?;
     linking::check_named(state, c.organization, *c.customer)?;
@@ -49,7 +56,8 @@ pub(crate) fn place(
         let reserved = state.reservation(*hold).and_then(|reservation| reservation.customer_for(&c.buyer));
         reserved.or_else(|| state.renewing_customer(*hold))
     };
-    let customer = Added(c.customer.or_else(|| c.holds.iter().find_map(of_hold)));
+    let customer = earlier.as_ref().and_then(|order| *order.customer).or(*c.customer);
+    let customer = Added(customer.or_else(|| c.holds.iter().find_map(of_hold)));
     state.require_in_memory([ArchiveKey::Order(c.id)])?;
     if state.orders.all.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());
@@ -61,9 +69,7 @@ pub(crate) fn place(
         &order_holds,
         c.beyond_limit && c.organization.is_some() && state.follows(rules_version::BOOKS),
     )?;
-    let Some((currency, organization)) = order_holds.first().map(|h| (h.places.currency, h.organization)) else {
-        return Err(Rejection::NotFound(Resource::Hold));
-    };
+    let seller @ Seller { organization, currency } = new_lines::seller(state, &order_holds, &wanted, c.organization)?;
     if order_holds.iter().any(|h| h.places.currency != currency) {
         return Err(Violation::MixedCurrencies.into());
     }
@@ -78,11 +84,16 @@ pub(crate) fn place(
     let questions = answers::collect(state, &parts, &c.answers, c.pay.is_at_desk())?;
 
     let waiver = Added(finish_prices(state, &mut parts, c.waiver.as_deref())?.map(Box::new));
+    let mut lines = new_lines::price(state, &order_holds, &wanted, c.organization, seller)?;
+    new_lines::check_pay(&lines, &wanted, &c.pay)?;
     if c.pay == Pay::Comp {
         parts.iter_mut().for_each(|part| part.places.make_complimentary());
+        for line in &mut lines {
+            line.price = 0;
+        }
     }
     resale::check_prices(state, parts.iter().map(|part| (part.showtime, &*part.places)))?;
-    let total = Money { amount: parts.iter().map(|p| p.places.total()).sum(), currency };
+    let total = Money { amount: parts.iter().map(|p| p.places.total()).sum::<i64>() + lines::total(&lines), currency };
     check_free(c, total)?;
     let draft = OrderDraft { id: c.id, organization, buyer: &c.buyer, total, parts };
     let payment = draft.payment(state, cx, &c.pay, actor)?;
@@ -94,22 +105,46 @@ pub(crate) fn place(
     }
     let seats = order_holds.iter().filter_map(|hold| hold.package.as_ref()).flat_map(|link| &link.seats);
     let season_seats = Added(seats.clone().next().map(|_| seats.cloned().collect()));
-    let mut order =
-        Order { questions, account, waiver, customer, season_seats, ..draft.into_order(cx, actor, payment) };
+    let (lines, adds_to) = (lines::stored(lines), Added(wanted.adds_to));
+    let account = earlier.map_or(account, |order| order.account);
+    let order = draft.into_order(cx, actor, payment);
+    let mut order = Order { questions, account, waiver, customer, season_seats, lines, adds_to, ..order };
     if order.online().is_none() && order.transfer().is_none() {
-        ownership::sell(state, cx, &order, None);
-        order.state = OrderState::Paid;
-        if !state.follows(rules_version::BLOCK_RETURNS) {
-            order.parts.iter_mut().for_each(|part| part.from_block = None);
-        }
-        order.tickets = tickets::issue(cx, &order.parts);
-        order.history.push((cx.now_ms, actor, OrderStep::Paid));
+        mark_as_paid(state, cx, actor, &mut order);
     }
     let order = store_new(state, cx, order);
     if let Some(answer) = &ticked {
         consent::tick_box(state, cx, &order, answer);
     }
     Ok(order)
+}
+
+/// The order that a new one adds extras to.
+fn earlier_order(
+    state: &mut State,
+    cx: &mut Context,
+    wanted: &NewLines,
+    staff: Option<OrganizationId>,
+) -> Result<Option<Arc<Order>>, Rejection> {
+    let Some(id) = wanted.adds_to else { return Ok(None) };
+    state.require_in_memory([ArchiveKey::Order(id)])?;
+    let additions = state.additions_of(id).count() + 1;
+    text::count("orders that add to one order", additions, 1, limits::ADDITIONS_PER_ORDER_MAX)?;
+    for (showtime, _) in wanted.extras.iter().take(limits::LINES_PER_ORDER_MAX) {
+        holds::expire_due(state, cx, *showtime);
+    }
+    new_lines::earlier_order(state, wanted, staff)
+}
+
+fn mark_as_paid(state: &mut State, cx: &mut Context, actor: Actor, order: &mut Order) {
+    ownership::sell(state, cx, order, None);
+    order.state = OrderState::Paid;
+    if !state.follows(rules_version::BLOCK_RETURNS) {
+        order.parts.iter_mut().for_each(|part| part.from_block = None);
+    }
+    order.tickets = tickets::issue(cx, &order.parts);
+    order.history.push((cx.now_ms, actor, OrderStep::Paid));
+    shop::deliver(state, cx, order);
 }
 
 /// Stores a new order, and sends the buyer the tickets or the bank transfer instructions.
@@ -124,7 +159,7 @@ pub(crate) fn store_new(state: &mut State, cx: &mut Context, mut order: Order) -
     if order.state == OrderState::Paid {
         cx.changes.push(Change::OrderPaid(id));
         inviting::order_paid(state, cx, id);
-        messages::orders::notify_buyer(state, cx, id, MessageKind::Tickets(id));
+        messages::orders::notify_paid(state, cx, &order);
     } else if let Some(transfer) = order.transfer() {
         transfers::begin(state, cx, id, *transfer);
     }
@@ -138,20 +173,20 @@ pub struct Quote {
     pub total: Money,
     pub parts: Box<[OrderPart]>,
     pub waiver: Option<Waiver>,
+    pub lines: Vec<OrderLine>,
 }
 
 impl Quote {
     pub(crate) fn new(
         state: &State,
-        first: &Hold,
+        Seller { organization, currency }: Seller,
         mut parts: Box<[OrderPart]>,
         waiver: Option<&Waiver>,
     ) -> Result<Self, Rejection> {
         let waiver = finish_prices(state, &mut parts, waiver)?;
         resale::check_prices(state, parts.iter().map(|part| (part.showtime, &*part.places)))?;
-        let total =
-            Money { amount: parts.iter().map(|part| part.places.total()).sum(), currency: first.places.currency };
-        Ok(Self { organization: first.organization, total, parts, waiver })
+        let total = Money { amount: parts.iter().map(|part| part.places.total()).sum(), currency };
+        Ok(Self { organization, total, parts, waiver, lines: Vec::new() })
     }
 }
 
@@ -179,14 +214,28 @@ impl State {
         voucher: Option<&str>,
         waiver: Option<&Waiver>,
     ) -> Result<Quote, Rejection> {
+        holds.first().ok_or(Rejection::NotFound(Resource::Hold))?;
+        self.quote_with_lines(holds, &NewLines::default(), staff, voucher, waiver)
+    }
+
+    pub fn quote_with_lines(
+        &self,
+        holds: &[HoldId],
+        wanted: &NewLines,
+        staff: Option<OrganizationId>,
+        voucher: Option<&str>,
+        waiver: Option<&Waiver>,
+    ) -> Result<Quote, Rejection> {
         if holds.len() > limits::HOLDS_PER_ORDER_MAX {
             return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
         }
         let order_holds = check_sale_holds(self, &self.with_package_dates(holds), staff)?;
-        let first = order_holds.first().ok_or(Rejection::NotFound(Resource::Hold))?;
+        let seller = new_lines::seller(self, &order_holds, wanted, staff)?;
         let mut parts: Box<[OrderPart]> = order_holds.iter().map(|hold| part_from_hold(hold)).collect();
-        redemption::for_order(self, voucher, first.organization, &order_holds, self.now_ms(), &mut parts)?;
-        Quote::new(self, first, parts, waiver)
+        redemption::for_order(self, voucher, seller.organization, &order_holds, self.now_ms(), &mut parts)?;
+        let quote = Quote::new(self, seller, parts, waiver)?;
+        let lines = new_lines::price(self, &order_holds, wanted, staff, seller)?;
+        Ok(Quote { total: Money { amount: quote.total.amount + lines::total(&lines), ..quote.total }, lines, ..quote })
     }
 }
 

@@ -59,6 +59,8 @@ impl State {
             keeps_fees: false,
             reason: Box::default(),
             gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
         });
         Ok(Cancellation { order, season_tickets: party, refund })
     }

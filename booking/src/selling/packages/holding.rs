@@ -234,7 +234,9 @@ fn prepare(
     };
     let dates = PackageDates::new(state, package, now_ms);
     dates.check_on_sale(overrides)?;
-    if c.wanted.voucher.is_some() {
+    if c.wanted.extras.as_ref().is_some_and(|extras| !extras.is_empty()) {
+        return Err(Violation::HoldWithExtras.into());
+    } else if c.wanted.voucher.is_some() {
         return Err(Violation::PackageWithVoucher.into());
     } else if c.wanted.replaces.is_some() || overrides.blocked.is_some() {
         return Err(Violation::PackageHold.into());

@@ -139,6 +139,7 @@ fn find_in_tiers(
         voucher: None,
         access: Added(None),
         replaces: Added(None),
+        extras: Added(None),
     };
     let places = holds::price_offer(view, showtime, &wanted, now_ms).ok()?;
     Some(MatchedPlaces { seats, area, places })

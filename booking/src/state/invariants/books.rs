@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use crate::catalogue::prices::calculation::share;
 use crate::finance::bank_transfers::credits::Credit;
 use crate::finance::books::invoices::Invoice;
+use crate::finance::books::items::ItemKind;
 use crate::finance::books::ledger::{Posting, PostingKind};
 use crate::finance::books::months::ClosedMonth;
 use crate::finance::books::tenders::Method;
@@ -138,7 +139,7 @@ fn is_posted(state: &State, order: &Order) -> bool {
     let kept = order.received() - order.refunded_amount();
     let restored = postings().filter(|posting| posting.kind == PostingKind::CreditRestored(order.id));
     let restored: i64 = restored.map(|posting| posting.by_method(Method::Invoice)).sum();
-    items().map(|item| item.gross).sum::<i64>() == order.gift_purchase().map_or(kept, |_| 0)
+    items().map(|item| item.gross).sum::<i64>() == kept - order.kept_for(ItemKind::GiftVoucher)
         && usize::try_from(items().map(|item| item.tickets()).sum::<i64>()) == Ok(valid)
         && owed.sum::<i64>() + by_transfer == state.owed_to_buyer(order)
         && (order.gifts().is_empty()
@@ -146,7 +147,7 @@ fn is_posted(state: &State, order: &Order) -> bool {
             || in_money <= order.due().amount + order.total.amount - order.first_total() + restored)
         && state.unpaid(order.organization, order.id) >= 0
         && (state.invoices_of(order.id).next().is_none()
-            || invoiced == state.missing_for_invoice(order).map_or(kept, |_| 0))
+            || invoiced == state.missing_for_invoice(order).map_or(order.kept_takings(), |_| 0))
 }
 
 /// Whether the lines add up to the net total, and each rate's VAT is its share of the net amount. A credit note may be

@@ -1,10 +1,11 @@
 //! Invariants of orders: the money received and refunded agrees with the tickets, the payment's state and the outbox.
 
+use crate::finance::books::items::ItemKind;
 use crate::finance::payments::OnlineState;
 use crate::finance::refunds::RefundState;
 use crate::finance::tasks::{Operation, Task};
 use crate::selling::door::scans_are_consistent;
-use crate::selling::orders::{Order, OrderState, TicketState};
+use crate::selling::orders::{Order, OrderState, TicketState, lines};
 use crate::state::State;
 use crate::store::table::Stored;
 
@@ -33,11 +34,17 @@ fn check_tickets(state: &State, order: &Order) -> Option<&'static str> {
     let valid = order.tickets.iter().filter(|t| t.is_paid_for()).count();
     let exchanged: usize = order.exchanges().iter().map(|exchange| exchange.tickets.len()).sum();
     let refunded: usize = order.refunds.iter().map(|refund| refund.tickets.len()).sum();
+    let lines: usize = order.stored_lines().iter().map(|line| line.quantity as usize).sum();
+    let returned = order.refunds.iter().flat_map(|refund| refund.lines.iter().flatten());
+    let lines_back: usize = returned.map(|one| one.quantity as usize).sum();
+    let has_lines = lines_back < lines;
     let count_matches = match order.state {
         OrderState::Pending | OrderState::Cancelled | OrderState::Failed => issued == 0,
-        OrderState::Paid => issued == places as usize && refunded == 0,
-        OrderState::PartlyRefunded => issued == places as usize && valid > 0 && refunded > 0,
-        OrderState::Refunded => issued == places as usize && valid == 0,
+        OrderState::Paid => issued == places as usize && refunded + lines_back == 0,
+        OrderState::PartlyRefunded => {
+            issued == places as usize && (valid > 0 || has_lines) && refunded + lines_back > 0
+        }
+        OrderState::Refunded => issued == places as usize && valid == 0 && lines_back == lines,
     };
     let void = |t: &crate::selling::orders::Ticket| {
         let lists = order.refunds.iter().map(|r| &r.tickets).chain(order.exchanges().iter().map(|e| &e.tickets));
@@ -58,7 +65,7 @@ fn check_sums(state: &State, order: &Order) -> Option<&'static str> {
     let first = order.first_parts().iter().map(|p| p.places.total());
     let total = order.total.amount;
     let returned: i64 = order.exchanges().iter().map(|exchange| -exchange.amounts.difference().min(0)).sum();
-    if first.chain(order.gift_purchase().map(|_| total)).sum::<i64>() != order.first_total() {
+    if first.sum::<i64>() + lines::total(&order.lines()) != order.first_total() {
         return Some("its total is not the sum of its parts");
     }
     let (received, refunded) = (order.received(), order.refunded_amount());
@@ -79,7 +86,8 @@ fn check_sums(state: &State, order: &Order) -> Option<&'static str> {
     // The money that has not been refunded covers the valid tickets; any excess is retained fees.
     let left: i64 =
         order.tickets.iter().filter(|t| t.is_paid_for()).filter_map(|t| Some(t.line(order)?.unit_total())).sum();
-    let is_covered = received - refunded >= left;
+    let of_lines: i64 = ItemKind::ALL.into_iter().map(|kind| order.kept_for(kind)).sum();
+    let is_covered = received - refunded >= left + of_lines;
     (!agree || !is_covered).then_some("what came in and what went back do not agree with its places")
 }
 

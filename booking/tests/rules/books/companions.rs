@@ -78,7 +78,18 @@ impl BoxOffice {
     fn refund_own(&mut self, order: OrderId, tickets: &[TicketId]) -> Result<Arc<Order>, Rejection> {
         let (id, (reason, gift), tickets) = (RefundId(self.next_id()), Default::default(), tickets.to_vec());
         self.apply_for_order(
-            RefundOrder { id, order, organization: None, tickets, keeps_fees: false, reason, gift }.into_command(),
+            RefundOrder {
+                id,
+                order,
+                organization: None,
+                tickets,
+                keeps_fees: false,
+                reason,
+                gift,
+                lines: Added(None),
+                donate_to: Added(None),
+            }
+            .into_command(),
         )
     }
 

@@ -92,7 +92,18 @@ impl BoxOffice {
     pub(super) fn refund_by_buyer(&mut self, order: OrderId) -> Result<Arc<Order>, Rejection> {
         let (id, (tickets, reason, gift)) = (RefundId(self.next_id()), Default::default());
         self.apply_for_order(
-            RefundOrder { id, order, organization: None, tickets, keeps_fees: false, reason, gift }.into_command(),
+            RefundOrder {
+                id,
+                order,
+                organization: None,
+                tickets,
+                keeps_fees: false,
+                reason,
+                gift,
+                lines: Added(None),
+                donate_to: Added(None),
+            }
+            .into_command(),
         )
     }
 

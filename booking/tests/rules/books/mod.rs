@@ -16,6 +16,7 @@ mod gift_changes;
 mod invoice_details;
 mod invoices;
 mod laws;
+mod lines;
 mod lost_changes;
 mod lost_sales;
 mod months;
@@ -202,6 +203,8 @@ impl BoxOffice {
             keeps_fees,
             reason: "ill".into(),
             gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
         };
         self.apply(Command::RefundOrder(refund.into())).map(|_| id)
     }

@@ -217,7 +217,17 @@ fn subscribers_keep_most_evenings_and_get_no_refund_by_themselves() {
     let order = office.capture(order.id, 10_000).unwrap();
     office.clerk = Actor::Buyer;
     let (id, (reason, gift), tickets) = (RefundId(1), Default::default(), vec![order.tickets[0].id]);
-    let refund = RefundOrder { id, order: order.id, organization: None, tickets, keeps_fees: false, reason, gift };
+    let refund = RefundOrder {
+        id,
+        order: order.id,
+        organization: None,
+        tickets,
+        keeps_fees: false,
+        reason,
+        gift,
+        lines: Added(None),
+        donate_to: Added(None),
+    };
     office.apply(refund.into_command()).unwrap_err();
     let give = |nth: usize| SetResale {
         organization: None,

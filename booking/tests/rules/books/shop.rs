@@ -58,6 +58,8 @@ impl BoxOffice {
             keeps_fees: false,
             reason: "".into(),
             gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
         };
         let gift = NewGift { id: GiftId(self.next_id()), code: code.into() };
         self.apply_for_order(Command::RefundOrder(RefundOrder { gift: Added(Some(gift)), ..refund }.into()))

@@ -73,6 +73,7 @@ pub(super) fn bank_commands() -> Vec<Command> {
             waiver: Added(None),
             customer: Added(None),
             consent: Added(None),
+            lines: Added(None),
         };
         Command::PlaceOrder(order.into())
     });
@@ -87,6 +88,8 @@ pub(super) fn bank_commands() -> Vec<Command> {
         keeps_fees: true,
         reason: "r".into(),
         gift: Added(None),
+        lines: Added(None),
+        donate_to: Added(None),
     };
     let gift = OrderGift {
         id: ORDER,

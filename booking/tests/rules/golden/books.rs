@@ -110,7 +110,16 @@ pub(super) fn till() -> Arc<Till> {
         cash_step: 5,
         float: 6,
         opened_at_ms: 7,
-        totals: Totals { sales: 1, tickets_sold: 2, tickets_refunded: 3, rounding: 4, gifts_sold: 5, flows, taxes },
+        totals: Totals {
+            sales: 1,
+            tickets_sold: 2,
+            tickets_refunded: 3,
+            rounding: 4,
+            gifts_sold: 5,
+            flows,
+            taxes,
+            donations: Added(None),
+        },
         movements: vec![Movement { at_ms: 1, amount: -2, reason: "m".into() }],
         closing: Some(Box::new(closing)),
     })
@@ -207,6 +216,7 @@ pub(super) fn book_commands() -> Vec<Command> {
         waiver: Added(None),
         customer: Added(None),
         consent: Added(None),
+        lines: Added(None),
     };
     vec![
         Command::PlaceOrder(sale.into()),
@@ -288,6 +298,7 @@ fn desk_order() -> Order {
         task: None,
         requested_at_ms: 2,
         returned: Added(None),
+        lines: Added(None),
     };
     let history = [OrderStep::Reissued(TicketId(1)), OrderStep::InvoicePaid].map(|step| (1, Actor::Node, step)).into();
     let payment = Payment::Desk(Box::new(DeskPayment { tenders: tenders(), rounding: -1 }));

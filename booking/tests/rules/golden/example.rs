@@ -28,6 +28,7 @@ pub(super) fn example_commands() -> Vec<Command> {
         waiver: Added(None),
         customer: Added(None),
         consent: Added(None),
+        lines: Added(None),
     };
     vec![
         Command::DeleteShowtime(DeleteShowtime { organization, id: SHOW }),

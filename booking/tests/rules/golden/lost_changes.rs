@@ -35,6 +35,8 @@ fn sale() -> LostSale {
         tickets_issued: 7,
         exchange: Some(OrderContents { exchange: exchange.clone(), ..OrderContents::default() }),
         credit: vec![(NewGift { id: GiftId(8), code: "G".into() }, 9)],
+        lines: Added(None),
+        donation: Added(None),
     };
     let mut sale = super::lost_sales::sale();
     sale.order.as_mut().unwrap().exchange = exchange;

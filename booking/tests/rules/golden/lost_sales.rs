@@ -110,6 +110,8 @@ pub(super) fn order_with_contents() -> Record {
         language: Some("de".into()),
         exchange: Added(None),
         season_seats: Added(None),
+        lines: Added(None),
+        adds_to: Added(None),
     };
     let mut online = super::orders::online();
     *online.reference =

@@ -55,6 +55,7 @@ mod images;
 mod imports;
 mod issuer;
 mod ledger;
+mod lines;
 mod lost_changes;
 mod lost_sales;
 mod mail_server;
@@ -166,6 +167,7 @@ fn hold() -> Hold {
         counts_for_quota: Added(None),
         replaces: Added(None),
         package: Added(None),
+        extras: Added(None),
     }
 }
 
@@ -386,6 +388,7 @@ fn commands() -> Vec<Command> {
             voucher: Some("V".into()),
             access: Added(None),
             replaces: Added(None),
+            extras: Added(None),
         }),
         Command::ExtendHold(ExtendHold { id: HOLD, organization: None }),
         Command::ReleaseHold(ReleaseHold { id: HOLD, organization: Some(ORG) }),
@@ -551,7 +554,7 @@ fn bytes_that_reach_the_disk_never_change() {
     for record in added_fields::records().into_iter().chain(roles::records()).chain(corrections::records()) {
         pinned.pin("Record", &record);
     }
-    for pin in [archive::pin, lost_changes::pin, customers::pin, packages::pin, renewal::pin] {
+    for pin in [archive::pin, lost_changes::pin, customers::pin, packages::pin, renewal::pin, lines::pin] {
         pin(&mut pinned);
     }
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {

@@ -50,6 +50,8 @@ fn figures() -> MonthFigures {
         terminal_totals: 11,
         cash_without_till: 12,
         details: Added(None),
+        extras: Added(None),
+        donations: Added(None),
     }
 }
 

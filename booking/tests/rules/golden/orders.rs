@@ -27,24 +27,8 @@ use super::{BLOCK, EVENT, FLOOR, HOLD, KEY, ORDER, ORG, PLAN, SHOW, USER, buyer,
 const REFUND: RefundId = RefundId(0x1d);
 pub(super) const TASK: TaskId = TaskId(0x1e);
 
-pub(super) fn order() -> Order {
-    let from_block = Some(Box::new(FromBlock { block: BLOCK, serial: 9, seats: [1].into(), areas: [FLOOR].into() }));
-    let part = OrderPart { hold: HOLD, showtime: SHOW, serial: 5, places: hold().places, from_block };
-    let admission = Admission { direction: Direction::Out, at_ms: 4, gate: "G".into(), entries: 2 };
-    let ticket = |place, state| Ticket {
-        id: TicketId(0x1a),
-        part: 0,
-        line: 2,
-        place,
-        state,
-        resale: Added(None),
-        generation: 1,
-        holder: Some(Box::new(holder())),
-        admission: Some(Box::new(admission.clone())),
-        scans: verdicts().map(scan).into(),
-    };
-    let tickets = [ticket(TicketPlace::Seat(1), TicketState::Valid), ticket(TicketPlace::Area(1), TicketState::Void)];
-    let steps = vec![
+fn steps() -> Vec<OrderStep> {
+    vec![
         OrderStep::Placed,
         OrderStep::Paid,
         OrderStep::Declined("d".into()),
@@ -65,7 +49,26 @@ pub(super) fn order() -> Order {
         OrderStep::NoteChanged,
         OrderStep::AnswersChanged,
         OrderStep::Reseated(Box::new((TicketId(0x1a), "A-1".into(), "A-2".into()))),
-    ];
+    ]
+}
+
+pub(super) fn order() -> Order {
+    let from_block = Some(Box::new(FromBlock { block: BLOCK, serial: 9, seats: [1].into(), areas: [FLOOR].into() }));
+    let part = OrderPart { hold: HOLD, showtime: SHOW, serial: 5, places: hold().places, from_block };
+    let admission = Admission { direction: Direction::Out, at_ms: 4, gate: "G".into(), entries: 2 };
+    let ticket = |place, state| Ticket {
+        id: TicketId(0x1a),
+        part: 0,
+        line: 2,
+        place,
+        state,
+        resale: Added(None),
+        generation: 1,
+        holder: Some(Box::new(holder())),
+        admission: Some(Box::new(admission.clone())),
+        scans: verdicts().map(scan).into(),
+    };
+    let tickets = [ticket(TicketPlace::Seat(1), TicketState::Valid), ticket(TicketPlace::Area(1), TicketState::Void)];
     let refund = |state| Refund {
         id: REFUND,
         state,
@@ -81,6 +84,7 @@ pub(super) fn order() -> Order {
         task: Some(TASK),
         requested_at_ms: 9,
         returned: Added(None),
+        lines: Added(None),
     };
     Order {
         id: ORDER,
@@ -93,7 +97,7 @@ pub(super) fn order() -> Order {
         tickets: tickets.into(),
         refunds: [RefundState::Pending, RefundState::Sent, RefundState::Done, RefundState::Failed].map(refund).to_vec(),
         placed_at_ms: 1,
-        history: steps.into_iter().zip(1..).map(|(step, at)| (at, Actor::Key(KEY), step)).collect(),
+        history: steps().into_iter().zip(1..).map(|(step, at)| (at, Actor::Key(KEY), step)).collect(),
         version: 7,
         note: "n".into(),
         questions: questions().into_iter().zip(["t", "c", "yes"]).map(answered_question).collect(),
@@ -106,6 +110,8 @@ pub(super) fn order() -> Order {
         waiver: Added(None),
         customer: Added(None),
         season_seats: Added(None),
+        lines: Added(None),
+        adds_to: Added(None),
     }
 }
 
@@ -210,6 +216,7 @@ fn place(pay: Pay) -> Command {
         waiver: Added(None),
         customer: Added(None),
         consent: Added(None),
+        lines: Added(None),
     }))
 }
 
@@ -250,6 +257,8 @@ pub(super) fn order_commands() -> Vec<Command> {
             keeps_fees: true,
             reason: "r".into(),
             gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
         })),
         payment(PaymentEvent::Created { page: Some("https://p".into()) }),
         payment(PaymentEvent::Refused { reason: "w".into() }),

@@ -106,5 +106,8 @@ pub(super) fn resources() -> Vec<Resource> {
         Resource::Package,
         Resource::SeasonTicket,
         Resource::SeatRight,
+        Resource::Extra,
+        Resource::Fund,
+        Resource::OrderLine,
     ]
 }

@@ -119,8 +119,17 @@ impl Shop {
         let current = self.get(order);
         let tickets = tickets.iter().map(|n| current.tickets[*n].id).collect();
         let id = RefundId(self.last_id);
-        let command =
-            RefundOrder { id, order, organization, tickets, keeps_fees, reason: "ill".into(), gift: Added(None) };
+        let command = RefundOrder {
+            id,
+            order,
+            organization,
+            tickets,
+            keeps_fees,
+            reason: "ill".into(),
+            gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
+        };
         let applied = self.fixture.apply(Command::RefundOrder(command.into()), None);
         assert_eq!(invariants::check(&self.fixture.state), Vec::<String>::new());
         applied.reply.map(|reply| if let Reply::Order(order) = reply { order } else { panic!("{reply:?}") })

@@ -124,6 +124,7 @@ impl Generator {
             voucher: money::code(&mut self.rng),
             access: Added(None),
             replaces: Added(None),
+            extras: Added(None),
         };
         for AreaQuantity { area, quantity } in self.areas() {
             c.areas.push(AreaTickets { area, quantity, ticket_type: money::ticket_type(&mut self.rng) });

@@ -59,6 +59,7 @@ impl Generator {
             waiver: Added(None),
             customer: Added(None),
             consent: Added(None),
+            lines: Added(None),
         }))
     }
 
@@ -149,6 +150,8 @@ impl Generator {
                 keeps_fees: self.rng.one_in(3),
                 reason: "ill".into(),
                 gift: Added(None),
+                lines: Added(None),
+                donate_to: Added(None),
             })),
             3 => Command::RefundShowtime(RefundShowtime {
                 organization: self.organization(),

@@ -70,6 +70,7 @@ impl Runner {
             voucher,
             access: Added(None),
             replaces: Added(None),
+            extras: Added(None),
         }
     }
 }

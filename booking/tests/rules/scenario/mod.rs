@@ -328,6 +328,7 @@ impl Runner {
                 waiver: Added(None),
                 customer: Added(None),
                 consent: Added(None),
+                lines: Added(None),
             })),
             "reseat" => self.reseat_command(staff, arguments),
             "block" => {
@@ -477,6 +478,9 @@ impl Runner {
             | Reply::ImportedCustomers(_)
             | Reply::Credit(_)
             | Reply::Package(_)
+            | Reply::Extra(_)
+            | Reply::Fund(_)
+            | Reply::Lines(_)
             | Reply::Waitlist(_) => "done".to_owned(),
             Reply::Scanned(scanned) => format!("{:?}", scanned.verdict),
             Reply::Task(task) => format!("task {:?}", task.operation),

@@ -232,8 +232,21 @@ async fn a_later_refund_of_an_archived_order_is_listed_and_its_neighbours_are_no
     let archived_ms = node.sell(0..0).await;
     let (id, order, organization) = (RefundId(1), orders[0], Some(SHOP));
     let (tickets, keeps_fees, reason, gift) = Default::default();
-    node.must(Command::RefundOrder(RefundOrder { id, order, organization, tickets, keeps_fees, reason, gift }.into()))
-        .await;
+    node.must(Command::RefundOrder(
+        RefundOrder {
+            id,
+            order,
+            organization,
+            tickets,
+            keeps_fees,
+            reason,
+            gift,
+            lines: booking::Added(None),
+            donate_to: booking::Added(None),
+        }
+        .into(),
+    ))
+    .await;
     node.wait_until_shipped().await;
 
     let (mut early, mut last) =

@@ -1,4 +1,5 @@
-//! Puts the demo's next season into renewal: its subscribers are rolled over, more are imported, and some have answered.
+//! Puts the demo's next season into renewal: its subscribers are rolled over, more are imported, and some have
+//! answered.
 
 use anyhow::Context as _;
 use client::{RestClient, items, text};

@@ -140,7 +140,7 @@ fn repay(state: &mut State, cx: &mut Context, order: OrderId, tickets: &[Ticket]
     cx.refunds_created += 1;
     // A payment can still arrive after the showtime was called off, and its seller then gets the fees back too.
     let fees = if state.follows(rules_version::NET_RESALE) { Fees::KeptByRule } else { Fees::Kept };
-    record_refund(state, cx, Actor::Node, &order, tickets, NewRefund { id, fees, reason: "" }, None);
+    record_refund(state, cx, Actor::Node, &order, tickets, NewRefund { id, fees, reason: "", lines: None }, None);
     change(state, cx, order.id, |order, _| {
         for refund in order.refunds.iter_mut().filter(|refund| refund.id == id) {
             *refund.cause = Some(RefundCause::Resale);

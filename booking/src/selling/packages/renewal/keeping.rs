@@ -121,8 +121,9 @@ pub(super) fn order_on_invoice(
         answers: Vec::new(),
         beyond_limit: true,
         waiver: Added(None),
-        customer: Added(Some(customer.id)),
+        customer: Added(right.customer),
         consent: Added(None),
+        lines: Added(None),
     };
     if let Err(rejection) = orders::placing::place(state, cx, actor, &place) {
         holds::end(state, cx, hold.id, holds::HoldState::Released);

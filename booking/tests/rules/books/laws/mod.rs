@@ -3,10 +3,12 @@
 //! - `reference`: what a ticket should cost, worked out without the product's code
 //! - `story`, `random`: customers, staff and time act, and the laws are checked after each step
 //! - `subscriptions`: the house's package, with its sale, renewal and cancellation
+//! - `baskets`: extras, donations and gift vouchers, in the houses that sell them
 //! - `money`, `provider`, `world`: the actions that only move money, and what everybody really has
 //! - `restore`: the story goes back to a backup, and staff work through the lost sales
 //! - `examples`: single cases with their fair amounts
 
+mod baskets;
 mod examples;
 mod money;
 mod provider;
@@ -74,6 +76,8 @@ struct House {
     next_seat: u32,
     /// The code of a gift voucher that pays as much as it can of every order and exchange.
     voucher: Option<Box<str>>,
+    /// What the next order buys beside its holds.
+    lines: Option<booking::command::NewLines>,
     /// What the provider has stored with the payments.
     payments: Vec<Arc<CapturedPayment>>,
 }
@@ -105,7 +109,7 @@ impl House {
             let (id, event) = (showtime(date), EventId(if date == DATES - 1 { 2 } else { 1 }));
             office.fixture.must(CreateShowtime { id, organization: SHOP, event, details, plan: None }.into_command());
         }
-        Self { office, next_seat: 0, voucher: None, payments: Vec::new() }
+        Self { office, next_seat: 0, voucher: None, lines: None, payments: Vec::new() }
     }
 
     fn state(&self) -> &State {
@@ -174,8 +178,14 @@ impl House {
     ) -> Result<OrderId, Rejection> {
         let (id, organization) = (OrderId(self.office.next_id()), (by == CLERK).then_some(SHOP));
         let pay = if by == CLERK { self.pay_at_desk(&holds, waiver.as_ref())? } else { self.pay_online() };
-        let waiver = Added(waiver.map(Box::new));
-        self.apply(by, PlaceOrder { organization, waiver, ..plain_order(id, holds, buyer(customer), pay) })?;
+        let (waiver, lines) = (Added(waiver.map(Box::new)), Added(self.lines.take().map(Box::new)));
+        self.place(by, PlaceOrder { organization, waiver, lines, ..plain_order(id, holds, buyer(customer), pay) })
+    }
+
+    /// Places an order and pays for it.
+    fn place(&mut self, by: Actor, order: PlaceOrder) -> Result<OrderId, Rejection> {
+        let id = order.id;
+        self.apply(by, order)?;
         if self.office.latest(id).online().is_some() {
             self.payments.push(self.office.captured(&self.office.latest(id)).into());
         }
@@ -225,7 +235,17 @@ impl House {
     fn refund_request(&mut self, by: Actor, order: OrderId, tickets: &[TicketId]) -> RefundOrder {
         let (id, organization, (reason, gift)) =
             (RefundId(self.office.next_id()), (by == CLERK).then_some(SHOP), Default::default());
-        RefundOrder { id, order, organization, tickets: tickets.into(), keeps_fees: false, reason, gift }
+        RefundOrder {
+            id,
+            order,
+            organization,
+            tickets: tickets.into(),
+            keeps_fees: false,
+            reason,
+            gift,
+            lines: Added(None),
+            donate_to: Added(None),
+        }
     }
 
     fn cancel(&mut self, date: usize, has_choice: bool) {

@@ -8,6 +8,7 @@ use booking::state::invariants;
 use booking::{RULES_VERSION, rules_version};
 use seeded::Rng;
 
+use super::baskets::BasketAction;
 use super::money::MoneyAction;
 use super::restore::{Sources, Tally};
 use super::story::{Action, Story};
@@ -52,6 +53,21 @@ const LATER: [Action; 28] = [
     Action::Money(MoneyAction::CashUp),
 ];
 
+const WITH_BASKETS: [Action; 4] = [
+    Action::Basket(BasketAction::AddExtras),
+    Action::Basket(BasketAction::Collect),
+    Action::Basket(BasketAction::RefundLine),
+    Action::Basket(BasketAction::DonateRefund),
+];
+/// The houses of this seed and later ones also sell extras, and take donations.
+const FIRST_WITH_BASKETS: u64 = 1 << 32;
+
+/// At least `count` seeds for houses that sell only tickets, and half as many for the others.
+fn seeds(count: u64) -> impl Iterator<Item = u64> {
+    let count = env_number("BOOKING_SEEDS").unwrap_or(0).max(count);
+    (FIRST_WITH_BASKETS..FIRST_WITH_BASKETS + count / 2).chain(0..count)
+}
+
 /// Each step has a seed of its own, so that leaving one out changes the others little.
 type Step = (Action, u64);
 
@@ -60,14 +76,20 @@ fn steps(rules: u32, seed: u64) -> Vec<Step> {
     // Half of the houses sell no subscriptions.
     let sales = &SALES[..SALES.len() - usize::from(seed.is_multiple_of(2) || rules < rules_version::PACKAGES)];
     let step = |nth| {
-        let actions: &[Action] = if nth < 2 || rng.one_in(12) { sales } else { &LATER };
+        let actions: &[Action] = if nth < 2 || rng.one_in(12) {
+            sales
+        } else if seed >= FIRST_WITH_BASKETS && rng.one_in(6) {
+            &WITH_BASKETS
+        } else {
+            &LATER
+        };
         (rng.choose(actions), rng.next_u64())
     };
     (0..STEPS).map(step).collect()
 }
 
 fn tell(rules: u32, seed: u64, steps: &[Step]) -> Story {
-    let mut story = Story::new(rules, &mut Rng(seed));
+    let mut story = Story::new(rules, seed >= FIRST_WITH_BASKETS, &mut Rng(seed));
     for (action, seed) in steps {
         story.step(*action, &mut Rng(*seed));
     }
@@ -111,7 +133,7 @@ fn shrink(rules: u32, seed: u64, breach: impl Fn(&Story) -> Option<String>) -> (
 #[test]
 fn a_restore_changes_nothing_once_staff_have_done_what_the_pages_ask() {
     let mut tally = Tally::default();
-    for seed in (0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES / 4)).chain(RARE_RESTORES) {
+    for seed in seeds(STORIES / 4).chain(RARE_RESTORES) {
         let (story, mut rng) = (tell(RULES_VERSION, seed, &steps(RULES_VERSION, seed)), Rng::new(seed, 2));
         let moments = [rng.index(entries(&story)), rng.index(entries(&story))];
         if let Some((sources, _)) = restore(&story, moments, &Sources::ALL, &mut tally) {
@@ -125,7 +147,7 @@ fn a_restore_changes_nothing_once_staff_have_done_what_the_pages_ask() {
 #[test]
 fn the_laws_of_prices_and_money_hold() {
     let (mut met, mut renewed, mut cancelled) = (BTreeSet::new(), 0, 0);
-    for seed in 0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES) {
+    for seed in seeds(STORIES) {
         let story = tell(RULES_VERSION, seed, &steps(RULES_VERSION, seed));
         if let Some(law) = story.broken.keys().next() {
             panic!(
@@ -145,7 +167,8 @@ fn the_laws_of_prices_and_money_hold() {
         }
     }
     assert!(renewed > 50 && cancelled > 10, "only {renewed} were renewed, and {cancelled} of those cancelled");
-    let pairs = SALES.into_iter().chain(LATER).flat_map(|one| LATER.map(|other| (one, other)));
+    let later = || LATER.into_iter().chain(WITH_BASKETS);
+    let pairs = SALES.into_iter().chain(later()).flat_map(|one| later().map(move |other| (one, other)));
     assert_eq!(pairs.filter(|pair| !met.contains(pair)).collect::<Vec<_>>(), [], "these never met on one order");
 }
 

@@ -67,6 +67,12 @@ fn tickets(order: &Order) -> Vec<((usize, Kind), i64)> {
     all.map(|ticket| (date_and_kind(order, ticket), ticket.line(order).unwrap().unit_total())).collect()
 }
 
+/// The price, the showtime and the quantity of each line that is left.
+fn lines(order: &Order) -> Vec<(i64, Option<booking::ids::ShowtimeId>, u32)> {
+    let all = (0..).zip(order.stored_lines()).map(|(nth, line)| (line.price, line.showtime(), order.left_of_line(nth)));
+    all.filter(|(.., left)| *left > 0).collect()
+}
+
 /// Money that is still owed may go back by card in one house, and wait for staff in the other. A chargeback takes what
 /// it finds when it is booked, so after one only the sum of money and credit is the same.
 fn balance(state: &State, order: &Order, has_dispute: bool) -> Balance {
@@ -79,10 +85,12 @@ fn balance(state: &State, order: &Order, has_dispute: bool) -> Balance {
 }
 
 /// Whether the report asks staff to enter something again on which seats or money depend: a ticket has moved without an
-/// exchange, a payment was reversed, or the undoing of a merge has given credit back.
+/// exchange, extras were handed out, a payment was reversed, or the undoing of a merge has given credit back.
 fn has_counted_change(lost: &[Arc<Entry>], old: &State) -> bool {
     let has_moved = |earlier: &Arc<Order>| {
-        earlier.tickets.iter().zip(&old.order(earlier.id).unwrap().tickets).any(|(one, other)| one.place != other.place)
+        let later = old.order(earlier.id).unwrap();
+        earlier.tickets.iter().zip(&later.tickets).any(|(one, other)| one.place != other.place)
+            || earlier.extras().zip(later.extras()).any(|((.., one), (.., other))| one.collected != other.collected)
     };
     let mut postings = old.postings(SHOP, 0..u64::MAX, u64::MAX).filter(|(id, _)| id.index >= lost[0].index);
     postings.any(|(_, one)| one.correction.is_some() || matches!(one.kind, PostingKind::CreditRestored(_)))
@@ -163,7 +171,7 @@ impl Restored<'_> {
     }
 
     fn work_through_list(&mut self) {
-        while self.restore_all() || self.refund_one() {
+        while self.restore_all() || self.raise_stock() || self.refund_one() {
             self.read_provider();
         }
     }
@@ -178,6 +186,17 @@ impl Restored<'_> {
             self.done.push(if sale.exchange().is_some() { "exchange restored" } else { "order restored" });
             assert!(self.done.len() < 1_000, "{sale:?} stays on the list");
         }
+    }
+
+    /// What the page advises if an extra seems to be sold out. Returns whether any did.
+    fn raise_stock(&mut self) -> bool {
+        let is_taken = self.office.obstacles().contains(&Some(booking::finance::lost_sales::Obstacle::ExtrasTaken));
+        if is_taken {
+            self.office.change_extra(crate::books::lines::PARKING, |parking| {
+                parking.stock = parking.stock.map(|stock| stock + 1)
+            });
+        }
+        is_taken
     }
 
     fn refund_one(&mut self) -> bool {
@@ -250,6 +269,7 @@ impl Restored<'_> {
         for fair in old.orders_of(SHOP, OrderId::ALL).filter(|one| one.was_paid() && one.exchange_order.is_none()) {
             let order = self.state().order(fair.id).ok_or_else(|| format!("order missing: {}", { fair.id.0 }))?;
             same("tickets", fair.id, tickets(order), tickets(fair))?;
+            same("lines", fair.id, lines(order), lines(fair))?;
             same("balance", fair.id, balance(self.state(), order, has_dispute), balance(old, fair, has_dispute))?;
         }
         for fair in old.gifts_before(SHOP, GiftId(u128::MAX)).filter(|_| !has_dispute) {

@@ -14,11 +14,13 @@ use booking::selling::orders::{Order, TicketPlace, Waiver};
 use booking::{Actor, Added, Rejection};
 use seeded::Rng;
 
+use super::baskets::{BasketAction, paid_for_tickets};
 use super::money::MoneyAction;
 use super::reference::{self, Code, FIVER, FIXED_PRICE, Fair, Tariff};
 use super::world::World;
 use super::{ADULT, CHILD, CLUB, DATES, FREE_EXCHANGES, House, Kind, SEATED, TYPES, date_and_kind, showtime};
 use crate::books::exchanges::valid;
+use crate::books::lines::FUND;
 use crate::books::{CLERK, PLAN, euros};
 use crate::fixture::{self, SHOP};
 
@@ -53,6 +55,7 @@ pub(super) enum Action {
     ExchangeWithCredit,
     MoveOntoReturn,
     Money(MoneyAction),
+    Basket(BasketAction),
 }
 
 #[derive(Default)]
@@ -106,7 +109,7 @@ pub(super) fn charged(order: &Order, ticket: TicketId) -> i64 {
 }
 
 impl Story {
-    pub(super) fn new(rules: u32, rng: &mut Rng) -> Self {
+    pub(super) fn new(rules: u32, has_baskets: bool, rng: &mut Rng) -> Self {
         let tariff = Tariff::random(rng);
         let mut house = House::new(rules, |date, kind| tariff.ticket((date, kind)).list);
         house.office.is_strict = false;
@@ -152,6 +155,9 @@ impl Story {
         if house.has_terms() {
             house.add_package(&tariff);
         }
+        if has_baskets {
+            house.office.open_bar();
+        }
         house.office.fixture.log = Some(Vec::new());
         Self {
             house,
@@ -187,6 +193,7 @@ impl Story {
         let affected = match action {
             _ if uses_credit && self.house.voucher.is_none() => Vec::new(),
             Action::Money(action) => self.move_money(action, rng),
+            Action::Basket(action) => self.change_basket(action, rng).into_iter().collect(),
             Action::Buy | Action::SellToGroup | Action::Reserve | Action::BuyWithCredit => {
                 self.sell(action, rng).into_iter().collect()
             }
@@ -243,6 +250,8 @@ impl Story {
                 self.house.apply(CLERK, ReleaseHold { id, organization: None }).unwrap();
             }
         }
+        self.house.lines = None;
+        self.check_baskets(&before, action == Action::Basket(BasketAction::RefundLine));
         self.check_money(&before, sold_before);
         for old in before {
             let order = self.house.office.latest(old.id);
@@ -265,6 +274,7 @@ impl Story {
         let kinds = random_kinds(rng, count, code);
         let first = self.house.wanted(date, &kinds, code.map(name).as_deref());
         let mut holds = vec![self.house.hold(by, first)?];
+        self.house.lines = self.house.state().fund(FUND).is_some().then(|| self.house.random_lines(date, rng));
         if action == Action::Reserve {
             self.house.apply(CLERK, self.house.reservation(holds[0], Some(waiver.clone())))?;
             if rng.one_in(2) && self.house.has_terms() {
@@ -301,7 +311,7 @@ impl Story {
             self.tickets.insert(ticket.id, *fair);
             self.charges.insert(ticket.id, self.tariff.order_fee_for(fair));
         }
-        self.compare(self.house.paid(id), total, fair.len(), &fair);
+        self.compare(paid_for_tickets(&order), total, fair.len(), &fair);
         if rng.one_in(3) {
             // An order that costs nothing gets no invoice.
             self.house.office.invoice(id, "Firm").ok();
@@ -459,7 +469,7 @@ impl Story {
         }
         let (amounts, sum) = (exchange.amounts, fair.iter().map(|ticket| tariff.cost(ticket)).sum::<i64>());
         self.compare(amounts.new_value, if is_waived { sum.min(amounts.old_value) } else { sum }, fair.len(), &fair);
-        let paid = self.house.paid(order.id) - before.received() + before.refunded_amount();
+        let paid = paid_for_tickets(order) - paid_for_tickets(before);
         self.require(2, paid == shown, || format!("{shown} was shown, and {paid} paid"));
         if pairs.iter().all(|(_, old)| cancelled.contains_key(&self.tickets[old].date)) {
             self.require(5, amounts.fee == 0 && amounts.kept <= 3 * ROUNDING, || {
@@ -486,7 +496,8 @@ impl Story {
         let fair = self.tickets[&id];
         if valid(order).len() > 1 && !self.cancelled.contains_key(&fair.date) {
             let request = self.house.refund_request(CLERK, order.id, &[id]);
-            let (refund, cost) = (self.house.state().preview_refund(&request).unwrap(), self.tariff.cost(&fair));
+            let (all, lines) = self.house.state().preview_refund_lines(&request).unwrap();
+            let (refund, cost) = (all - lines.iter().map(|line| line.amount).sum::<i64>(), self.tariff.cost(&fair));
             self.require(4, (refund - cost).abs() <= ROUNDING.min(cost), || {
                 format!("{refund} and not {cost} for {fair:?}")
             });
@@ -496,7 +507,7 @@ impl Story {
     /// Laws 4 and 5.
     fn check_refund(&mut self, before: &Order, order: &Order) {
         let (new, amount) =
-            (&order.refunds[before.refunds.len()..], order.refunded_amount() - before.refunded_amount());
+            (&order.refunds[before.refunds.len()..], paid_for_tickets(before) - paid_for_tickets(order));
         let (mut least, mut most) = (0, 0);
         for id in new.iter().flat_map(|refund| &refund.tickets) {
             let fair = &self.tickets[id];
@@ -509,7 +520,7 @@ impl Story {
         self.require(5, amount >= least, || format!("{amount} and not {least} for a cancelled date"));
         let staying: Vec<_> = order.tickets.iter().filter(|ticket| ticket.is_paid_for()).collect();
         self.require(4, amount <= most || staying.is_empty(), || format!("{amount} for tickets that cost {most}"));
-        let (left, worth) = (self.house.paid(order.id), staying.iter().map(|one| charged(order, one.id)).sum::<i64>());
+        let (left, worth) = (paid_for_tickets(order), staying.iter().map(|one| charged(order, one.id)).sum::<i64>());
         self.require(1, left >= worth, || format!("{left} is left for tickets that cost {worth}"));
         if staying.is_empty() && order.refunds.iter().all(|refund| !refund.keeps_fees) {
             self.require(4, left == 0, || format!("{left} is left of an order without tickets"));

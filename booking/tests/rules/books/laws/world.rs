@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use booking::finance::books::invoices::TaxRounding;
+use booking::finance::books::items::ItemKind;
 use booking::finance::books::ledger::PostingKind;
 use booking::finance::books::month_report::MonthFigures;
 use booking::finance::books::months::Month;
@@ -20,6 +21,7 @@ use booking::selling::inventory::PlaceState;
 use booking::selling::orders::Order;
 use booking::selling::orders::Payment;
 
+use super::baskets::worth;
 use super::provider::{Card, Provider};
 use super::story::{CUSTOMERS, Story};
 use super::{DATES, House, showtime};
@@ -141,7 +143,7 @@ impl Story {
         }
         let seen_index = self.world.seen_index;
         for (_, posting) in state.postings_of(order.id).filter(|(id, _)| id.index > seen_index) {
-            for (gift, amount) in posting.tenders.iter().filter_map(|tender| Some((tender.gift?, tender.amount))) {
+            for (gift, amount) in posting.payments().filter_map(|tender| Some((tender.gift?, tender.amount))) {
                 let is_credit = matches!(posting.kind, PostingKind::Credited(..));
                 let flow = self.world.flows.entry((order.id, gift)).or_default();
                 let (credit_before, owed_before) = (flow.credit, flow.owed);
@@ -283,7 +285,11 @@ impl Story {
             |(paid, card): (&OrderId, &Card)| ("refunded", state.refunded_by_provider(order, *paid), card.refunded);
         views.extend(world.cards_of(order.id).map(refunded));
         if state.invoices_of(order.id).next().is_some() {
-            views.push(("invoiced", state.invoices_of(order.id).map(|invoice| invoice.total()).sum(), costs));
+            views.push((
+                "invoiced",
+                state.invoices_of(order.id).map(|invoice| invoice.total()).sum(),
+                costs - worth(order, ItemKind::Donation) - worth(order, ItemKind::GiftVoucher),
+            ));
         }
         if order.refunds.iter().all(|refund| refund.state == RefundState::Done) {
             let repaid = world.repaid.get(&order.id).unwrap_or(&0);
@@ -296,9 +302,11 @@ impl Story {
     pub(super) fn check_books(&mut self) {
         let (office, world) = (&self.house.office, &self.world);
         let orders: Vec<_> = self.bookings.keys().chain(&world.resold).map(|id| office.latest(*id)).collect();
-        let costs: i64 = orders.iter().map(|order| self.house.paid(order.id)).sum();
+        let [donations, gifts] = [ItemKind::Donation, ItemKind::GiftVoucher]
+            .map(|kind| orders.iter().map(|order| worth(order, kind)).sum::<i64>());
+        let costs = orders.iter().map(|order| self.house.paid(order.id)).sum::<i64>() - donations - gifts;
         let months = [Month(office.this_month().0 - 1), office.this_month()].map(|month| office.month_figures(month));
-        let sales = months.iter().flat_map(|month| month.tickets.iter().chain(&month.fees));
+        let sales = months.iter().flat_map(|month| month.tickets.iter().chain(&month.fees).chain(month.extras()));
         let money = PRESENT + orders.iter().map(|order| world.money_kept(order)).sum::<i64>();
         let reported = office.report(GroupBy::Event).payments.unwrap();
         let received: i64 = reported.flows.iter().map(|flow| flow.received - flow.paid_out).sum();
@@ -306,11 +314,14 @@ impl Story {
             ("the report's money", received + reported.chargebacks, money),
             ("reported", office.report(GroupBy::Event).total.takings(), costs),
             ("the month's sales", sales.map(|sum| sum.gross).sum(), costs),
-            ("the month's money", months.iter().map(MonthFigures::takings).sum(), money),
+            ("the month's money", months.iter().map(MonthFigures::takings).sum(), money - donations),
+            ("the month's donations", months.iter().filter_map(|month| *month.donations).sum(), donations),
+            ("reported donations", office.report(GroupBy::Event).total.donations, donations),
         ];
         for closed in &world.closed_tills {
             let (till, totals) = (self.house.state().till(closed.id).unwrap(), &closed.totals);
-            let flows = totals.flows.iter().map(|flow| flow.received - flow.paid_out).sum();
+            let flows = totals.flows.iter().map(|flow| flow.received - flow.paid_out).sum::<i64>()
+                - totals.donations.unwrap_or(0);
             views.push(("a till's takings", totals.taxes.iter().map(|sum| sum.gross).sum(), flows));
             views.push(("changes to a closed till", i64::from(till != closed), 0));
         }

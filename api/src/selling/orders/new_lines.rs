@@ -1,0 +1,137 @@
+//! The extras, donations and gift voucher that a request for an order or for its price asks for.
+
+use booking::State;
+use booking::command::{ExtraQuantity, NewDonation, NewLines};
+use booking::finance::money::Currency;
+use booking::finance::payments::remote::GiftPurchase;
+use booking::identity::api_keys::Scope;
+use booking::ids::{ExtraId, FundId, HoldId, OrderId, OrganizationId, ShowtimeId};
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::paying::Seller;
+use crate::app::App;
+use crate::finance::gift_vouchers;
+use crate::http::problem::{Kind, Problem};
+use crate::http::write_request::WriteRequest;
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = WantedExtra)]
+pub(crate) struct ExtraBody {
+    #[schema(value_type = String)]
+    id: ExtraId,
+    /// The name of a variant, if the extra has any.
+    #[schema(value_type = Option<String>, max_length = 64)]
+    variant: Option<Box<str>>,
+    #[schema(minimum = 1, maximum = 500)]
+    quantity: u32,
+    /// Needed if the tickets are for several showtimes.
+    #[schema(value_type = Option<String>)]
+    showtime: Option<ShowtimeId>,
+}
+
+impl ExtraBody {
+    /// `only` is the showtime of the tickets, if they have just one.
+    fn parse(&self, nth: usize, only: Option<ShowtimeId>) -> Result<(ShowtimeId, ExtraQuantity), Problem> {
+        let missing = || Problem::malformed("body", &format!("/extras/{nth}"), "missing field `showtime`");
+        let wanted = ExtraQuantity { id: self.id, variant: self.variant.clone(), quantity: self.quantity };
+        Ok((self.showtime.or(only).ok_or_else(missing)?, wanted))
+    }
+
+    pub(crate) fn for_hold(all: &[Self], showtime: ShowtimeId) -> Result<Box<[ExtraQuantity]>, Problem> {
+        let own = |(nth, body): (usize, &Self)| match body.parse(nth, Some(showtime))? {
+            (named, wanted) if named == showtime => Ok(wanted),
+            _ => Err(Problem::malformed("body", &format!("/extras/{nth}/showtime"), "expected that of the hold")),
+        };
+        all.iter().enumerate().map(own).collect()
+    }
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewDonation)]
+pub(super) struct DonationBody {
+    #[schema(value_type = String)]
+    fund: FundId,
+    /// In minor units.
+    #[schema(minimum = 1)]
+    amount: i64,
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = WantedGift)]
+pub(super) struct GiftBody {
+    /// In minor units.
+    amount: i64,
+    #[serde(default)]
+    #[schema(max_length = 500)]
+    message: String,
+}
+
+pub(super) struct LinesBody {
+    pub(super) extras: Vec<ExtraBody>,
+    pub(super) donations: Vec<DonationBody>,
+    pub(super) gift: Option<GiftBody>,
+    pub(super) adds_to: Option<OrderId>,
+}
+
+/// The currency of an order that has neither holds nor an earlier order to go by.
+fn usual_currency(state: &State, organization: OrganizationId) -> Option<Currency> {
+    let showtimes = || state.showtimes_by_start(Some(organization), (0, ShowtimeId(0)), u64::MAX);
+    let of_shop = state.gift_shop(organization).map(|shop| shop.currency);
+    of_shop.or_else(|| Some(showtimes().last()?.details.currency))
+}
+
+impl LinesBody {
+    /// Checks the caller's access to `adds_to`. The lines are `None` if the request has none.
+    pub(super) async fn parse(
+        self,
+        app: &App,
+        request: &WriteRequest,
+        holds: &[HoldId],
+    ) -> Result<(Option<NewLines>, Seller), Problem> {
+        let Self { extras, donations, gift, adds_to } = self;
+        if extras.is_empty() && donations.is_empty() && gift.is_none() && adds_to.is_none() {
+            return Ok((None, Seller::OfHold(holds.first().copied())));
+        }
+        // The holds, the order or the fund may just have been created through another node.
+        app.cluster.linearizable().await?;
+        if let Some(id) = adds_to {
+            super::authorize_change(app, request, id).await?;
+        }
+        let state = app.cluster.state();
+        let mut showtimes: Vec<ShowtimeId> = match adds_to.and_then(|id| state.order(id)) {
+            Some(order) => order.sold().map(|sold| sold.showtime).collect(),
+            None => holds.iter().filter_map(|id| Some(state.hold(*id)?.showtime)).collect(),
+        };
+        showtimes.dedup();
+        let has_package = holds.iter().any(|id| state.hold(*id).is_some_and(|hold| hold.package.is_some()));
+        // Without any ticket, the rules say what is wrong.
+        let only = (showtimes.len() <= 1 && !has_package).then(|| showtimes.first().copied().unwrap_or_default());
+        let extras = extras.iter().enumerate().map(|(nth, body)| body.parse(nth, only)).collect::<Result<_, _>>()?;
+        let (seller, currency) = match (holds.first(), adds_to) {
+            (Some(hold), _) => (Seller::OfHold(Some(*hold)), None),
+            (None, Some(id)) => (Seller::OfOrder(id), None),
+            (None, None) => {
+                let of_fund = || Some(state.fund(donations.first()?.fund)?.organization);
+                let organization = request.caller.organization_with(&[Scope::Sell]).or_else(of_fund);
+                let unknown = || Kind::NotFound.detail("an order without holds needs a donation to a fund that exists");
+                let organization = organization.ok_or_else(unknown)?;
+                let no_currency =
+                    || Kind::RuleViolated.detail("the organization has no showtime, and so no currency yet");
+                let currency = usual_currency(&state, organization).ok_or_else(no_currency)?;
+                (Seller::Known(organization, currency), Some(currency))
+            }
+        };
+        drop(state);
+        let purchase = |body: &GiftBody| GiftPurchase {
+            gift: gift_vouchers::new_gift(app, None),
+            message: body.message.trim().into(),
+        };
+        let gift = gift.map(|body| (purchase(&body), body.amount));
+        let donations = donations.iter().map(|one| NewDonation { fund: one.fund, amount: one.amount }).collect();
+        Ok((Some(NewLines { extras, donations, gift, adds_to, currency }), seller))
+    }
+}
