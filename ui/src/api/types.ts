@@ -8158,6 +8158,7 @@ export interface components {
         };
         /** @description Amounts are listed for each currency, unless they are zero. */
         CustomerTotals: {
+            donated?: components["schemas"]["Money"][];
             credit: components["schemas"]["Money"][];
             /** @description Credit that cannot be spent while a payment is disputed. */
             credit_withheld: components["schemas"]["Money"][];
@@ -8217,7 +8218,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -8276,6 +8277,7 @@ export interface components {
         };
         /** @description Amounts are in minor units, and negative in a refund. */
         DeskReceipt: {
+            other_lines?: components["schemas"]["DeskReceiptOtherLine"][];
             at: components["schemas"]["Time"];
             booking_reference?: string | null;
             clerk?: string | null;
@@ -8747,9 +8749,21 @@ export interface components {
             tickets: string[];
         };
         ExchangePreview: components["schemas"]["ExchangeAmounts"] & {
+            extras?: components["schemas"]["FollowingExtra"][];
             /** @description How `new_value` is made up. */
             receipt: components["schemas"]["Receipt"];
             returned?: components["schemas"]["ExchangeReturn"] | null;
+        };
+        FollowingExtra: {
+            moves_to?: string | null;
+            name: string;
+            quantity: number;
+            total: components["schemas"]["Money"];
+        };
+        DeskReceiptOtherLine: {
+            gross: number;
+            kind: string;
+            name: string;
         };
         ExchangeProposal: {
             /** @description `same_seats`, `other_seats`, `choose` (places are free, but none like the old), `sold_out` or `not_on_sale`. */
@@ -8867,6 +8881,8 @@ export interface components {
             per?: components["schemas"]["Per"];
         };
         Figures: {
+            donations?: number | null;
+            extras?: number | null;
             /** Format: int64 */
             discounts: number;
             /**
@@ -10258,6 +10274,8 @@ export interface components {
             payouts: components["schemas"]["MonthPayout"][];
         };
         MonthSection: {
+            donations?: number | null;
+            extras?: components["schemas"]["TaxSum"][];
             bank?: components["schemas"]["MonthBank"] | null;
             /** Format: int64 */
             card_differences: number;
@@ -10594,6 +10612,10 @@ export interface components {
             name: string;
         };
         Order: {
+            additions?: components["schemas"]["OrderAddition"][];
+            adds_to?: string | null;
+            lines?: components["schemas"]["OrderLine"][];
+            token?: string | null;
             /** @description The questions and the buyer's answers. */
             asked?: components["schemas"]["Asked"][];
             balance?: components["schemas"]["OrderBalance"] | null;
@@ -10777,6 +10799,37 @@ export interface components {
             ticket?: string | null;
             to?: string | null;
             why?: string | null;
+        };
+        OrderAddition: {
+            booking_reference: string;
+            lines: components["schemas"]["OrderLine"][];
+            order: string;
+            state: string;
+            token?: string | null;
+            total: components["schemas"]["Money"];
+        };
+        OrderLine: {
+            collected_at?: components["schemas"]["Time"] | null;
+            extra?: string | null;
+            fund?: string | null;
+            gift?: components["schemas"]["BoughtGift"] | null;
+            instead_of?: string | null;
+            kind: string;
+            line: number;
+            name: string;
+            price: components["schemas"]["Money"];
+            quantity: number;
+            refunded: number;
+            showtime?: string | null;
+            total: components["schemas"]["Money"];
+            variant?: string | null;
+            vat_rate?: number | null;
+        };
+        BoughtGift: {
+            balance?: components["schemas"]["Money"] | null;
+            code?: string | null;
+            message: string;
+            withdrawal?: components["schemas"]["Withdrawal"] | null;
         };
         OrderedGift: {
             balance?: components["schemas"]["Money"] | null;
@@ -11806,6 +11859,8 @@ export interface components {
             reason: string;
         };
         Refund: {
+            donated?: components["schemas"]["Money"] | null;
+            lines?: components["schemas"]["RefundedLine"][];
             amount: components["schemas"]["Money"];
             asked_at: components["schemas"]["Time"];
             charged_back?: components["schemas"]["Money"] | null;
@@ -11832,6 +11887,8 @@ export interface components {
             to_pay_out?: boolean | null;
         };
         RefundBody: {
+            donate_to?: string | null;
+            lines?: components["schemas"]["LineToRefund"][];
             /**
              * @description Whether the organization keeps the fees. Ignored for buyers, for whom the event's refund rule decides.
              * @default false
@@ -11854,7 +11911,17 @@ export interface components {
             keep_fees: boolean;
             until?: components["schemas"]["Time"] | null;
         };
+        RefundedLine: {
+            amount: components["schemas"]["Money"];
+            line: number;
+            quantity: number;
+        };
+        LineToRefund: {
+            line: number;
+            quantity?: number | null;
+        };
         RefundPreview: {
+            lines?: components["schemas"]["RefundedLine"][];
             amount: components["schemas"]["Money"];
             returned: components["schemas"]["ExchangeReturn"];
         };
@@ -13248,6 +13315,7 @@ export interface components {
             to?: components["schemas"]["Money"] | null;
         };
         Till: {
+            donations?: number | null;
             /** Format: int64 */
             cash_step: number;
             clerk: string;
