@@ -35,6 +35,10 @@
     {/each}
     <dt>{word('cus.spent')}</dt>
     <dd><Exact text={amounts(totals.spent) || '–'} /></dd>
+    {#if totals.donated?.length}
+      <dt>{word('cus.donated')}</dt>
+      <dd data-donated><Exact text={amounts(totals.donated)} /></dd>
+    {/if}
   </dl>
 </section>
 

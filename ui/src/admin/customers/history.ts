@@ -1,6 +1,7 @@
 // The entries of a customer's History, from their profile and their orders.
 import type { Schemas } from '../../api/client';
 import { say, sayIf } from '../../i18n/words.svelte';
+import { lineName, linesOf } from '../../parts/order-lines';
 import { singlePerformances, subscriptionsOf } from '../orders/groups';
 import { contactLine, customerName, type Profile } from './customer';
 import { word } from './words';
@@ -18,6 +19,7 @@ export type Entry = {
 const titlesOf = (order: Schemas['Order']): string[] => [
   ...subscriptionsOf(order).map(({ name }) => name),
   ...new Set(singlePerformances(order).map(({ title }) => title)),
+  ...linesOf(order).map(lineName),
 ];
 
 const orderEntry = (order: Schemas['Order']): Entry => ({

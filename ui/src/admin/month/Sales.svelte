@@ -8,13 +8,16 @@
   import { word } from './words';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
-  const KINDS = ['tickets', 'fees', 'taxed_gift_vouchers'] as const;
+  const KINDS = ['tickets', 'fees', 'extras', 'taxed_gift_vouchers'] as const;
   const currency = $derived(section.currency);
   const labels = $derived([word('month.net'), word('month.vat'), word('month.gross')]);
-  const rows = $derived(KINDS.flatMap((kind) => section[kind].map((row) => ({ kind, ...row }))));
+  const rows = $derived(KINDS.flatMap((kind) => (section[kind] ?? []).map((row) => ({ kind, ...row }))));
   const gross = $derived(sum(rows.map((row) => row.gross)));
   // Takings include levies, as in the reports.
-  const sales = $derived(sum([...section.tickets, ...section.fees].map((row) => row.gross)) + (section.levies ?? 0));
+  const sales = $derived(
+    sum([...section.tickets, ...section.fees, ...(section.extras ?? [])].map((row) => row.gross)) +
+      (section.levies ?? 0),
+  );
   const change = ({ opening, closing }: Section['refunds_due']) => closing - opening;
   const steps = $derived.by(() => {
     const known = [
@@ -28,7 +31,7 @@
     return [...known, { name: word('month.step.chargebacks'), by: chargebacks }].filter(({ by }) => by);
   });
   const apart = $derived(
-    (['levies', 'imported'] as const).flatMap((name) =>
+    (['donations', 'levies', 'imported'] as const).flatMap((name) =>
       section[name] ? [{ name: word(`month.${name}`), value: amountIn(currency)(section[name]) }] : [],
     ),
   );

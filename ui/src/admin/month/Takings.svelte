@@ -13,6 +13,7 @@
   const total = (side: 'received' | 'paid_out') => sum(section.methods.map((flow) => flow[side]));
   // Months that were closed without a comparison with the bank do not deduct chargebacks from their takings.
   const chargebacks = $derived(section.bank ? section.provider.chargebacks : 0);
+  const donations = $derived(section.donations ?? 0);
 
   /** `difference` is given only where amounts were really compared. */
   function checkOf(method: string): { source: string; difference?: number; gap?: string } {
@@ -64,11 +65,22 @@
         <td></td>
       </tr>
     {/if}
+    {#if donations}
+      <tr data-donations>
+        <th scope="row">{word('month.donations.less')}</th>
+        <Amounts {labels} values={[-donations, 0, -donations]} {currency} />
+        <td></td>
+      </tr>
+    {/if}
   </tbody>
   <tfoot>
     <tr>
       <th scope="row">{word('month.total')}</th>
-      <Amounts {labels} values={[total('received'), chargebacks - total('paid_out'), section.takings]} {currency} />
+      <Amounts
+        {labels}
+        values={[total('received') - donations, chargebacks - total('paid_out'), section.takings]}
+        {currency}
+      />
       <td></td>
     </tr>
   </tfoot>

@@ -1,6 +1,7 @@
 <!-- A receipt on paper. One for cash that was paid out has a line to sign. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
+  import { lineName } from '../../parts/order-lines';
   import { includedReductions } from '../../parts/reductions';
   import { amountIn, dateTime, taxRate } from '../books/format';
   import { methodName } from '../books/words';
@@ -45,11 +46,15 @@
             .join(' · ')}
         </div>
       </div>
-    {:else}
-      {@render row(word(isGift ? 'receipts.gift' : `receipts.kind.${kind}`), amount(receipt.total))}
     {/each}
+    {#if !receipt.lines.length && !receipt.other_lines?.length}
+      {@render row(word(isGift ? 'receipts.gift' : `receipts.kind.${kind}`), amount(receipt.total))}
+    {/if}
     {#each includedReductions(receipt) as reduction, n (n)}
       <div class="detail">{@render row(reduction.name, reduction.amount)}</div>
+    {/each}
+    {#each receipt.other_lines ?? [] as line, n (n)}
+      {@render row(lineName({ ...line, quantity: 1 }), amount(line.gross))}
     {/each}
   </section>
   <section>

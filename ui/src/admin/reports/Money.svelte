@@ -8,11 +8,12 @@
   import { type MoneyReport, reconcile, tillDifferences } from './figures';
   import { word } from './words';
 
-  let { money, takings, currency, suffix }: { money: MoneyReport; takings: number; currency: string; suffix: string } = $props();
+  let { money, takings, donations, currency, suffix }: { money: MoneyReport; takings: number; donations: number; currency: string; suffix: string } = $props();
   const id = $props.id();
   const [amount, signed] = $derived([amountIn(currency), signedIn(currency)]);
-  const { received, expected } = $derived(reconcile(takings, money));
+  const { received, expected } = $derived(reconcile(takings, money, donations));
   const adjustments = $derived([
+    { name: word('reports.column.donations'), by: donations },
     { name: word('reports.money.rounding'), by: money.rounding },
     { name: word('reports.money.refunds'), by: money.refunds_due },
     { name: word('reports.money.gifts'), by: money.gift_vouchers },
@@ -20,7 +21,8 @@
   ].filter(({ by }) => by));
   const afterChargebacks = $derived(money.chargebacks ? [
     { name: word('reports.money.chargebacks'), value: signed(money.chargebacks) },
-    { name: word('reports.money.receipts'), value: amount(received + money.chargebacks), total: true },
+    ...(donations ? [{ name: word('reports.column.donations'), value: signed(-donations) }] : []),
+    { name: word('reports.money.receipts'), value: amount(received + money.chargebacks - donations), total: true },
   ] : []);
   const differences = $derived(tillDifferences(money));
   const total = (side: 'received' | 'paid_out') => money.methods.reduce((sum, one) => sum + one[side], 0);

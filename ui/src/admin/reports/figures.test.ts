@@ -26,6 +26,7 @@ test('no-shows are only counted once the show has begun and tickets were scanned
 test('vouchers and refunds that are owed add to the money, and unpaid invoices take from it', () => {
   const money = { methods: [{ method: 'cash' as const, received: 12_002, received_count: 4, paid_out: 1_000, paid_out_count: 1 }], rounding: 2, refunds_due: 500, gift_vouchers: 2_500, unpaid_invoices: 2_000 };
   expect(reconcile(10_000, money)).toEqual({ received: 11_002, expected: 11_002 });
+  expect(reconcile(9_000, money, 1_000)).toEqual({ received: 11_002, expected: 11_002 });
 });
 
 test('cash and card differences are both shown, even if they cancel out', () => {

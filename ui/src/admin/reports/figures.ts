@@ -9,7 +9,7 @@ export type Figures = Section['total'];
 export type MoneyReport = NonNullable<Section['money']>;
 
 const COUNTS = ['tickets', 'free', 'returned', 'exchanged_in', 'exchanged_out'] as const;
-const AMOUNTS = ['sold', 'refunded', 'exchanged', 'takings', 'online', 'fees', 'discounts', 'taxed_gift_vouchers', 'tax', 'net'] as const;
+const AMOUNTS = ['sold', 'refunded', 'exchanged', 'takings', 'online', 'fees', 'extras', 'discounts', 'taxed_gift_vouchers', 'tax', 'net', 'donations'] as const;
 export type Column = (typeof COUNTS | typeof AMOUNTS)[number];
 const ALWAYS: Column[] = ['tickets', 'takings', 'tax', 'net'];
 /** Longer stretches are drawn without their empty days. */
@@ -42,11 +42,11 @@ export function noShows({ house, starts_at }: Pick<Row, 'house' | 'starts_at'>, 
   return house?.admitted && Date.parse(starts_at ?? '') <= now ? Math.max(0, house.sold - house.admitted) : undefined;
 }
 
-/** The money that changed hands, and the money that the takings account for. The two should be equal. */
-export function reconcile(takings: number, money: Pick<MoneyReport, 'methods' | 'rounding' | 'refunds_due' | 'gift_vouchers' | 'unpaid_invoices'>): { received: number; expected: number } {
+/** The money that changed hands, and the money that the takings and donations account for. The two should be equal. */
+export function reconcile(takings: number, money: Pick<MoneyReport, 'methods' | 'rounding' | 'refunds_due' | 'gift_vouchers' | 'unpaid_invoices'>, donations = 0): { received: number; expected: number } {
   return {
     received: money.methods.reduce((sum, one) => sum + one.received - one.paid_out, 0),
-    expected: takings + money.rounding + money.refunds_due + money.gift_vouchers - money.unpaid_invoices,
+    expected: takings + donations + money.rounding + money.refunds_due + money.gift_vouchers - money.unpaid_invoices,
   };
 }
 

@@ -37,6 +37,7 @@ export function methodLines(till: Till): Line[] {
     }),
     ...(till.gifts_sold ? [{ name: word('till.gifts'), value: amount(-till.gifts_sold) }] : []),
     { name: word('till.takings'), value: amount(takings(till)), total: true },
+    ...(till.donations ? [{ name: word('till.donations'), value: amount(till.donations) }] : []),
     ...(till.rounding ? [{ name: word('till.rounded'), value: amount(till.rounding) }] : []),
   ];
 }

@@ -1,0 +1,37 @@
+// What an order sells beside places: extras, donations and a gift voucher.
+import type { Schemas } from '../api/client';
+import { say } from '../i18n/words.svelte';
+
+type Line = Schemas['OrderLine'];
+type Order = Pick<Schemas['Order'], 'lines' | 'gift'>;
+
+/** An order from the gift voucher shop has a line too, but pages show its `gift` instead. */
+export const linesOf = ({ lines, gift }: Order): Line[] => (gift ? [] : (lines ?? []));
+
+/** The lines that are in the order's total, which a donated refund is not. */
+export const chargedLines = (order: Order): Line[] => linesOf(order).filter(({ instead_of }) => !instead_of);
+
+export const hasOnlyLines = (order: Order & Pick<Schemas['Order'], 'items'>): boolean =>
+  !order.items.length && linesOf(order).length > 0;
+
+export const giftLineOf = (order: Order): Line | undefined =>
+  linesOf(order).find(({ kind }) => kind === 'gift_voucher');
+
+export function lineName({ kind, name, quantity }: Pick<Line, 'kind' | 'name' | 'quantity'>): string {
+  if (kind === 'gift_voucher') return say('gift');
+  return kind === 'donation' ? say('donation', { fund: name }) : `${quantity} × ${name}`;
+}
+
+/** The names of the lines that a refund or its preview returns, with their amounts. */
+export const refundedLines = (
+  order: Order,
+  refunded: Schemas['RefundedLine'][] = [],
+): { name: string; amount: Schemas['Money'] }[] =>
+  refunded.flatMap(({ line, quantity, amount }) => {
+    const found = linesOf(order).find((one) => one.line === line);
+    return found ? { name: lineName({ ...found, quantity }), amount } : [];
+  });
+
+/** Whether an order has anything for the components in `src/lines/` to show. */
+export const showsLines = (order: Order & Pick<Schemas['Order'], 'additions'>): boolean =>
+  linesOf(order).length > 0 || !!order.additions?.length;
