@@ -4,6 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
+  import { giftLineOf } from '../../parts/order-lines';
   import { Work } from '../../parts/work.svelte';
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';
@@ -32,14 +33,17 @@
     voiding.sale?.map((tender) => `${methodName(tender.method)} ${show(tender.amount)}`).join(', '),
   );
 
-  function request(headers: Record<string, string>): Promise<unknown> {
+  async function request(headers: Record<string, string>): Promise<unknown> {
     if (voiding.order) {
       const params = { path: { order: voiding.order } };
+      // Unless the voucher's line is named, the tickets that were bought with it would be refunded instead.
+      const line = giftLineOf(await given(client.GET('/api/v1/orders/{order}', { params })));
+      const lines = line ? { lines: [{ line: line.line }] } : {};
       return given(
         client.POST('/api/v1/orders/{order}/refunds', {
           params,
           headers,
-          body: { reason, tickets: [], keep_fees: false, to_gift_voucher: false },
+          body: { reason, tickets: [], keep_fees: false, to_gift_voucher: false, ...lines },
         }),
       );
     }
