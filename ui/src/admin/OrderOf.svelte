@@ -10,6 +10,7 @@
   import Answered from '../parts/Answered.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
+  import { hasOnlyLines, showsLines } from '../parts/order-lines';
   import { inWords } from '../show/rows';
   import Buyer from './Buyer.svelte';
   import Confirm from './Confirm.svelte';
@@ -188,6 +189,9 @@
 </script>
 
 {#snippet reasonField()}<label class="field"><span>{tell('refund.reason')} <span class="dim">{say('optional')}</span></span><input maxlength="500" bind:value={reason} /></label>{/snippet}
+{#snippet lines(order: Schemas['Order'], refund: Schemas['RefundPreview'] | undefined, tickets: string[])}
+  {#if refund && showsLines(order)}{#await import('../lines/InRefund.svelte') then { default: InRefund }}<InRefund {order} {tickets} lines={refund.lines} />{/await}{/if}
+{/snippet}
 {#snippet destinations(refund: Schemas['RefundPreview'] | undefined, isStale: boolean)}
   <Returned returned={refund?.returned} hidesDeducted {isStale} {isDisputed} />
   {#if refund?.amount.amount && isDisputed}<p>{word('owed.goes.disputed')}</p>
@@ -253,7 +257,7 @@
             </footer>
           {/if}
         </section>
-      {:else}
+      {:else if !hasOnlyLines(order)}
         <section class="slip">
           {#if order.gift}
             <OrderedGift gift={order.gift} />
@@ -267,6 +271,8 @@
           {#if may('sell') && (order.state === 'pending' || isUnspentGift || giftRest)}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>{/if}
         </section>
       {/if}
+      {#if showsLines(order)}{#await import('./orders/Lines.svelte') then { default: Lines }}<Lines {order} {performanceOf} />{/await}{/if}
+      {#if hasOnlyLines(order) && order.state === 'pending' && may('sell')}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>{/if}
       {#if order.asked?.length && order.tickets.length}<fieldset class="slip" disabled={!may('sell')}><Answered title={tell('order.answers')} {order} onsaved={(now) => (order = now)} /></fieldset>{/if}
       <div class="cols even">
         <section class="slip">
@@ -293,7 +299,7 @@
         {#if may('sell')}{#key order.id}<Buyer {order} onsaved={(now) => (order = now)} />{/key}{/if}
       </section>
       <section class="slip">
-        {#if order.tickets.length}{#key order}<OrderInvoices {order} bind:issuing onissued={load} />{/key}{/if}
+        {#if order.tickets.length || (order.adds_to && order.history.some(({ step }) => step === 'paid'))}{#key order}<OrderInvoices {order} bind:issuing onissued={load} />{/key}{/if}
         {#key order}<Letters order={order.id} valid={valid.length > 0 && !!order.buyer.email} />{/key}
       </section>
     </aside>
@@ -318,6 +324,7 @@
       {#if preview.problem}<Refusal problem={preview.problem} />{/if}
       {#if sum?.amount && order.unpaid}<InvoiceEffect amount={sum} unpaid={order.unpaid} />
       {:else if sum}<p><strong data-preview><Filled text={tell('refund.preview')} price={preview.isCurrent ? money(sum) : '–'} /></strong></p>{/if}
+      {@render lines(order, preview.answer, chosen)}
       {@render destinations(preview.answer, !preview.isCurrent)}
       {#if sum?.amount && !order.unpaid?.amount}<label class="check"><input type="checkbox" bind:checked={toVoucher} /><span><strong>{word('owed.to_voucher')}</strong><br /><span class="dim">{word('owed.to_voucher.more')}</span></span></label>{/if}
     </Confirm>
@@ -330,8 +337,10 @@
         {#if owed && !order.balance?.written_off}<p><Filled text={word('order.gift.cancel.owed')} amount={money({ ...giftRest, amount: owed })} /></p>{/if}
       {:else if order.gift}<p><Filled text={word(order.state === 'pending' ? 'order.gift.cancel.unpaid' : 'order.gift.cancel')} price={money(order.total)} /></p>
         {#if chargebackOwed(order).amount}<p>{word('owed.goes.charged_back')}</p>{/if}
+      {:else if hasOnlyLines(order)}<p>{word('order.lines.cancel')}</p>
       {:else if whole && order.unpaid}<p>{word('owed.cancel.all')}</p><InvoiceEffect amount={whole.amount} unpaid={order.unpaid} />
       {:else}<p><Filled text={tell(order.state === 'pending' || !whole ? 'cancel.unpaid' : 'cancel.paid')} price={whole ? money(whole.amount) : ''} /></p>{/if}
+      {@render lines(order, whole, selectable.map((ticket) => ticket.id))}
       {@render destinations(whole, false)}
       {#if order.state === 'pending' && order.transfer?.received.amount}<p><Filled text={word('owed.transfer.cancel')} amount={money(order.transfer.received)} /></p>{/if}
       {@render reasonField()}

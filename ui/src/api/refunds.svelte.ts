@@ -4,21 +4,25 @@ import { type Problem, problemOf } from './problem';
 
 type Asked = { order: string; body: Partial<Schemas['RefundBody']>; headers?: Record<string, string> };
 
+const previewOf = ({ order, body, headers = {} }: Asked): Promise<Schemas['RefundPreview']> =>
+  given(client.POST('/api/v1/orders/{order}/refunds/preview', { params: { path: { order } }, headers, body: body as Schemas['RefundBody'] }));
+
 /** Refused where the refund itself would be. */
-export const wouldGoBack = async ({ order, body, headers = {} }: Asked): Promise<Schemas['Money']> =>
-  (await given(client.POST('/api/v1/orders/{order}/refunds/preview', { params: { path: { order } }, headers, body: body as Schemas['RefundBody'] }))).amount;
+export const wouldGoBack = async (asked: Asked): Promise<Schemas['Money']> => (await previewOf(asked)).amount;
 
 /** What would go back for what is chosen: asked again whenever that changes. To be made while a page is. */
 export class Preview {
   amount: Schemas['Money'] | undefined = $state.raw();
+  /** The order lines that are in `amount`. */
+  lines: Schemas['RefundedLine'][] | undefined = $state.raw();
   problem: Problem | undefined = $state.raw();
 
   constructor(chosen: () => Asked | undefined) {
     $effect(() => {
       const asked = chosen();
       let over = false;
-      this.amount = this.problem = undefined;
-      if (asked) wouldGoBack(asked).then((amount) => over || (this.amount = amount), (error: unknown) => over || (this.problem = problemOf(error)));
+      this.amount = this.lines = this.problem = undefined;
+      if (asked) previewOf(asked).then(({ amount, lines }) => over || ([this.amount, this.lines] = [amount, lines]), (error: unknown) => over || (this.problem = problemOf(error)));
       return () => void (over = true);
     });
   }

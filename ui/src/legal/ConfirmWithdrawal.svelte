@@ -8,6 +8,7 @@
   import { wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
+  import { giftLineOf } from '../parts/order-lines';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { lastDay, receivedAt } from './dates';
@@ -22,7 +23,9 @@
   let outcome: HTMLElement | undefined = $state();
 
   const request = $derived({ params: { path: { order: id } }, headers: holdToken(token) });
-  const withdrawal = $derived(order?.gift?.withdrawal);
+  /** Present if the voucher is only a part of the order. */
+  const line = $derived(order && giftLineOf(order));
+  const withdrawal = $derived((order?.gift ?? line?.gift)?.withdrawal);
   const obstacle = $derived(OBSTACLES.find((state) => state === withdrawal?.state));
   const way = $derived(order?.payments[0]?.method === 'transfer' ? 'transfer' : 'card');
 
@@ -45,9 +48,12 @@
   }
 </script>
 
-{#if order?.gift && withdrawal}
+{#if order && withdrawal}
+  {@const price = line?.total ?? order.total}
   {#if withdrawal.withdrawn_at}
-    {@const refund = order.refunds.at(-1)}
+    {@const refund = line
+      ? order.refunds.find(({ lines }) => lines?.some((one) => one.line === line.line))
+      : order.refunds.at(-1)}
     <div class="note good" tabindex="-1" bind:this={outcome} data-withdrawn>
       <h2>{tell('withdraw.done')}</h2>
       <p>
@@ -69,7 +75,7 @@
   <div class="panel stack">
     <dl>
       <dt>{say('gift')}</dt>
-      <dd><Exact text={money(order.total)} /></dd>
+      <dd><Exact text={money(price)} /></dd>
       <dt>{tell('withdraw.reference')}</dt>
       <dd><Exact text={order.booking_reference} /></dd>
       <dt>{tell('withdraw.ordered')}</dt>
@@ -83,7 +89,7 @@
       {@const { refund } = withdrawal}
       <p>
         {#if refund.amount}
-          {#if refund.amount < order.total.amount}{tell('withdraw.partly')}{/if}
+          {#if refund.amount < price.amount}{tell('withdraw.partly')}{/if}
           <Filled text={tell(`withdraw.effect.${way}`)} amount={money(refund)} />
         {:else}{tell('withdraw.effect.unpaid')}{/if}
       </p>

@@ -1,5 +1,5 @@
 <!-- An order: whether it is paid, its tickets, and what can be done with it. Once opened, it also opens without a
-     network. The same page shows a single ticket, and the order for a gift voucher, which has no tickets. -->
+     network. The same page shows a single ticket, and orders without tickets, as for a gift voucher. -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import type { Schemas } from '../api/client';
@@ -115,6 +115,8 @@
   </div>
 {:else if order?.gift && paying}
   <paying.GiftOrder {order} gift={order.gift} token={open.token} {zone} {heading} {progress} {refunds} />
+{:else if order && open.onlyLines}
+  <open.onlyLines.LinesOrder {open} {order} {heading} {progress} {refunds} />
 {:else if order && changing && canChange}
   {@const event = open.events[changing.event]}
   {#await import('./exchange/Exchange.svelte') then { default: Exchange }}

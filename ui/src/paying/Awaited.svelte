@@ -32,7 +32,7 @@
     <p><Filled text={tell('awaited.late.more')} until={when(order.payments[0]?.pays_until)} /></p>
   {:else}
     <h2><Filled text={tell('awaited.by')} sum={money(transfer.amount)} when={when(transfer.pay_by)} /></h2>
-    <p>{tell(order.gift ? 'awaited.gift' : 'awaited.tickets', { email: order.buyer.email ?? '' })}</p>
+    <p>{tell(order.gift ? 'awaited.gift' : order.items.length ? 'awaited.tickets' : 'awaited.lines', { email: order.buyer.email ?? '' })}</p>
   {/if}
   {#if transfer.received.amount}<p><strong><Filled text={tell('awaited.part')} received={money(transfer.received)} rest={money(transfer.amount)} /></strong></p>{/if}
 </div>
@@ -41,7 +41,7 @@
   <button class="button quiet" type="button" aria-expanded={asking} bind:this={toggle} onclick={() => (asking = !asking)}>{say('order.giveup')}</button>
   {#if asking}
     <div class="note">
-      <p>{tell(order.gift ? 'cancel.gift' : 'cancel.tickets')}</p>
+      <p>{tell(order.gift ? 'cancel.gift' : order.items.length ? 'cancel.tickets' : 'cancel.lines')}</p>
       <p class="row"><button class="button main" type="button" disabled={busy} onclick={oncancel}>{tell('cancel.yes')}</button><button class="button" type="button" onclick={stay}>{tell('cancel.no')}</button></p>
     </div>
   {/if}

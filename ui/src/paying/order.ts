@@ -21,7 +21,7 @@ const byTransfer = (order: Schemas['Order']): boolean => order.payments[0]?.meth
 
 /** The page's heading, where it is not that of tickets paid by card. */
 export function headingOf(order: Schemas['Order']): string | undefined {
-  if (order.state === 'pending' && order.transfer) return tell(order.gift ? 'awaited.title.gift' : 'awaited.title');
+  if (order.state === 'pending' && order.transfer) return tell(order.items.length ? 'awaited.title' : 'awaited.title.gift');
   if (order.state === 'failed' && byTransfer(order)) return tell('missed');
   const cancelled = cancelledState(order);
   if (cancelled) return tell(`heading.${cancelled}`);

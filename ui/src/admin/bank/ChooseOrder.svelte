@@ -70,7 +70,7 @@
     {@const suggestion = suggestionFor(credit, order)}
     <label class="check">
       <input type="radio" name="order" checked={order.id === chosen?.id} onchange={() => (chosen = order)} />
-      <span class="who"><strong>{nameOf(order)}</strong> <State {order} /><br /><span class="small dim">{order.gift ? orders('order.gift') : order.items[0]?.title} · <Exact text={[order.booking_reference, order.transfer?.reference].filter(Boolean).join(' · ')} /></span>{#if suggestion}<Suggestion {suggestion} />{/if}</span>
+      <span class="who"><strong>{nameOf(order)}</strong> <State {order} /><br /><span class="small dim">{order.gift ? orders('order.gift') : (order.items[0]?.title ?? order.lines?.[0]?.name)} · <Exact text={[order.booking_reference, order.transfer?.reference].filter(Boolean).join(' · ')} /></span>{#if suggestion}<Suggestion {suggestion} />{/if}</span>
       <span class="num"><Exact text={money(transferDue(order) ?? order.total)} /></span>
     </label>
   {/each}

@@ -71,6 +71,11 @@
       isStale={!isCurrent}
       isDisputed={!!settlement.order.balance?.disputed.amount}
     />{/if}
+  {#if preview.extras?.length}
+    {#await import('../../lines/InExchange.svelte') then { default: InExchange }}
+      <InExchange extras={preview.extras} />
+    {/await}
+  {/if}
   {#if preview.returned?.to_pay_out.amount}
     <label class="check"><input type="checkbox" bind:checked={settlement.paysOutLater} />{word('swap.later')}</label>
   {/if}

@@ -3,6 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { chargedLines } from '../../parts/order-lines';
   import Receipt from '../../parts/Receipt.svelte';
   import { openAmounts } from './balance';
   import Breakdown from './Breakdown.svelte';
@@ -43,7 +44,8 @@
       {word(`order.balance.${kind}`)}
     </p>
   {/each}
-  {#if order.items.length || order.gift}<Receipt
+  {#if order.items.length || order.gift || order.lines?.length}<Receipt
+      lines={chargedLines(order)}
       areas={lines}
       receipt={order.receipt}
       total={hasExchanges ? order.receipt.total : order.total}

@@ -6,6 +6,7 @@
   import { say, sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { refundedLines } from '../../parts/order-lines';
   import { isOnlyDeducted } from '../../paying/cancellation';
   import { fromBank, type Posting } from '../corrections/effect';
   import Postings from '../corrections/Postings.svelte';
@@ -63,8 +64,10 @@
   <h2 class="rule">{isOnlyDeducted(order) && !order.exchanges?.length ? word('owed.cancel.list') : tell('order.refunds')}</h2>
   <ul class="plain" data-refunds>
     {#each order.refunds as refund (refund.id)}
-      <li><span>{at(refund.asked_at)} {#if refund.state === 'failed'}<span class="tag bad">{word('owed.failed')}</span>{:else if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else if refund.deducted?.amount !== refund.amount.amount}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
+      <li><span>{at(refund.asked_at)} {#if refund.state === 'failed'}<span class="tag bad">{word('owed.failed')}</span>{:else if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else if !refund.donated && refund.deducted?.amount !== refund.amount.amount}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
         {#if refund.exchange}<br />{word('order.refund.exchange')}{:else if refund.resale}<br />{word('order.resale.sold')}{:else if refund.part_of}<br />{word('order.refund.part')}{/if}
+        {#each refundedLines(order, refund.lines) as { name }, n (n)}<br />{name}{/each}
+        {#if refund.donated}<br /><Filled text={word('order.refund.donated')} amount={money(refund.donated)} />{/if}
         {#if refund.reason}<br />{refund.reason}{/if}
         {#if refund.deducted}<br /><Filled text={word('owed.deducted')} amount={money(refund.deducted)} />{/if}
         {#if refund.charged_back}<br /><Filled text={word('owed.charged_back')} amount={money(refund.charged_back)} />{/if}

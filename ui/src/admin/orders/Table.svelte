@@ -5,6 +5,7 @@
   import { date, dayShort, type Money, money, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { hasOnlyLines, lineName, linesOf } from '../../parts/order-lines';
   import { placesIn } from '../desk/places';
   import { tell } from '../words';
   import { singlePerformances, subscriptionsOf, withSeasonSeatsOnce } from './groups';
@@ -25,7 +26,7 @@
       {#each orders as order (order.id)}
         <tr data-order={order.id}><td class="num when"><a href="/admin/order/{order.id}">{date(order.placed_at, zone, { dateStyle: 'short', timeStyle: 'short' })}</a><br /><span class="small dim"><Exact text={order.booking_reference} /></span></td>
           <td>{#if order.buyer.name}{order.buyer.name}{:else if order.payments[0]?.method === 'box_office'}<span class="dim">{tell('orders.desk')}</span>{/if}{#if order.buyer.email}<br /><span class="small dim">{order.buyer.email}</span>{/if}</td>
-          <td class="whole">{#if order.gift}{word('order.gift')}{/if}{#each subscriptionsOf(order) as { id, name } (id)}<div>{name}<br /><span class="small dim">{word('order.subscription')}</span></div>{/each}{#each singlePerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{playedOn(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
+          <td class="whole">{#if order.gift}{word('order.gift')}{:else if hasOnlyLines(order)}{linesOf(order).map(lineName).join(' · ')}{/if}{#each subscriptionsOf(order) as { id, name } (id)}<div>{name}<br /><span class="small dim">{word('order.subscription')}</span></div>{/each}{#each singlePerformances(order) as { showtime, title, starts_at: at, zone: local } (showtime)}<div>{title}<br /><span class="small dim"><Exact text="{playedOn(at, local)}, {time(at, local)}" /></span></div>{/each}</td>
           <td class="whole"><Exact text={placesIn(withSeasonSeatsOnce(order))} /></td>
           <td><State {order} />
             {#if awaitsTransfer(order)}

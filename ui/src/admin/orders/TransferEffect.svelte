@@ -9,7 +9,7 @@
   let { order, amount }: { order: Schemas['Order']; amount: number } = $props();
   const due = $derived(transferDue(order) ?? order.total);
   const difference = $derived(money({ ...due, amount: Math.abs(amount - due.amount) }));
-  const paid = $derived(order.unpaid?.amount ? 'invoice' : order.gift ? 'gift' : order.state === 'failed' ? 'late' : 'tickets');
+  const paid = $derived(order.unpaid?.amount ? 'invoice' : order.gift ? 'gift' : !order.items.length ? 'invoice' : order.state === 'failed' ? 'late' : 'tickets');
 </script>
 
 {#if amount < due.amount}<Filled text={word('owed.effect.short')} amount={difference} />

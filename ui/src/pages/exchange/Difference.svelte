@@ -31,6 +31,11 @@
   {/if}
 {/each}
 {#if kept.amount}<p class="note warn small"><Filled text={tell('change.loses')} sum={money(kept)} /></p>{/if}
+{#if preview.extras?.length}
+  {#await import('../../lines/InExchange.svelte') then { default: InExchange }}
+    <InExchange extras={preview.extras} />
+  {/await}
+{/if}
 <details class="small">
   <summary>{tell('change.sums')}</summary>
   <table class="receipt">

@@ -1,4 +1,4 @@
-<!-- Below a receipt, which stays as it was paid: what came back for refunded or resold tickets, and what that leaves. -->
+<!-- Below a receipt, which stays as it was paid: what came back for refunded or resold tickets and lines, and what that leaves. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { money, sum } from '../../i18n/format';
@@ -6,11 +6,11 @@
   import Exact from '../../parts/Exact.svelte';
 
   let { refunds, total }: { refunds: Schemas['Refund'][]; total: Schemas['Money'] } = $props();
-  const isForTickets = ({ id, part_of }: Schemas['Refund']) =>
-    refunds.some((one) => one.id === (part_of ?? id) && one.tickets.length);
+  const isForGoods = ({ id, part_of }: Schemas['Refund']) =>
+    refunds.some((one) => one.id === (part_of ?? id) && (one.tickets.length || one.lines?.length));
   const returned = $derived(
     sum(
-      refunds.filter(isForTickets).map(({ amount }) => amount),
+      refunds.filter(isForGoods).map(({ amount }) => amount),
       total.currency,
     ),
   );

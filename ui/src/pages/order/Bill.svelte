@@ -5,6 +5,7 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { chargedLines, hasOnlyLines } from '../../parts/order-lines';
   import Receipt from '../../parts/Receipt.svelte';
   import { tell } from '../tickets/words';
   import AfterReturns from './AfterReturns.svelte';
@@ -13,7 +14,7 @@
   let { open, order, isFolded }: { open: OpenOrder; order: Schemas['Order']; isFolded: boolean } = $props();
   const total = $derived(order.exchanges?.length ? order.receipt.total : order.total);
   const isUnpaid = $derived(
-    !order.tickets.length ||
+    (!order.tickets.length && (!hasOnlyLines(order) || order.state === 'cancelled')) ||
       order.state === 'pending' ||
       order.state === 'failed' ||
       !!order.unpaid ||
@@ -36,7 +37,7 @@
   }
 </script>
 
-{#snippet receipt()}<Receipt {groups} receipt={order.receipt} {total} {explain} />{/snippet}
+{#snippet receipt()}<Receipt {groups} lines={chargedLines(order)} receipt={order.receipt} {total} {explain} />{/snippet}
 
 <h2 class="rule">{say(isUnpaid ? 'receipt' : 'receipt.paid')}</h2>
 {#if isFolded}

@@ -15,7 +15,7 @@
   let { open, order, zone, again }: Props = $props();
   const work = new Work();
   const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-  const { paying } = $derived(open);
+  const { paying, onlyLines } = $derived(open);
   const payment = $derived(order.payments[0]);
   const renewal = $derived(allKept().find((one) => one.order === order.id && one.renewal)?.renewal);
   const ofGift = $derived(order.gift ? paying : undefined);
@@ -37,10 +37,14 @@
 {:else if order.state === 'pending'}
   <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
     {#if payment?.state === 'capturing' || payment?.state === 'captured'}
-      <p>{ofGift?.tell('gift.confirming') ?? say('order.confirming.more')}</p>
+      <p>
+        {ofGift?.tell('gift.confirming') ?? onlyLines?.tell('lines.order.confirming') ?? say('order.confirming.more')}
+      </p>
     {:else if payment?.page}
       <p>
-        {payment.declined ? say('order.declined.more') : (ofGift?.tell('gift.unpaid') ?? say('order.unpaid.more'))}
+        {payment.declined
+          ? say('order.declined.more')
+          : (ofGift?.tell('gift.unpaid') ?? onlyLines?.tell('lines.order.unpaid') ?? say('order.unpaid.more'))}
         {#if payment.pays_until}<Filled text={say('order.until')} time={time(payment.pays_until, ownZone)} />{/if}
       </p>
       {#if order.buyer.email}<p>{say('order.unpaid.email', { email: order.buyer.email })}</p>{/if}
@@ -57,10 +61,10 @@
   </div>
 {:else if order.state === 'failed' || order.state === 'cancelled'}
   {@const more = renewal ? (`order.${order.state}.renewal` as const) : (`order.${order.state}.more` as const)}
-  <p>{paying?.endOf(order) ?? say(more)}</p>
-  <p>
-    <a class="button main" href={renewal ? renewalLink(renewal.code) : again}>
-      {say(renewal ? 'back.renewal' : 'choose.again')}
-    </a>
-  </p>
+  <p>{onlyLines?.tell('lines.order.ended') ?? paying?.endOf(order) ?? say(more)}</p>
+  {#if !onlyLines}<p>
+      <a class="button main" href={renewal ? renewalLink(renewal.code) : again}>
+        {say(renewal ? 'back.renewal' : 'choose.again')}
+      </a>
+    </p>{/if}
 {/if}

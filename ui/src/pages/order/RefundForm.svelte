@@ -7,6 +7,7 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { showsLines } from '../../parts/order-lines';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import { seatNotes } from '../../show/rows';
@@ -93,6 +94,11 @@
           </strong>{/if}
       {/if}
     </p>
+    {#if preview.amount && showsLines(order)}
+      {#await import('../../lines/InRefund.svelte') then { default: InRefund }}
+        <InRefund {order} tickets={body.tickets} lines={preview.lines} />
+      {/await}
+    {/if}
   </div>
   {#if order.total.amount && !order.unpaid}
     {#if !preset}

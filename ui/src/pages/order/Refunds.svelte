@@ -5,6 +5,7 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { refundedLines } from '../../parts/order-lines';
   import { tell } from '../tickets/words';
   import type { OpenOrder } from './open-order.svelte';
   import { groupRefunds } from './refunds';
@@ -17,9 +18,10 @@
     return paying?.isOnlyCredited(order.refunds) ? paying.tell('heading.credit') : say('refunds');
   });
 
-  function reasonOf({ exchange, resale, tickets }: Refund): string {
+  function reasonOf({ exchange, resale, tickets, lines }: Refund): string {
     if (changes && (exchange || resale)) return changes.tell(resale ? 'resale.refund' : 'change.refund');
-    return tickets.length ? say('places.n', { n: tickets.length }) : '';
+    const places = tickets.length ? [say('places.n', { n: tickets.length })] : [];
+    return [...places, ...refundedLines(order, lines).map(({ name }) => name)].join(' · ');
   }
   function stateOf({ state, to_pay_out }: Refund): string {
     if (paying && to_pay_out && order.payments[0]?.method === 'transfer') return paying.tell('refund.bank');
@@ -46,7 +48,12 @@
         {#if isSplit}<div><strong><Filled text={tell('refund.total')} sum={money(total)} /></strong></div>{/if}
         <div class:parts={isSplit}>
           {#each parts as refund (refund.id)}
-            {#if paying && refund.deducted}<paying.Deducted {refund} deducted={refund.deducted} />
+            {#if refund.donated}
+              <div class="row">
+                <strong class="num"><Exact text={money(refund.donated)} /></strong>
+                {#if open.lines}<span class="tag ok">{open.lines.tell('lines.donated')}</span>{/if}
+              </div>
+            {:else if paying && refund.deducted}<paying.Deducted {refund} deducted={refund.deducted} />
             {:else if paidBack(refund).amount || !total.amount}
               <div class="row">
                 <strong class="num"><Exact text={money(paidBack(refund))} /></strong>

@@ -106,6 +106,7 @@
 {/if}
 {#if open.seasonProblem && !keptAt}<ProblemBox problem={open.seasonProblem} retry={() => open.load()} />
 {:else if open.optionsProblem && !keptAt}<ProblemBox problem={open.optionsProblem} retry={() => open.load()} />{/if}
+{#if open.lines}<open.lines.Section {open} {order} />{/if}
 <Visit {open} />
 {#if token}
   <div class="link no-print">

@@ -10,11 +10,12 @@ function whilePending(payment: Schemas['OrderPayment'] | undefined): string {
 }
 
 /** `headline` is what an exchange or a choice has to say. */
-export function headingOf({ order, paying, usable }: OpenOrder, headline: string | undefined): string {
+export function headingOf({ order, paying, usable, onlyLines }: OpenOrder, headline: string | undefined): string {
   if (!order) return say('order');
   if (order.refunds.some(({ state }) => state === 'failed')) return say('order.refund_failed');
   if (headline) return headline;
   if (order.state === 'partly_refunded' && usable.length && !order.unpaid) return say('order.tickets.yours');
+  if (onlyLines && order.state === 'paid') return onlyLines.tell('lines.order.paid');
   const ofPayment = paying?.headingOf(order);
   if (ofPayment) return ofPayment;
   if (order.state === 'pending') return whilePending(order.payments[0]);

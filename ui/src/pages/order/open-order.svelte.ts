@@ -7,6 +7,7 @@ import { lostReason, type Problem, problemOf, read } from '../../api/problem';
 import { wouldGoBack } from '../../api/refunds.svelte';
 import { dayShort, time } from '../../i18n/format';
 import { brandOf, inLanguage } from '../../parts/brand.svelte';
+import { hasOnlyLines, linesOf, showsLines } from '../../parts/order-lines';
 import { inWords } from '../../show/rows';
 import { dropTicket } from '../keep-offline';
 import { forgetReceived, keepReceived } from '../tickets/received';
@@ -46,6 +47,8 @@ export class OpenOrder {
   changes: typeof import('../exchange/order') | undefined = $state.raw();
   /** The parts for season tickets, if the order has any. */
   season: typeof import('../../subscriptions/order') | undefined = $state.raw();
+  /** The parts for extras and donations, if the order has any. */
+  lines: typeof import('../../lines/order') | undefined = $state.raw();
   seasonTickets: Schemas['SeasonTicket'][] = $state.raw([]);
   seasonProblem: Problem | undefined = $state.raw();
   options: Record<string, Schemas['TicketOptions']> | undefined = $state.raw();
@@ -78,6 +81,11 @@ export class OpenOrder {
     readonly id: string,
     readonly ticketId?: string,
   ) {}
+
+  /** The parts for an order that has no places, but is not from the gift voucher shop. */
+  get onlyLines(): OpenOrder['lines'] {
+    return this.order?.items.length ? undefined : this.lines;
+  }
 
   get headers(): Record<string, string> {
     return this.lone ? bearer(this.holderToken) : holdToken(this.token);
@@ -183,6 +191,11 @@ export class OpenOrder {
         if (!order.tickets.length) throw error;
         return undefined;
       });
+    if (!this.ticketId && showsLines(order))
+      this.lines ??= await import('../../lines/order').catch((error: unknown) => {
+        if (hasOnlyLines(order)) throw error;
+        return undefined;
+      });
     await this.loadSeason(order);
     this.order = order;
     for (const { id, state } of order.tickets) if (state !== 'valid' && this.codes[id]) this.dropCode(id);
@@ -223,7 +236,7 @@ export class OpenOrder {
     const { data, error, response } = await client.GET('/api/v1/orders/{order}', { params, headers: this.headers });
     if (!data) throw read(error, response.status);
     // A buyer who is signed in is given the bare payment of a lost sale that could only be refunded.
-    if (!data.items.length && !data.gift)
+    if (!data.items.length && !data.gift && !data.lines?.length)
       throw read({ code: 'not-found', status: 404, reason: 'lost-sale-refunded' }, 404);
     this.keptAt = response.headers.get('x-kept') ?? undefined;
     await this.show(data);
@@ -231,6 +244,7 @@ export class OpenOrder {
     // The page is shown with its first performance, and "My tickets" may be opened from then on.
     this.remember(data);
     const shown = (this.ticketId ? [...this.items, ...this.tickets] : this.items).map(({ showtime }) => showtime);
+    if (hasOnlyLines(data)) shown.push(...linesOf(data).flatMap(({ showtime }) => showtime ?? []));
     // A season has too many dates to ask for one after another, and its card must not wait for them.
     if (data.season_tickets?.length)
       await Promise.all([this.loadCards(), ...shown.map((id) => this.loadPerformance(id))]);

@@ -113,3 +113,12 @@ test('a subscription is one row at its next date, beside single tickets for the 
   ]);
   expect(rows(25).map(([group]) => group)).toEqual(['past', 'past']);
 });
+
+test('an order without places has a row of its own, which is past once it is refunded', () => {
+  const lines = [{ kind: 'extra', name: 'Wine', quantity: 2 }];
+  const groups = groupBookings([order('a', [], { lines }), order('b', [], { lines, state: 'refunded' })], [], NOW);
+  expect(groups.map(([group, rows]) => [group, rows.map(({ title }) => title)])).toEqual([
+    ['other', ['2 × Wine']],
+    ['past', ['2 × Wine']],
+  ]);
+});

@@ -1,6 +1,8 @@
-// The rows of "My tickets": one for each performance of an order, and one for each subscription and gift voucher.
+// The rows of "My tickets": one for each performance of an order, and one for each subscription, gift voucher and order
+// without places.
 import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
+import { hasOnlyLines, lineName, linesOf } from '../../parts/order-lines';
 import { currentItems, isOnResale, packageOf, packagesIn } from '../order/items';
 import type { Received } from './received';
 
@@ -27,17 +29,19 @@ export type Booking = {
   startsAt: string;
   zone: string;
   giftValue?: Schemas['Money'] | undefined;
+  /** An order for extras or a donation alone. `startsAt` is when it was placed. */
+  isOther?: boolean;
   /** This and the following are missing until the order has been loaded. */
   reference?: string;
   /** Valid tickets. */
   tickets?: number;
   status?: 'unpaid' | 'cancelled' | 'refunded' | 'resale' | undefined;
 };
-export type Group = 'upcoming' | 'postponed' | 'gifts' | 'past';
+export type Group = 'upcoming' | 'postponed' | 'gifts' | 'other' | 'past';
 
 /** A performance that has begun stays at the top for latecomers and for the interval. */
 export const UPCOMING_AFTER_START_MS = 6 * 3_600_000;
-const GROUPS: Group[] = ['upcoming', 'postponed', 'gifts', 'past'];
+const GROUPS: Group[] = ['upcoming', 'postponed', 'gifts', 'other', 'past'];
 
 /** With `showtime`, the order's page opens at that show. */
 export const orderLink = (order: string, token?: string, showtime?: string): string =>
@@ -88,6 +92,11 @@ function fromOrder(order: Order, token?: string): Booking[] {
       { ...common, key: order.id, title: '', startsAt: order.placed_at, zone, giftValue: order.gift.value, status },
     ];
   }
+  if (hasOnlyLines(order)) {
+    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+    const [title, status] = [linesOf(order).map(lineName).join(' · '), statusOf(order, true)];
+    return [{ ...common, key: order.id, title, startsAt: order.placed_at, zone, isOther: true, status }];
+  }
   const items = currentItems(order);
   return items.map(({ showtime, title, starts_at: startsAt, zone }) => {
     const all = order.tickets.filter((ticket) => ticket.showtime === showtime);
@@ -125,11 +134,12 @@ function withChange(booking: Booking, performances: Performance[]): Booking {
   return { ...booking, startsAt, change: moved_from ? 'moved' : undefined };
 }
 
-function groupOf({ giftValue, startsAt, status, change, hasChoice }: Booking, now: number): Group {
+function groupOf({ giftValue, isOther, startsAt, status, change, hasChoice }: Booking, now: number): Group {
   if (hasChoice && change === 'cancelled') return 'upcoming';
   if (status === 'cancelled' || status === 'refunded' || change === 'cancelled') return 'past';
   if (change === 'postponed') return 'postponed';
   if (giftValue) return 'gifts';
+  if (isOther) return 'other';
   return Date.parse(startsAt) + UPCOMING_AFTER_START_MS > now ? 'upcoming' : 'past';
 }
 

@@ -1,0 +1,81 @@
+<!-- The extras, donations and gift voucher of an order and of those that add to it, and what has become of each. -->
+<script lang="ts">
+  import type { Schemas } from '../api/client';
+  import { money } from '../i18n/format';
+  import Exact from '../parts/Exact.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import { lineName, linesOf } from '../parts/order-lines';
+  import { statusOf } from './status';
+  import { tell } from './words';
+
+  type Props = {
+    order: Schemas['Order'];
+    /** Empty if the page has named the performance already. */
+    performanceOf: (showtime: string) => string;
+    linkTo: (addition: Schemas['OrderAddition']) => string;
+  };
+  let { order, performanceOf, linkTo }: Props = $props();
+</script>
+
+{#snippet row(line: Schemas['OrderLine'], state: string, addition?: Schemas['OrderAddition'])}
+  {@const status = statusOf(line, state)}
+  {@const performance = line.showtime && performanceOf(line.showtime)}
+  <li data-line={line.kind}>
+    <div>
+      <strong>{lineName(line)}</strong>
+      {#if status}
+        <span class="tag" class:ok={status === 'to_collect'} class:warn={status === 'unpaid'}>
+          {tell(`lines.${status}`)}
+        </span>
+      {/if}
+      {#if line.refunded && status !== 'refunded'}
+        <div class="small">{tell('lines.some_refunded', { n: line.refunded })}</div>
+      {/if}
+      {#if performance}<div class="small dim">{performance}</div>{/if}
+      {#if line.gift?.code && !status}
+        {@const { code, balance, message } = line.gift}
+        <div data-code><Filled text={tell('lines.code')} {code} /></div>
+        {#if balance && balance.amount !== line.price.amount}
+          <div class="small"><Filled text={tell('lines.balance')} sum={money(balance)} /></div>
+        {/if}
+        {#if message}<div class="small dim message" translate="no">{message}</div>{/if}
+      {/if}
+      {#if addition}
+        <a class="small" href={linkTo(addition)}>
+          <Filled text={tell('lines.addition')} reference={addition.booking_reference} />
+        </a>
+      {/if}
+    </div>
+    <span class="num"><Exact text={money(line.total)} /></span>
+  </li>
+{/snippet}
+
+<ul class="plain" data-lines>
+  {#each linesOf(order) as line (line.line)}{@render row(line, order.state)}{/each}
+  {#each order.additions ?? [] as addition (addition.order)}
+    {#each addition.lines as line (line.line)}{@render row(line, addition.state, addition)}{/each}
+  {/each}
+</ul>
+
+<style>
+  li {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s3);
+    padding-block: var(--s2);
+    overflow-wrap: anywhere;
+  }
+  li + li {
+    border-block-start: 1px solid var(--hair);
+  }
+  a {
+    display: block;
+    padding-block: var(--s1);
+  }
+  .num {
+    flex: none;
+  }
+  .message {
+    white-space: pre-line;
+  }
+</style>
