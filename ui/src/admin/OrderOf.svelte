@@ -7,10 +7,10 @@
   import { type Problem, problemOf } from '../api/problem';
   import { date, money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import { hasOnlyLines, showsLines } from '../lines/lines';
   import Answered from '../parts/Answered.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
-  import { hasOnlyLines, showsLines } from '../parts/order-lines';
   import { inWords } from '../show/rows';
   import Buyer from './Buyer.svelte';
   import Confirm from './Confirm.svelte';

@@ -5,10 +5,10 @@
   import { holdToken } from '../api/kept';
   import { money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import { giftLineOf } from '../lines/lines';
   import { wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
-  import { giftLineOf } from '../parts/order-lines';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { lastDay, receivedAt } from './dates';

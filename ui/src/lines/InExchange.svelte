@@ -3,7 +3,7 @@
   import type { Schemas } from '../api/client';
   import { money } from '../i18n/format';
   import Filled from '../parts/Filled.svelte';
-  import { lineName } from '../parts/order-lines';
+  import { lineName } from './lines';
   import { tell } from './words';
 
   let { extras }: { extras: Schemas['FollowingExtra'][] } = $props();

@@ -3,7 +3,7 @@
   import type { Schemas } from '../api/client';
   import { list, money } from '../i18n/format';
   import Filled from '../parts/Filled.svelte';
-  import { chargedLines, lineName, refundedLines } from '../parts/order-lines';
+  import { chargedLines, lineName, refundedLines } from './lines';
   import { goingWith } from './status';
   import { tell } from './words';
 

@@ -4,7 +4,7 @@
   import { money } from '../i18n/format';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
-  import { lineName, linesOf } from '../parts/order-lines';
+  import { lineName, linesOf } from './lines';
   import { statusOf } from './status';
   import { tell } from './words';
 

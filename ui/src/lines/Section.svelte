@@ -3,7 +3,7 @@
   import type { Schemas } from '../api/client';
   import type { OpenOrder } from '../pages/order/open-order.svelte';
   import { orderLink } from '../pages/tickets/bookings';
-  import { giftLineOf, linesOf } from '../parts/order-lines';
+  import { giftLineOf, linesOf } from './lines';
   import List from './List.svelte';
   import { statusOf } from './status';
   import { headingOf } from './title';

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Schemas } from '../api/client';
 import { loadWords } from '../i18n/words.svelte';
-import { chargedLines, giftLineOf, hasOnlyLines, lineName, refundedLines, showsLines } from '../parts/order-lines';
+import { chargedLines, giftLineOf, hasOnlyLines, lineName, refundedLines, showsLines } from './lines';
 import de from './de.json';
 import en from './en.json';
 import { goingWith, statusOf } from './status';

@@ -6,7 +6,6 @@
   import { seatNamed, seatNotes } from '../show/rows';
   import { inLanguage } from './brand.svelte';
   import Exact from './Exact.svelte';
-  import { lineName } from './order-lines';
   import { reductionLines } from './reductions';
 
   type Place = Schemas['PricedPlace'];
@@ -14,7 +13,7 @@
   type TypeName = (tier: string, type: string | null | undefined) => string;
   type Group = { title?: string; places: Place[]; areas?: Area[]; typeName?: TypeName };
   /** Either `places` and `areas`, or `groups` with one for each performance. */
-  let { places = [], areas = [], typeName, groups, lines = [], receipt, total, explain }: { lines?: Schemas['OrderLine'][]; places?: Place[]; areas?: Area[]; typeName?: TypeName; groups?: Group[]; receipt: Schemas['Receipt']; total: Schemas['Money']; explain?: (ticket: Schemas['PricedTicket']) => string } = $props();
+  let { places = [], areas = [], typeName, groups, lines = [], receipt, total, explain }: { lines?: { name: string; total: Schemas['Money'] }[]; places?: Place[]; areas?: Area[]; typeName?: TypeName; groups?: Group[]; receipt: Schemas['Receipt']; total: Schemas['Money']; explain?: (ticket: Schemas['PricedTicket']) => string } = $props();
   /** The server calls the tax on an extra "VAT" if no ticket has its rate, so two rates may have that name. */
   const taxName = ({ name }: { name: string }) => (lines.length && name === 'VAT' ? say('vat') : name);
   const times = (value: Schemas['Money'], n: number) => ({ ...value, amount: value.amount * n });
@@ -38,7 +37,7 @@
     {/each}
     {#each reductionLines(receipt) as { name, amount }, n (n)}<tr><th scope="row">{name}</th><td><Exact text={amount} /></td></tr>{/each}
     {#each receipt.fees as fee (fee.name)}<tr><th scope="row">{feeName(inLanguage(fee.name))}</th><td><Exact text={money(fee.amount)} /></td></tr>{/each}
-    {#each lines as line (line.line)}<tr><th scope="row">{lineName(line)}</th><td><Exact text={money(line.total)} /></td></tr>{/each}
+    {#each lines as line, n (n)}<tr><th scope="row">{line.name}</th><td><Exact text={money(line.total)} /></td></tr>{/each}
     {#each receipt.taxes.filter((t) => !t.included) as tax (tax.name)}<tr><th scope="row">{tax.name}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}
     <tr class="all"><th scope="row">{say('total')}</th><td data-total><Exact text={money(total)} /></td></tr>
     {#each receipt.taxes.filter((t) => t.included) as tax, n (n)}<tr class="small dim"><th scope="row">{say('including', { name: taxName(tax) })}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}

@@ -1,7 +1,7 @@
 // The entries of a customer's History, from their profile and their orders.
 import type { Schemas } from '../../api/client';
 import { say, sayIf } from '../../i18n/words.svelte';
-import { lineName, linesOf } from '../../parts/order-lines';
+import { lineName, linesOf } from '../../lines/lines';
 import { singlePerformances, subscriptionsOf } from '../orders/groups';
 import { contactLine, customerName, type Profile } from './customer';
 import { word } from './words';

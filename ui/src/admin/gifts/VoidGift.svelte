@@ -3,8 +3,8 @@
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
+  import { giftLineOf } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
-  import { giftLineOf } from '../../parts/order-lines';
   import { Work } from '../../parts/work.svelte';
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';

@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
+  import { receiptLines } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
-  import { chargedLines } from '../../parts/order-lines';
   import Receipt from '../../parts/Receipt.svelte';
   import { openAmounts } from './balance';
   import Breakdown from './Breakdown.svelte';
@@ -45,7 +45,7 @@
     </p>
   {/each}
   {#if order.items.length || order.gift || order.lines?.length}<Receipt
-      lines={chargedLines(order)}
+      lines={receiptLines(order)}
       areas={lines}
       receipt={order.receipt}
       total={hasExchanges ? order.receipt.total : order.total}

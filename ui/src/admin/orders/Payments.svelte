@@ -4,9 +4,9 @@
   import { type Problem, problemOf } from '../../api/problem';
   import { date, money } from '../../i18n/format';
   import { say, sayIf } from '../../i18n/words.svelte';
+  import { refundedLines } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { refundedLines } from '../../parts/order-lines';
   import { isOnlyDeducted } from '../../paying/cancellation';
   import { fromBank, type Posting } from '../corrections/effect';
   import Postings from '../corrections/Postings.svelte';

@@ -3,9 +3,9 @@
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
   import { date, dayShort, type Money, money, time } from '../../i18n/format';
+  import { hasOnlyLines, lineName, linesOf } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { hasOnlyLines, lineName, linesOf } from '../../parts/order-lines';
   import { placesIn } from '../desk/places';
   import { tell } from '../words';
   import { singlePerformances, subscriptionsOf, withSeasonSeatsOnce } from './groups';

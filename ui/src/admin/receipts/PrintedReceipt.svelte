@@ -1,7 +1,7 @@
 <!-- A receipt on paper. One for cash that was paid out has a line to sign. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { lineName } from '../../parts/order-lines';
+  import { lineName } from '../../lines/lines';
   import { includedReductions } from '../../parts/reductions';
   import { amountIn, dateTime, taxRate } from '../books/format';
   import { methodName } from '../books/words';

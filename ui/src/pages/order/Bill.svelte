@@ -4,8 +4,8 @@
   import { priceOf } from '../../basket/tickets';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { hasOnlyLines, receiptLines } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
-  import { chargedLines, hasOnlyLines } from '../../parts/order-lines';
   import Receipt from '../../parts/Receipt.svelte';
   import { tell } from '../tickets/words';
   import AfterReturns from './AfterReturns.svelte';
@@ -37,7 +37,7 @@
   }
 </script>
 
-{#snippet receipt()}<Receipt {groups} lines={chargedLines(order)} receipt={order.receipt} {total} {explain} />{/snippet}
+{#snippet receipt()}<Receipt {groups} lines={receiptLines(order)} receipt={order.receipt} {total} {explain} />{/snippet}
 
 <h2 class="rule">{say(isUnpaid ? 'receipt' : 'receipt.paid')}</h2>
 {#if isFolded}

@@ -5,9 +5,9 @@
   import { Preview } from '../../api/refunds.svelte';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { showsLines } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { showsLines } from '../../parts/order-lines';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import { seatNotes } from '../../show/rows';

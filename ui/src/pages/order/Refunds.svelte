@@ -3,9 +3,9 @@
   import type { Schemas } from '../../api/client';
   import { date, dayShort, money, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { refundedLines } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { refundedLines } from '../../parts/order-lines';
   import { tell } from '../tickets/words';
   import type { OpenOrder } from './open-order.svelte';
   import { groupRefunds } from './refunds';

@@ -2,7 +2,7 @@
 // without places.
 import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
-import { hasOnlyLines, lineName, linesOf } from '../../parts/order-lines';
+import { hasOnlyLines, lineName, linesOf } from '../../lines/lines';
 import { currentItems, isOnResale, packageOf, packagesIn } from '../order/items';
 import type { Received } from './received';
 

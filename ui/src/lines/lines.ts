@@ -22,6 +22,9 @@ export function lineName({ kind, name, quantity }: Pick<Line, 'kind' | 'name' | 
   return kind === 'donation' ? say('donation', { fund: name }) : `${quantity} × ${name}`;
 }
 
+export const receiptLines = (order: Order): { name: string; total: Schemas['Money'] }[] =>
+  chargedLines(order).map((line) => ({ name: lineName(line), total: line.total }));
+
 /** The names of the lines that a refund or its preview returns, with their amounts. */
 export const refundedLines = (
   order: Order,
@@ -32,6 +35,6 @@ export const refundedLines = (
     return found ? { name: lineName({ ...found, quantity }), amount } : [];
   });
 
-/** Whether an order has anything for the components in `src/lines/` to show. */
+/** Whether an order has anything for the components of this folder to show. */
 export const showsLines = (order: Order & Pick<Schemas['Order'], 'additions'>): boolean =>
   linesOf(order).length > 0 || !!order.additions?.length;
