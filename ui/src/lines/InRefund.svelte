@@ -1,7 +1,7 @@
 <!-- What a refund of tickets does to the order's lines, according to the server's preview. -->
 <script lang="ts">
   import type { Schemas } from '../api/client';
-  import { list, money } from '../i18n/format';
+  import { money } from '../i18n/format';
   import Filled from '../parts/Filled.svelte';
   import { chargedLines, lineName, refundedLines } from './lines';
   import { goingWith } from './status';
@@ -16,7 +16,7 @@
 
 {#snippet sentence(key: 'included' | 'later' | 'staying', names: string[])}
   {#if names.length}
-    <p class="small" data-refund-lines={key}><Filled text={tell(`lines.refund.${key}`)} lines={list(names)} /></p>
+    <p class="small" data-refund-lines={key}><Filled text={tell(`lines.refund.${key}`)} lines={names.join(' · ')} /></p>
   {/if}
 {/snippet}
 
