@@ -9,15 +9,16 @@ use booking::command::{
 use booking::finance::books::month_report::MonthFigures;
 use booking::finance::books::tills::Totals;
 use booking::finance::donations::{Fund, FundDetails};
-use booking::finance::lost_sales::contents::OrderContents;
+use booking::finance::lost_sales::contents::{OrderContents, RefundContents};
 use booking::finance::money::{Currency, Money};
 use booking::finance::payments::remote::GiftPurchase;
 use booking::finance::refunds::lines::LineRefund;
 use booking::ids::{ExtraId, FundId, GiftId, RefundId, TicketId};
 use booking::messages::MessageKind;
 use booking::selling::extras::{Extra, ExtraDetails, SoldExtra, Variant};
-use booking::selling::orders::Buyer;
+use booking::selling::holds::Hold;
 use booking::selling::orders::lines::{OrderLine, Product};
+use booking::selling::orders::{Buyer, Order};
 use booking::{Actor, Added, Payload, Record, RecordKey, Reply};
 
 use super::{EVENT, ORDER, ORG, PLAN, Pinned, SHOW};
@@ -108,9 +109,27 @@ pub(super) fn pin(pinned: &mut Pinned) {
         Product::Donation { fund: FUND, instead_of: Some(RefundId(1)) },
     ];
     let lines = products.map(|product| OrderLine { product, name: "n".into(), quantity: 1, price: 2, vat_rate: 3 });
-    let (lines, adds_to) = (Added(Some(lines.into())), Added(Some(ORDER)));
-    pinned.pin("OrderContents", &OrderContents { lines, adds_to, ..OrderContents::default() });
-    pinned.pin("LineRefund", &LineRefund { line: 1, quantity: 2, amount: 3 });
+    let (donation, adds_to) = (Added(lines.last().cloned()), Added(Some(ORDER)));
+    let (lines, mut order) = (Added(Some(lines.into())), super::orders::order());
+    pinned.pin("Record", &Record::Hold(Hold { extras: lines.clone(), ..super::hold() }.into()));
+    pinned.pin("OrderContents", &OrderContents { lines: lines.clone(), adds_to, ..OrderContents::default() });
+    *order.refunds[0].lines = Some([LineRefund { line: 1, quantity: 2, amount: 3 }].into());
+    let contents = RefundContents {
+        order: ORDER,
+        id: RefundId(1),
+        total: 2,
+        tickets: [3].into(),
+        keeps_fees: false,
+        returned: None,
+        is_resale: false,
+        tickets_issued: 4,
+        exchange: None,
+        credit: Vec::new(),
+        lines: order.refunds[0].lines.clone(),
+        donation,
+    };
+    pinned.pin("RefundContents", &contents);
+    pinned.pin("Record", &Record::Order(Order { lines, adds_to, ..order }.into()));
     let (extras, donations) = (Added(Some(Vec::new())), Added(Some(1)));
     pinned.pin("MonthFigures", &MonthFigures { extras, donations, ..MonthFigures::default() });
     pinned.pin("Totals", &Totals { donations, ..Totals::default() });
