@@ -40,8 +40,8 @@ fn parse_cursor(text: &str) -> Result<Rank, Problem> {
 }
 
 #[utoipa::path(get, path = "/api/v1/seat-rights", tag = "Packages", summary = "List seat rights",
-    description = "With a right's code as `Authorization: Bearer urt_CODE`, that right. Staff name a `package` or a \
-        `customer`, and get the most senior first.",
+    description = "With a right's code as `Authorization: Bearer urt_CODE`, that right. Staff get their \
+        organization's, the most senior first.",
     params(("package" = Option<String>, Query, description = "Only in this package"),
         ("customer" = Option<String>, Query, description = "Only of this customer"),
         ("state" = Option<String>, Query, description = "Only in this state")),
@@ -67,7 +67,11 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
             Box::new(own.into_iter())
         }
         (None, Some(package)) => Box::new(state.rights_in_from(package, after.unwrap_or_default())),
-        (None, None) => return Err(Problem::malformed("query", "package", "name a package or a customer")),
+        (None, None) => {
+            let mut own: Vec<_> = state.packages_of(organization).flat_map(|one| state.rights_in(one.id)).collect();
+            own.sort_by_key(|right| right.rank());
+            Box::new(own.into_iter())
+        }
     };
     let all = all.filter(|right| {
         right.organization == organization
