@@ -191,12 +191,13 @@ fn as_it_was(state: &State, order: &Order, contents: &RefundContents) -> Option<
         Some(Returned { charges: charges.clone(), ticket_fees })
     });
     let lines = contents.lines.as_deref().unwrap_or_default();
-    let is_reserved = |nth: u16| {
-        let gift = order.gift_purchase().filter(|_| order.gift_line().is_some_and(|(own, _)| own == nth));
-        gift.is_some_and(|purchase| state.reserved_gift_amount(state.current_gift(purchase.gift.id)) > 0)
+    // Other lost orders may have spent the voucher, and been refunded to it, before it was voided.
+    let is_reserved = |one: &LineRefund| {
+        let gift = order.gift_purchase().filter(|_| order.gift_line().is_some_and(|(own, _)| own == one.line));
+        gift.is_some_and(|purchase| state.unreserved_gift_balance(purchase.gift.id) < one.amount)
     };
     let is_left = |one: &LineRefund| LineRefund::new(state, order, one.line, one.quantity) == Some(*one);
-    (lines.iter().all(|one| is_left(one) && !is_reserved(one.line)) && lines.iter().map(|one| one.line).all_unique())
+    (lines.iter().all(|one| is_left(one) && !is_reserved(one)) && lines.iter().map(|one| one.line).all_unique())
         .then_some(())?;
     let new = NewRefund { id: contents.id, fees: Fees::kept_if(contents.keeps_fees), reason: "", lines: Some(lines) };
     let amount = contents.donation.as_ref().map_or(contents.total, |line| line.price);

@@ -11,6 +11,7 @@ use crate::command::{Command, MarkRestored, RetryMessage};
 use crate::finance::lost_sales;
 use crate::ids::{self, MessageId, TicketId};
 use crate::messages::{self, DeliveryStatus};
+use crate::selling::extras::following;
 use crate::selling::orders::OrderPart;
 use crate::selling::waitlist::allocation;
 use crate::state::{Context, State};
@@ -93,6 +94,7 @@ pub(super) fn resume_sales(state: &mut State, cx: &mut Context) {
     }
     state.backups.restore.update(&mut cx.journal, (), |restore| restore.sales_closed = false);
     lost_sales::block_freed_places(state, cx);
+    following::resume(state, cx);
     restart_verification(state, cx);
     allocation::resume_all(state, cx);
 }

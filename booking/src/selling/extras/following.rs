@@ -95,6 +95,13 @@ pub(crate) fn follow_orders(state: &mut State, cx: &mut Context) {
     }
 }
 
+/// Refunds the additions that have waited while sales were closed.
+pub(crate) fn resume(state: &mut State, cx: &mut Context) {
+    for order in state.orders_with_additions().cloned().collect::<Vec<_>>() {
+        follow(state, cx, &order);
+    }
+}
+
 fn follow(state: &mut State, cx: &mut Context, order: &Arc<Order>) {
     let destination = |from| (!order.has_paid_ticket_at(from)).then(|| exchanged_for(order, from));
     let all = state.following_extras(order, destination);
@@ -104,7 +111,10 @@ fn follow(state: &mut State, cx: &mut Context, order: &Arc<Order>) {
         let contents = lost.into_iter().flat_map(|sale| &sale.refunds).filter_map(|refund| refund.contents.as_deref());
         contents.flat_map(|one| one.lines.iter().flatten()).any(|one| one.line == extra.position)
     };
-    let open = all.into_iter().filter(|extra| !is_listed(extra));
+    // Until sales open again, the lost refunds of an addition may not even have been read.
+    let waits =
+        |extra: &FollowingExtra| extra.order != order.id && extra.moves_to.is_none() && state.are_sales_closed();
+    let open = all.into_iter().filter(|extra| !is_listed(extra) && !waits(extra));
     let (moving, refunded): (Vec<_>, Vec<_>) = open.partition(|extra| extra.moves_to.is_some());
     for FollowingExtra { order, position, moves_to, .. } in moving {
         change(state, cx, order, |order, _| {

@@ -6,6 +6,8 @@ use std::collections::BTreeSet;
 use std::ops::{Bound, Range, RangeInclusive};
 use std::sync::Arc;
 
+use itertools::Itertools as _;
+
 use crate::catalogue::Showtime;
 use crate::catalogue::prices::quotas::TypeCounts;
 use crate::command::rejection::{Rejection, Resource};
@@ -222,6 +224,11 @@ impl State {
     pub fn additions_of(&self, order: OrderId) -> impl Iterator<Item = &Arc<Order>> {
         let ids = self.orders.all.index().additions.range((order, OrderId(0))..=(order, OrderId(u128::MAX)));
         ids.filter_map(|((_, id), ())| self.orders.all.get(id))
+    }
+
+    pub(crate) fn orders_with_additions(&self) -> impl Iterator<Item = &Arc<Order>> {
+        let ids = self.orders.all.index().additions.iter().map(|((id, _), ())| *id);
+        ids.dedup().filter_map(|id| self.orders.all.get(&id))
     }
 
     pub(crate) fn ordered_extras(&self) -> &ExtraCounts {

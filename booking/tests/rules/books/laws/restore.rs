@@ -262,7 +262,13 @@ impl Restored<'_> {
     /// With the log, everybody has what they had.
     fn check_orders(&self, old: &State) -> Result<(), String> {
         if let Some(sale) = self.state().open_lost_sales().next() {
-            return Err(format!("still listed: {:?} for order {}", self.state().obstacle(sale), { sale.id.0 }));
+            let (obstacle, booked) =
+                (self.state().obstacle(sale), self.state().order(sale.id).map(|order| &order.refunds));
+            return Err(format!(
+                "still listed: {obstacle:?} for order {}: {:?} after {booked:?}",
+                { sale.id.0 },
+                sale.refunds
+            ));
         }
         let has_dispute =
             self.provider.cards.values().any(|card| card.dispute.is_some_and(|(state, _)| !state.is_open()));
