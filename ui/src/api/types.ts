@@ -1728,6 +1728,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/donation-orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Donate without tickets
+         * @description As creating an order, but needs no token. The order's `token` gives access to it.
+         */
+        post: operations["post_donation-orders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/event-figures": {
         parameters: {
             query?: never;
@@ -1903,6 +1923,90 @@ export interface paths {
         options?: never;
         head?: never;
         patch?: never;
+        trace?: never;
+    };
+    "/api/v1/extras": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List extras
+         * @description Your organization's, oldest first.
+         */
+        get: operations["get_extras"];
+        put?: never;
+        /** Create an extra */
+        post: operations["post_extras"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/extras/{extra}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get an extra */
+        get: operations["get_extras_extra"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Update an extra
+         * @description JSON merge patch. What has been held or sold keeps its name, price and VAT, and stays sold even if `stock` is lowered.
+         */
+        patch: operations["patch_extras_extra"];
+        trace?: never;
+    };
+    "/api/v1/funds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List funds
+         * @description Those of an organization that take donations, oldest first. Staff who name no `organization` get all of their own.
+         */
+        get: operations["get_funds"];
+        put?: never;
+        /** Create a fund */
+        post: operations["post_funds"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/funds/{fund}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a fund */
+        get: operations["get_funds_fund"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Update a fund
+         * @description JSON merge patch. Earlier donations keep the name that the fund had.
+         */
+        patch: operations["patch_funds_fund"];
         trace?: never;
     };
     "/api/v1/gift-balance": {
@@ -2686,7 +2790,7 @@ export interface paths {
         put?: never;
         /**
          * Cancel an order
-         * @description Releases the seats of an unpaid order. If it is paid, all tickets are refunded: staff with the scope `sell` can always do this, buyers if the event allows it. Refused while a payment is being captured. Cancelling twice has no effect.
+         * @description Releases the seats of an unpaid order. If it is paid, all tickets are refunded with their extras, but not a donation or gift voucher that was bought with them. Staff with the scope `sell` can always do this, buyers if the event allows it. Refused while a payment is being captured. Cancelling twice has no effect.
          */
         post: operations["post_orders_order_cancel"];
         delete?: never;
@@ -4415,7 +4519,7 @@ export interface paths {
         };
         /**
          * List seat rights
-         * @description With a right's code as `Authorization: Bearer urt_CODE`, that right. Staff name a `package` or a `customer`, and get the most senior first.
+         * @description With a right's code as `Authorization: Bearer urt_CODE`, that right. Staff get their organization's, the most senior first.
          */
         get: operations["get_seat-rights"];
         put?: never;
@@ -4497,7 +4601,7 @@ export interface paths {
         put?: never;
         /**
          * Offer a subscriber seats
-         * @description Brings back a right that has lapsed or was given up, while its seats are free, or gives any undecided right other seats. Once the renewal is open, the subscriber is asked anew.
+         * @description Brings back a right that has lapsed or was given up, while its seats are free, or gives any undecided right other seats, fewer seats or other ticket types. Once the renewal is open, the subscriber is asked anew.
          */
         post: operations["post_seat-rights_right_offer"];
         delete?: never;
@@ -4898,6 +5002,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/showtimes/{showtime}/collections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Hand out extras
+         * @description Any valid ticket of an order collects the extras that go with it, each once. This does not admit the ticket.
+         */
+        post: operations["post_showtimes_showtime_collections"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/showtimes/{showtime}/door-list": {
         parameters: {
             query?: never;
@@ -4910,6 +5034,23 @@ export interface paths {
          * @description A door uses this list to scan without a network, and uploads its scans later. With `Accept: application/jose`, the list is signed (JWS with `typ` `door-list+jose`) by the organization's newest ticket key, and also has `organization`, `showtime`, the log `index` and time `at` of the list, and the `cursor` of the page.
          */
         get: operations["get_showtimes_showtime_door-list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/extras": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List a showtime's extras */
+        get: operations["get_showtimes_showtime_extras"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4997,6 +5138,26 @@ export interface paths {
          * @description Sends nothing.
          */
         post: operations["post_showtimes_showtime_messages_preview"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/ordered-extras": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the extras to hand out
+         * @description Those that are paid and go with a valid ticket, by seat.
+         */
+        get: operations["get_showtimes_showtime_ordered-extras"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -7382,6 +7543,13 @@ export interface components {
             wrong_contact: boolean;
             zone?: string | null;
         };
+        BoughtGift: {
+            balance?: components["schemas"]["Money"] | null;
+            /** @description Absent until the order is paid. Staff get that of its replacement, if it has one. */
+            code?: string | null;
+            message: string;
+            withdrawal?: components["schemas"]["Withdrawal"] | null;
+        };
         /**
          * @description How a sale at the box office is paid.
          * @enum {string}
@@ -7935,6 +8103,14 @@ export interface components {
             /** @example SUMMER-26 */
             code: string;
         };
+        Collection: {
+            /** @description What to hand out now, or what has been undone. */
+            lines: components["schemas"]["ExtraToCollect"][];
+            /** @description Everything else that goes with the ticket. */
+            others: components["schemas"]["ExtraToCollect"][];
+            /** @description `collected`, `ready` (in a preview), `undone`, `already_collected` or `nothing_ordered`. Otherwise what a scan says of the ticket: `void`, `wrong_showtime`, `unknown`, `unreadable`, `forged` and so on. */
+            verdict: string;
+        };
         /**
          * @description The kind of a health condition. Nodes send it to each other, and skip the kinds that they do not know.
          * @enum {string}
@@ -8158,15 +8334,16 @@ export interface components {
         };
         /** @description Amounts are listed for each currency, unless they are zero. */
         CustomerTotals: {
-            donated?: components["schemas"]["Money"][];
             credit: components["schemas"]["Money"][];
             /** @description Credit that cannot be spent while a payment is disputed. */
             credit_withheld: components["schemas"]["Money"][];
+            /** @description Ever, less refunds; absent if nothing. */
+            donated?: components["schemas"]["Money"][];
             last_visit_at?: components["schemas"]["Time"] | null;
             orders: number;
             /** @description Refunds that have not reached the customer yet. */
             owed: components["schemas"]["Money"][];
-            /** @description On orders of the last twelve months, less refunds. */
+            /** @description On orders of the last twelve months, less refunds and without donations. */
             spent: components["schemas"]["Money"][];
             /** @description Unpaid invoices, awaited bank transfers, and money that went back twice and has not been written off. */
             unpaid: components["schemas"]["Money"][];
@@ -8277,7 +8454,6 @@ export interface components {
         };
         /** @description Amounts are in minor units, and negative in a refund. */
         DeskReceipt: {
-            other_lines?: components["schemas"]["DeskReceiptOtherLine"][];
             at: components["schemas"]["Time"];
             booking_reference?: string | null;
             clerk?: string | null;
@@ -8286,11 +8462,13 @@ export interface components {
             desk?: string | null;
             fees_waived?: boolean;
             kind: components["schemas"]["DeskReceiptKind"];
-            /** @description Tickets and fees. Receipts for gift vouchers and invoice payments have none. */
+            /** @description Tickets, fees and extras. Receipts for gift vouchers alone and for invoice payments have none. */
             lines: components["schemas"]["DeskReceiptLine"][];
             /** @description The number of its entry in the journal. */
             number: string;
             order?: string | null;
+            /** @description They are in `total`, but not in `taxes`. */
+            other_lines?: components["schemas"]["DeskReceiptOtherLine"][];
             /** @description What has already been taken off the lines of the tickets that were sold, and why. */
             reductions?: components["schemas"]["Reduction"][];
             /** Format: int64 */
@@ -8311,7 +8489,7 @@ export interface components {
             fee: boolean;
             /** Format: int64 */
             gross: number;
-            /** @description The names of the tier and the ticket type; empty for fees per order. */
+            /** @description The names of the tier and the ticket type, or of an extra; empty for fees per order. */
             kind: string;
             /** Format: int64 */
             quantity: number;
@@ -8324,6 +8502,14 @@ export interface components {
             /** @description The event's title. */
             title: string;
             zone: string;
+        };
+        DeskReceiptOtherLine: {
+            /** Format: int64 */
+            gross: number;
+            /** @description `donation` or `gift_voucher`. */
+            kind: string;
+            /** @description Of the fund. */
+            name: string;
         };
         /** @description From the invoice settings; without them, only the organization's name. */
         DeskReceiptSeller: {
@@ -8749,21 +8935,11 @@ export interface components {
             tickets: string[];
         };
         ExchangePreview: components["schemas"]["ExchangeAmounts"] & {
+            /** @description The extras that would be left without a ticket. They are not part of the difference. */
             extras?: components["schemas"]["FollowingExtra"][];
             /** @description How `new_value` is made up. */
             receipt: components["schemas"]["Receipt"];
             returned?: components["schemas"]["ExchangeReturn"] | null;
-        };
-        FollowingExtra: {
-            moves_to?: string | null;
-            name: string;
-            quantity: number;
-            total: components["schemas"]["Money"];
-        };
-        DeskReceiptOtherLine: {
-            gross: number;
-            kind: string;
-            name: string;
         };
         ExchangeProposal: {
             /** @description `same_seats`, `other_seats`, `choose` (places are free, but none like the old), `sold_out` or `not_on_sale`. */
@@ -8823,6 +8999,25 @@ export interface components {
             /** Format: int64 */
             total: number;
         };
+        Extra: {
+            /** Format: int32 */
+            closes_minutes_before: number;
+            description: string;
+            events: string[];
+            id: string;
+            name: string;
+            offered: boolean;
+            one_per_ticket: boolean;
+            organization: string;
+            price: components["schemas"]["Money"];
+            /** Format: int32 */
+            stock?: number | null;
+            variants: components["schemas"]["ExtraVariant"][];
+            /** Format: int32 */
+            vat_rate?: number | null;
+            /** Format: int64 */
+            version: number;
+        };
         /** @description Another showtime of the event that people on the waitlist can be, or have been, invited to. */
         ExtraDate: {
             /** Format: int32 */
@@ -8849,6 +9044,30 @@ export interface components {
         };
         ExtraDates: {
             items: components["schemas"]["ExtraDate"][];
+        };
+        ExtraToCollect: {
+            collected_at?: components["schemas"]["Time"] | null;
+            /** Format: int32 */
+            line: number;
+            name: string;
+            /** @description That of the tickets, or one that adds to it. */
+            order: string;
+            /**
+             * Format: int32
+             * @description Less those refunded.
+             */
+            quantity: number;
+        };
+        ExtraTotal: {
+            /** Format: int32 */
+            collected: number;
+            name: string;
+            /** Format: int32 */
+            quantity: number;
+        };
+        ExtraVariant: {
+            name: string;
+            price?: components["schemas"]["Money"] | null;
         };
         /** @description A value, and how many of the matching events have it. */
         FacetValue: {
@@ -8881,10 +9100,13 @@ export interface components {
             per?: components["schemas"]["Per"];
         };
         Figures: {
-            donations?: number | null;
-            extras?: number | null;
             /** Format: int64 */
             discounts: number;
+            /**
+             * Format: int64
+             * @description Less those refunded; absent if 0. They are in no other figure.
+             */
+            donations?: number | null;
             /**
              * Format: int64
              * @description The new tickets and the fees of exchanges, minus their old tickets.
@@ -8897,6 +9119,11 @@ export interface components {
             exchanged_in: number;
             /** Format: int64 */
             exchanged_out: number;
+            /**
+             * Format: int64
+             * @description The extras in `takings`; absent if 0.
+             */
+            extras?: number | null;
             /** Format: int64 */
             fees: number;
             /**
@@ -8980,6 +9207,14 @@ export interface components {
             id: string;
             name: string;
         };
+        FollowingExtra: {
+            /** @description Null if it is not offered or sold out there, and would be refunded. */
+            moves_to?: string | null;
+            name: string;
+            /** Format: int32 */
+            quantity: number;
+            total: components["schemas"]["Money"];
+        };
         FoundEvent: {
             category: string;
             /**
@@ -9029,6 +9264,16 @@ export interface components {
             key: string;
             /** @description ID of the first organization. */
             organization: string;
+        };
+        Fund: {
+            amounts: number[];
+            description: string;
+            id: string;
+            name: string;
+            offered: boolean;
+            organization: string;
+            /** Format: int64 */
+            version: number;
         };
         Gap: {
             /** @description Whether the gap prevents publication; if not, it is only advice. */
@@ -9267,7 +9512,7 @@ export interface components {
         };
         /** @description The ways in which a voucher can be voided now. There are none once some of it is spent or reserved. */
         GiftVoucherVoiding: {
-            /** @description The order that bought it online. Refunding that order voids it. */
+            /** @description The order that bought it online. Refunding its line of that order voids it. */
             order?: string | null;
             /** @description Whether its balance can be paid out with `tenders`. */
             pay_out: boolean;
@@ -9372,6 +9617,7 @@ export interface components {
             expires_at: components["schemas"]["Time"];
             /** Format: int32 */
             extensions_left: number;
+            extras?: components["schemas"]["OrderLine"][];
             id: string;
             now?: components["schemas"]["Time"] | null;
             /** @description The order created from this hold. */
@@ -9394,6 +9640,8 @@ export interface components {
         HoldBody: {
             areas?: components["schemas"]["AreaTicketsBody"][];
             best_available?: components["schemas"]["BestBody"] | null;
+            /** @description Held together with the places. When a hold is changed, it keeps its extras unless this is given. */
+            extras?: components["schemas"]["WantedExtra"][] | null;
             /** @description Staff with the scope `sell` only; recorded in the audit log. */
             overrides?: components["schemas"]["Override"][];
             /** @description Place IDs, or objects `{"id", "ticket_type"}`. Without a ticket type, the tier's default is used. */
@@ -9719,6 +9967,15 @@ export interface components {
         LetterJson: {
             at: components["schemas"]["Time"];
         };
+        LineToRefund: {
+            /** Format: int32 */
+            line: number;
+            /**
+             * Format: int32
+             * @description By default all that is left.
+             */
+            quantity?: number | null;
+        };
         LinkBody: {
             /** Format: email */
             email: string;
@@ -9805,7 +10062,7 @@ export interface components {
             /** @description `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `invoice_payment`, `transfer_paid`, `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`. */
             kind: string;
             name: string;
-            /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken`, or for an exchange `order_missing`, `earlier_exchange` (decide about those first) or `exchange` (the order has other tickets, so make it again). */
+            /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken`, `extras_taken` (raise the stock first), or for an exchange `order_missing`, `earlier_exchange` (decide about those first) or `exchange` (the order has other tickets, so make it again). */
             obstacle?: string | null;
             /** @description False for an order that awaited a transfer. */
             paid: boolean;
@@ -10274,8 +10531,6 @@ export interface components {
             payouts: components["schemas"]["MonthPayout"][];
         };
         MonthSection: {
-            donations?: number | null;
-            extras?: components["schemas"]["TaxSum"][];
             bank?: components["schemas"]["MonthBank"] | null;
             /** Format: int64 */
             card_differences: number;
@@ -10291,9 +10546,15 @@ export interface components {
             deferred_revenue: components["schemas"]["MonthBalance"];
             /**
              * Format: int64
-             * @description Without tax: tickets for the performances that have begun, and fees.
+             * @description Less those refunded; absent if there were none.
+             */
+            donations?: number | null;
+            /**
+             * Format: int64
+             * @description Without tax: tickets and extras for the performances that have begun, and fees.
              */
             earned: number;
+            extras?: components["schemas"]["TaxSum"][];
             fees: components["schemas"]["TaxSum"][];
             /** Format: int64 */
             floats: number;
@@ -10317,7 +10578,7 @@ export interface components {
             rounding: number;
             /**
              * Format: int64
-             * @description Money received minus money paid back or charged back, with tax.
+             * @description Money received minus money paid back or charged back, with tax and without donations.
              */
             takings: number;
             /** Format: int64 */
@@ -10372,6 +10633,11 @@ export interface components {
             amount: number;
             reason: string;
         };
+        NamedLine: {
+            /** Format: int32 */
+            line: number;
+            order: string;
+        };
         NamedPlace: {
             id: string;
             label: string;
@@ -10383,6 +10649,64 @@ export interface components {
             name: string;
             redirect_uris?: string[];
             scopes?: components["schemas"]["Scope"][];
+        };
+        NewCollection: {
+            /** @description The content of the QR code of a ticket or a season card, instead of `ticket`. */
+            code?: string | null;
+            /** @description By default all that go with the ticket. */
+            lines?: components["schemas"]["NamedLine"][];
+            /** @description Only says what would be handed out. */
+            preview?: boolean;
+            /** @description The ticket's number or ID. */
+            ticket?: string | null;
+            /** @description Marks the lines as not handed out. */
+            undo?: boolean;
+        };
+        NewDonation: {
+            /**
+             * Format: int64
+             * @description In minor units.
+             */
+            amount: number;
+            fund: string;
+        };
+        NewDonationOrder: {
+            buyer: components["schemas"]["Buyer"];
+            donations: components["schemas"]["NewDonation"][];
+            payment: components["schemas"]["PaymentBody"];
+        };
+        NewExtra: {
+            /** @description Sales to buyers end this many minutes before the showtime starts. Staff can sell until it is over. */
+            closes_minutes_before?: number;
+            description?: string;
+            /** @description It is offered with every showtime of these events. */
+            events: string[];
+            name: string;
+            /** @description False takes it off sale. An extra cannot be deleted. */
+            offered?: boolean;
+            one_per_ticket?: boolean;
+            /** @description Including VAT. The extra is only offered with showtimes in this currency. */
+            price: components["schemas"]["Money"];
+            /**
+             * Format: int32
+             * @description For each showtime. By default there is no limit.
+             */
+            stock?: number | null;
+            /** @description If there are any, buyers must choose one. They share the stock. */
+            variants?: components["schemas"]["ExtraVariant"][];
+            /**
+             * Format: int32
+             * @description In basis points. By default the rate of the showtime's tickets.
+             */
+            vat_rate?: number | null;
+        };
+        NewFund: {
+            /** @description The amounts to suggest, in minor units. */
+            amounts?: number[];
+            description?: string;
+            name: string;
+            /** @description False stops donations. A fund cannot be deleted. */
+            offered?: boolean;
         };
         NewPackage: {
             /** @description Whether it is renewed on invoice each season until the subscriber cancels. Invoices must be set up. */
@@ -10524,6 +10848,25 @@ export interface components {
          * @enum {string}
          */
         Numbering: "plain" | "right_to_left" | "odd_even" | "centre_out";
+        OfferedExtra: {
+            closes_at: components["schemas"]["Time"];
+            description: string;
+            id: string;
+            /**
+             * Format: int32
+             * @description Neither held nor sold; null if there is no limit.
+             */
+            left?: number | null;
+            name: string;
+            /** @description This and `closes_at` are for the caller, so they differ for staff with the scope `sell`. */
+            on_sale: boolean;
+            one_per_ticket: boolean;
+            price: components["schemas"]["Money"];
+            variants: components["schemas"]["ExtraVariant"][];
+        };
+        OfferedExtras: {
+            items: components["schemas"]["OfferedExtra"][];
+        };
         /** @description Present if the order can be paid by bank transfer, with the deadline for paying. */
         OfferedTransfer: {
             pay_by: components["schemas"]["Time"];
@@ -10612,10 +10955,10 @@ export interface components {
             name: string;
         };
         Order: {
+            /** @description The orders for extras that were placed later, unless they have been archived. */
             additions?: components["schemas"]["OrderAddition"][];
+            /** @description The order with the tickets that this one's extras are for. */
             adds_to?: string | null;
-            lines?: components["schemas"]["OrderLine"][];
-            token?: string | null;
             /** @description The questions and the buyer's answers. */
             asked?: components["schemas"]["Asked"][];
             balance?: components["schemas"]["OrderBalance"] | null;
@@ -10642,6 +10985,8 @@ export interface components {
             /** @description Payments made against the invoice so far. */
             invoice_payments?: components["schemas"]["Tender"][];
             items: components["schemas"]["OrderItem"][];
+            /** @description Extras, donations and a gift voucher. */
+            lines?: components["schemas"]["OrderLine"][];
             /** @description Note by staff; only visible to staff. */
             note?: string | null;
             organization: string;
@@ -10667,6 +11012,8 @@ export interface components {
             text_messages_to?: string | null;
             tickets: components["schemas"]["Ticket"][];
             to_return?: components["schemas"]["Money"] | null;
+            /** @description Gives access to an order without holds. Only returned when it is created. */
+            token?: string | null;
             /** @description Everything that was charged, including the differences of exchanges. */
             total: components["schemas"]["Money"];
             transfer?: components["schemas"]["Transfer"] | null;
@@ -10674,6 +11021,16 @@ export interface components {
             /** @description When anything in the order last changed, including its tickets, refunds and scans. */
             updated_at: components["schemas"]["Time"];
             waiver?: components["schemas"]["Waiver"] | null;
+        };
+        /** @description An order for extras that go with this order's tickets. */
+        OrderAddition: {
+            booking_reference: string;
+            lines: components["schemas"]["OrderLine"][];
+            order: string;
+            state: string;
+            /** @description For the buyer: gives access to that order. */
+            token?: string | null;
+            total: components["schemas"]["Money"];
         };
         /** @description What was paid for an order and its exchanges, what went back, and what either side still owes. */
         OrderBalance: {
@@ -10698,6 +11055,8 @@ export interface components {
             written_off: boolean;
         };
         OrderBody: {
+            /** @description The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used. */
+            adds_to?: string | null;
             /** @description Answers to the events' `questions`. Optional at the box office. */
             answers?: components["schemas"]["GivenAnswer"][];
             /** @description Staff only: ignore the showtime's limits for each buyer and each order. */
@@ -10705,8 +11064,12 @@ export interface components {
             buyer?: components["schemas"]["Buyer"];
             /** @description Staff only. By default, the customer is found or created by the buyer's e-mail address. */
             customer?: string | null;
-            /** @description Holds for one or more showtimes of an organization. */
-            holds: string[];
+            donations?: components["schemas"]["NewDonation"][];
+            /** @description Beside those of the holds. They are sold with the places, or the order is refused. */
+            extras?: components["schemas"]["WantedExtra"][];
+            gift?: components["schemas"]["WantedGift"] | null;
+            /** @description Holds for one or more showtimes of an organization. An order for a donation or with `adds_to` needs none. */
+            holds?: string[];
             /** @description If the buyer has ticked a box for marketing e-mails: its wording. */
             marketing_consent?: string | null;
             payment: components["schemas"]["PaymentBody"];
@@ -10752,6 +11115,41 @@ export interface components {
             id: string;
             to: string;
             way: components["schemas"]["MailWay"];
+        };
+        OrderLine: {
+            collected_at?: components["schemas"]["Time"] | null;
+            extra?: string | null;
+            fund?: string | null;
+            gift?: components["schemas"]["BoughtGift"] | null;
+            /** @description The refund whose money was donated. Such a line is not part of the order's `total`. */
+            instead_of?: string | null;
+            /** @description `extra`, `donation` or `gift_voucher`. More kinds may be added. */
+            kind: string;
+            /**
+             * Format: int32
+             * @description Its position, by which a refund names it.
+             */
+            line: number;
+            /** @description Of the extra with its variant, or of the fund. Empty for a gift voucher. */
+            name: string;
+            /** @description Of one, including VAT. */
+            price: components["schemas"]["Money"];
+            /** Format: int32 */
+            quantity: number;
+            /**
+             * Format: int32
+             * @description How many have been refunded.
+             */
+            refunded: number;
+            /** @description Of an extra. It follows an exchange of the tickets. */
+            showtime?: string | null;
+            total: components["schemas"]["Money"];
+            variant?: string | null;
+            /**
+             * Format: int32
+             * @description In basis points; only for an extra.
+             */
+            vat_rate?: number | null;
         };
         OrderOptions: {
             /** @description The valid ones. */
@@ -10800,36 +11198,11 @@ export interface components {
             to?: string | null;
             why?: string | null;
         };
-        OrderAddition: {
-            booking_reference: string;
-            lines: components["schemas"]["OrderLine"][];
-            order: string;
-            state: string;
-            token?: string | null;
-            total: components["schemas"]["Money"];
-        };
-        OrderLine: {
-            collected_at?: components["schemas"]["Time"] | null;
-            extra?: string | null;
-            fund?: string | null;
-            gift?: components["schemas"]["BoughtGift"] | null;
-            instead_of?: string | null;
-            kind: string;
-            line: number;
-            name: string;
-            price: components["schemas"]["Money"];
-            quantity: number;
-            refunded: number;
-            showtime?: string | null;
-            total: components["schemas"]["Money"];
-            variant?: string | null;
-            vat_rate?: number | null;
-        };
-        BoughtGift: {
-            balance?: components["schemas"]["Money"] | null;
-            code?: string | null;
-            message: string;
-            withdrawal?: components["schemas"]["Withdrawal"] | null;
+        OrderedExtras: {
+            /** @description In the order of the seating plan, with standing places last. */
+            items: components["schemas"]["PartyWithExtras"][];
+            /** @description By name, with each variant apart. */
+            totals: components["schemas"]["ExtraTotal"][];
         };
         OrderedGift: {
             balance?: components["schemas"]["Money"] | null;
@@ -11023,6 +11396,14 @@ export interface components {
             items: components["schemas"]["ExchangeProposal"][];
             next_cursor?: string | null;
         };
+        Page_Extra: {
+            items: components["schemas"]["Extra"][];
+            next_cursor?: string | null;
+        };
+        Page_Fund: {
+            items: components["schemas"]["Fund"][];
+            next_cursor?: string | null;
+        };
         Page_GiftVoucher: {
             items: components["schemas"]["GiftVoucher"][];
             next_cursor?: string | null;
@@ -11163,6 +11544,16 @@ export interface components {
             /** Format: int32 */
             quantity: number;
         };
+        PartyWithExtras: {
+            booking_reference: string;
+            buyer: string;
+            lines: components["schemas"]["ExtraToCollect"][];
+            order: string;
+            /** @description The labels of its seats and areas. */
+            places: string[];
+            /** @description One of its valid tickets, for handing the extras out without a scan. */
+            ticket: string;
+        };
         PassLink: {
             /** @description Open this URL in the holder's browser. Anyone who has it can add the ticket to a wallet. */
             url: string;
@@ -11278,6 +11669,8 @@ export interface components {
             due: components["schemas"]["Money"];
             /** @description Only the gift vouchers that are needed. */
             gifts: components["schemas"]["GiftShare"][];
+            /** @description The extras, donations and gift voucher in the total. */
+            lines?: components["schemas"]["OrderLine"][];
             receipt: components["schemas"]["Receipt"];
             /** @description Whether the organization has issued gift vouchers. */
             takes_gifts: boolean;
@@ -11286,9 +11679,15 @@ export interface components {
             waiver?: components["schemas"]["Waiver"] | null;
         };
         PaymentOptionsBody: {
+            /** @description The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used. */
+            adds_to?: string | null;
+            donations?: components["schemas"]["NewDonation"][];
+            /** @description Beside those of the holds. They are sold with the places, or the order is refused. */
+            extras?: components["schemas"]["WantedExtra"][];
+            gift?: components["schemas"]["WantedGift"] | null;
             /** @description The codes of up to five gift vouchers. */
             gift_vouchers?: string[];
-            holds: string[];
+            holds?: string[];
             /** @description A voucher's code, as when creating an order. */
             voucher?: string | null;
             waiver?: components["schemas"]["Waiver"] | null;
@@ -11806,7 +12205,7 @@ export interface components {
             fees_waived?: boolean;
             /** @description `discount` by its reasons; absent if there is none. */
             reductions?: components["schemas"]["Reduction"][];
-            /** @description Prices before discounts. */
+            /** @description Prices before discounts, including those of extras, donations and a gift voucher. */
             subtotal: components["schemas"]["Money"];
             taxes: components["schemas"]["ReceiptTax"][];
             total: components["schemas"]["Money"];
@@ -11859,19 +12258,19 @@ export interface components {
             reason: string;
         };
         Refund: {
-            donated?: components["schemas"]["Money"] | null;
-            lines?: components["schemas"]["RefundedLine"][];
             amount: components["schemas"]["Money"];
             asked_at: components["schemas"]["Time"];
             charged_back?: components["schemas"]["Money"] | null;
             /** @description The amounts that were credited to gift vouchers immediately. `state` only describes the rest of the refund. */
             credited?: components["schemas"]["GiftCredit"][];
             deducted?: components["schemas"]["Money"] | null;
+            donated?: components["schemas"]["Money"] | null;
             /** @description The exchange whose lower price this is. */
             exchange?: string | null;
             id: string;
             /** @description Whether the organization keeps the fees. */
             keeps_fees: boolean;
+            lines?: components["schemas"]["RefundedLine"][];
             /** @description How staff paid the refund out. */
             paid_out?: components["schemas"]["Tender"][];
             /** @description This is the part of that refund which goes to another payment. */
@@ -11881,23 +12280,31 @@ export interface components {
             resale?: boolean | null;
             /** @description `pending`, `sent` (to the provider), `done`, or `failed` (staff must resolve it). */
             state: string;
-            /** @description The refunded tickets; empty with `exchange` or `part_of`, or if money arrived for which none were issued. */
+            /** @description The refunded tickets; empty with `exchange` or `part_of`, for lines alone, or if money arrived for which none were issued. */
             tickets: string[];
             /** @description True if the refund stays `pending` until staff pay it out. */
             to_pay_out?: boolean | null;
         };
         RefundBody: {
-            donate_to?: string | null;
-            lines?: components["schemas"]["LineToRefund"][];
+            /**
+             * @description A fund that gets the money instead of the buyer.
+             * @default null
+             */
+            donate_to: string | null;
             /**
              * @description Whether the organization keeps the fees. Ignored for buyers, for whom the event's refund rule decides.
              * @default false
              */
             keep_fees: boolean;
+            /**
+             * @description Staff only. A donation or a gift voucher is refunded only if it is named, or if the order never had tickets.
+             * @default []
+             */
+            lines: components["schemas"]["LineToRefund"][];
             /** @default  */
             reason: string;
             /**
-             * @description IDs of the tickets; by default all valid ones.
+             * @description IDs of the tickets; by default all valid ones, unless `lines` names any. With the last ticket for a showtime, the extras for it that have not been collected are refunded too.
              * @default []
              */
             tickets: string[];
@@ -11911,18 +12318,11 @@ export interface components {
             keep_fees: boolean;
             until?: components["schemas"]["Time"] | null;
         };
-        RefundedLine: {
-            amount: components["schemas"]["Money"];
-            line: number;
-            quantity: number;
-        };
-        LineToRefund: {
-            line: number;
-            quantity?: number | null;
-        };
         RefundPreview: {
-            lines?: components["schemas"]["RefundedLine"][];
+            /** @description With `donate_to`, what would be donated. */
             amount: components["schemas"]["Money"];
+            /** @description The lines that are in `amount`. */
+            lines?: components["schemas"]["RefundedLine"][];
             returned: components["schemas"]["ExchangeReturn"];
         };
         /** @description When buyers can get a refund without asking staff. */
@@ -11931,6 +12331,13 @@ export interface components {
             keep_fees?: boolean;
             /** @description Refunds close this many minutes before the showtime starts. */
             until_minutes_before_start: number;
+        };
+        RefundedLine: {
+            amount: components["schemas"]["Money"];
+            /** Format: int32 */
+            line: number;
+            /** Format: int32 */
+            quantity: number;
         };
         /** @description Refunds that Stripe holds back until the account's balance covers them. */
         RefundsAwaitingBalance: {
@@ -13315,13 +13722,17 @@ export interface components {
             to?: components["schemas"]["Money"] | null;
         };
         Till: {
-            donations?: number | null;
             /** Format: int64 */
             cash_step: number;
             clerk: string;
             closing?: components["schemas"]["Closing"] | null;
             currency: string;
             desk: string;
+            /**
+             * Format: int64
+             * @description Less those refunded; absent if there were none. They are not in `taxes`.
+             */
+            donations?: number | null;
             /** Format: int64 */
             expected_cash: number;
             /** Format: int64 */
@@ -13963,6 +14374,22 @@ export interface components {
             apple?: components["schemas"]["Wallet"] | null;
             google?: components["schemas"]["Wallet"] | null;
         };
+        WantedExtra: {
+            id: string;
+            quantity: number;
+            /** @description Needed if the tickets are for several showtimes. */
+            showtime?: string | null;
+            /** @description The name of a variant, if the extra has any. */
+            variant?: string | null;
+        };
+        WantedGift: {
+            /**
+             * Format: int64
+             * @description In minor units.
+             */
+            amount: number;
+            message?: string;
+        };
         WantedPlace: string | components["schemas"]["PlaceAsType"];
         WantedSeats: {
             /** Format: int32 */
@@ -14568,8 +14995,26 @@ export interface components {
                 "application/json": components["schemas"]["SigningKeys"];
             };
         };
-        /** @description The package */
+        /** @description The voucher */
         "201-10": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["GiftVoucher"];
+            };
+        };
+        /** @description The image */
+        "201-11": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Image"];
+            };
+        };
+        /** @description The package */
+        "201-12": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14578,7 +15023,7 @@ export interface components {
             };
         };
         /** @description The seat right */
-        "201-11": {
+        "201-13": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14587,7 +15032,7 @@ export interface components {
             };
         };
         /** @description The posting */
-        "201-12": {
+        "201-14": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14596,7 +15041,7 @@ export interface components {
             };
         };
         /** @description The waitlist entry */
-        "201-13": {
+        "201-15": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14605,7 +15050,7 @@ export interface components {
             };
         };
         /** @description The till */
-        "201-14": {
+        "201-16": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14614,7 +15059,7 @@ export interface components {
             };
         };
         /** @description The venue */
-        "201-15": {
+        "201-17": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14623,7 +15068,7 @@ export interface components {
             };
         };
         /** @description The voucher */
-        "201-16": {
+        "201-18": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14658,8 +15103,17 @@ export interface components {
                 "application/json": components["schemas"]["CustomerProfile"];
             };
         };
-        /** @description The event */
+        /** @description The order */
         "201-5": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Order"];
+            };
+        };
+        /** @description The event */
+        "201-6": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14668,7 +15122,7 @@ export interface components {
             };
         };
         /** @description The showtime */
-        "201-6": {
+        "201-7": {
             headers: {
                 [name: string]: unknown;
             };
@@ -14676,31 +15130,22 @@ export interface components {
                 "application/json": components["schemas"]["Showtime"];
             };
         };
-        /** @description The voucher */
-        "201-7": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["GiftVoucher"];
-            };
-        };
-        /** @description The image */
+        /** @description The extra */
         "201-8": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Image"];
+                "application/json": components["schemas"]["Extra"];
             };
         };
-        /** @description The order */
+        /** @description The fund */
         "201-9": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Order"];
+                "application/json": components["schemas"]["Fund"];
             };
         };
         /** @description An e-mail will be sent */
@@ -14831,10 +15276,14 @@ export interface components {
         event: string;
         /** @description Only for this event */
         "event-2": string;
+        /** @description ID of the extra */
+        extra: string;
         /** @description At this time or later */
         from: components["schemas"]["Time"];
         /** @description First day */
         "from-2": string;
+        /** @description ID of the fund */
+        fund: string;
         /** @description ID of the gift */
         gift: string;
         /** @description ID of the hold */
@@ -17539,6 +17988,25 @@ export interface operations {
             };
         };
     };
+    "post_donation-orders": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewDonationOrder"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-5"];
+        };
+    };
     "get_event-figures": {
         parameters: {
             query: {
@@ -17617,7 +18085,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-5"];
+            201: components["responses"]["201-6"];
         };
     };
     get_events_event: {
@@ -17640,7 +18108,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-5"];
+            200: components["responses"]["201-6"];
         };
     };
     delete_events_event: {
@@ -17682,7 +18150,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-5"];
+            200: components["responses"]["201-6"];
         };
     };
     get_events_event_check: {
@@ -17852,7 +18320,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-6"];
+            201: components["responses"]["201-7"];
         };
     };
     post_events_event_showtimes_series: {
@@ -17924,6 +18392,196 @@ export interface operations {
                     "application/json": components["schemas"]["Widget"];
                 };
             };
+        };
+    };
+    get_extras: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of extras */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_Extra"];
+                };
+            };
+        };
+    };
+    post_extras: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewExtra"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-8"];
+        };
+    };
+    get_extras_extra: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the extra */
+                extra: components["parameters"]["extra"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-8"];
+        };
+    };
+    patch_extras_extra: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
+                "If-Match"?: components["parameters"]["If-Match"];
+            };
+            path: {
+                /** @description ID of the extra */
+                extra: components["parameters"]["extra"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewExtra"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-8"];
+        };
+    };
+    get_funds: {
+        parameters: {
+            query?: {
+                /** @description Needed unless you are staff */
+                organization?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of funds */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_Fund"];
+                };
+            };
+        };
+    };
+    post_funds: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewFund"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-9"];
+        };
+    };
+    get_funds_fund: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the fund */
+                fund: components["parameters"]["fund"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-9"];
+        };
+    };
+    patch_funds_fund: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
+                "If-Match"?: components["parameters"]["If-Match"];
+            };
+            path: {
+                /** @description ID of the fund */
+                fund: components["parameters"]["fund"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewFund"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-9"];
         };
     };
     "post_gift-balance": {
@@ -18065,7 +18723,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-7"];
+            201: components["responses"]["201-10"];
         };
     };
     "get_gift-vouchers_gift": {
@@ -18086,7 +18744,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-10"];
         };
     };
     "post_gift-vouchers_gift_block": {
@@ -18108,7 +18766,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-10"];
         };
     };
     "get_gift-vouchers_gift_payments": {
@@ -18210,7 +18868,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-10"];
         };
     };
     "post_gift-vouchers_gift_void": {
@@ -18232,7 +18890,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-7"];
+            200: components["responses"]["201-10"];
         };
     };
     get_holds_hold: {
@@ -18375,7 +19033,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-8"];
+            201: components["responses"]["201-11"];
         };
     };
     get_images_image: {
@@ -18396,7 +19054,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-8"];
+            200: components["responses"]["201-11"];
         };
     };
     patch_images_image: {
@@ -18420,7 +19078,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-8"];
+            200: components["responses"]["201-11"];
         };
     };
     "get_invoice-settings": {
@@ -19016,7 +19674,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-9"];
+            201: components["responses"]["201-5"];
         };
     };
     "get_orders-to-invoice": {
@@ -19130,7 +19788,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     patch_orders_order: {
@@ -19154,7 +19812,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     get_orders_order_calendar_ics: {
@@ -19199,7 +19857,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     patch_orders_order_contact: {
@@ -19253,7 +19911,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-9"];
+            201: components["responses"]["201-5"];
         };
     };
     post_orders_order_exchanges_preview: {
@@ -19342,7 +20000,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     get_orders_order_invoices: {
@@ -19556,7 +20214,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-9"];
+            201: components["responses"]["201-5"];
         };
     };
     post_orders_order_payouts: {
@@ -19578,7 +20236,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-9"];
+            201: components["responses"]["201-5"];
         };
     };
     get_orders_order_receipts: {
@@ -19621,7 +20279,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-9"];
+            201: components["responses"]["201-5"];
         };
     };
     post_orders_order_refunds_preview: {
@@ -19673,7 +20331,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     post_orders_order_returns: {
@@ -19695,7 +20353,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     get_orders_order_tickets: {
@@ -19745,7 +20403,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     "put_orders_order_write-off": {
@@ -19763,7 +20421,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     "delete_orders_order_write-off": {
@@ -19781,7 +20439,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     get_organizations: {
@@ -20945,7 +21603,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-10"];
+            201: components["responses"]["201-12"];
         };
     };
     post_packages_preview: {
@@ -20993,7 +21651,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-10"];
+            200: components["responses"]["201-12"];
         };
     };
     delete_packages_package: {
@@ -21035,7 +21693,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-10"];
+            200: components["responses"]["201-12"];
         };
     };
     post_packages_package_holds: {
@@ -21298,7 +21956,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-11"];
+            201: components["responses"]["201-13"];
         };
     };
     "get_payment-alerts": {
@@ -21600,7 +22258,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-12"];
+            201: components["responses"]["201-14"];
         };
     };
     post_postings_posting_reversal: {
@@ -21622,7 +22280,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-12"];
+            201: components["responses"]["201-14"];
         };
     };
     "get_price-defaults": {
@@ -22194,7 +22852,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-13"];
         };
     };
     "post_seat-rights_right_answer": {
@@ -22216,7 +22874,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-13"];
         };
     };
     "post_seat-rights_right_holds": {
@@ -22256,7 +22914,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-13"];
         };
     };
     "get_sending-pauses": {
@@ -22643,7 +23301,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-6"];
+            200: components["responses"]["201-7"];
         };
     };
     delete_showtimes_showtime: {
@@ -22685,7 +23343,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-6"];
+            200: components["responses"]["201-7"];
         };
     };
     get_showtimes_showtime_attendance: {
@@ -22924,7 +23582,37 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-6"];
+            200: components["responses"]["201-7"];
+        };
+    };
+    post_showtimes_showtime_collections: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewCollection"];
+            };
+        };
+        responses: {
+            /** @description The verdict */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Collection"];
+                };
+            };
         };
     };
     "get_showtimes_showtime_door-list": {
@@ -22958,6 +23646,35 @@ export interface operations {
                 content: {
                     "application/jose": string;
                     "application/json": components["schemas"]["DoorList"];
+                };
+            };
+        };
+    };
+    get_showtimes_showtime_extras: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The extras */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfferedExtras"];
                 };
             };
         };
@@ -23143,6 +23860,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["MessagePreview"];
+                };
+            };
+        };
+    };
+    "get_showtimes_showtime_ordered-extras": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The extras */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OrderedExtras"];
                 };
             };
         };
@@ -23580,7 +24326,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-13"];
+            201: components["responses"]["201-15"];
         };
     };
     patch_showtimes_showtime_waitlist: {
@@ -24071,7 +24817,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     delete_tickets_ticket_return: {
@@ -24089,7 +24835,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     get_tickets_ticket_scans: {
@@ -24170,7 +24916,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-9"];
+            200: components["responses"]["201-5"];
         };
     };
     get_tills: {
@@ -24221,7 +24967,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-14"];
+            201: components["responses"]["201-16"];
         };
     };
     get_tills_current: {
@@ -24268,7 +25014,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-14"];
+            200: components["responses"]["201-16"];
         };
     };
     post_tills_till_close: {
@@ -24290,7 +25036,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-14"];
+            200: components["responses"]["201-16"];
         };
     };
     get_tills_till_movements: {
@@ -24333,7 +25079,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-14"];
+            201: components["responses"]["201-16"];
         };
     };
     get_tills_till_postings: {
@@ -24443,7 +25189,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-15"];
+            201: components["responses"]["201-17"];
         };
     };
     get_venues_venue: {
@@ -24464,7 +25210,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-17"];
         };
     };
     delete_venues_venue: {
@@ -24506,7 +25252,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-17"];
         };
     };
     get_venues_venue_notes: {
@@ -24736,7 +25482,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-16"];
+            201: components["responses"]["201-18"];
         };
     };
     post_vouchers_bulk: {
@@ -24784,7 +25530,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-16"];
+            200: components["responses"]["201-18"];
         };
     };
     delete_vouchers_voucher: {
@@ -24826,7 +25572,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-16"];
+            200: components["responses"]["201-18"];
         };
     };
     get_waitlist_entry: {
@@ -24847,7 +25593,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-15"];
         };
     };
     delete_waitlist_entry: {
@@ -24865,7 +25611,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-15"];
         };
     };
     patch_waitlist_entry: {
@@ -24889,7 +25635,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-15"];
         };
     };
     post_waitlist_entry_confirmation: {
@@ -24907,7 +25653,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-15"];
         };
     };
     patch_waitlist_entry_contact: {
@@ -24957,7 +25703,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-15"];
         };
     };
     get_wallets: {
