@@ -136,7 +136,7 @@
     const earlier = order?.refunds.map((refund) => refund.id);
     try {
       if (asks === 'cancel') await given(client.POST('/api/v1/orders/{order}/cancel', { params: { path }, body: { reason: reason.trim() } }));
-      else await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, keep_fees: keepFees, to_gift_voucher: toVoucher, reason: reason.trim() } }));
+      else await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, lines: [], donate_to: null, keep_fees: keepFees, to_gift_voucher: toVoucher, reason: reason.trim() } }));
       done = order?.state === 'pending' || giftRest ? word('order.cancel.done') : order?.unpaid ? word('owed.cancel.done') : tell('refund.done');
       chosen = [];
       reason = '';

@@ -43,7 +43,7 @@
         client.POST('/api/v1/orders/{order}/refunds', {
           params,
           headers,
-          body: { reason, tickets: [], keep_fees: false, to_gift_voucher: false, ...lines },
+          body: { reason, tickets: [], lines: [], donate_to: null, keep_fees: false, to_gift_voucher: false, ...lines },
         }),
       );
     }

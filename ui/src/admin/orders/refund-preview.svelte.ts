@@ -9,7 +9,7 @@ export const previewRefund = (order: string, body: Body = {}): Promise<Schemas['
   given(
     client.POST('/api/v1/orders/{order}/refunds/preview', {
       params: { path: { order } },
-      body: { tickets: [], keep_fees: false, to_gift_voucher: false, reason: '', ...body },
+      body: { tickets: [], lines: [], donate_to: null, keep_fees: false, to_gift_voucher: false, reason: '', ...body },
     }),
   );
 

@@ -31,7 +31,14 @@
   async function voidTickets(): Promise<void> {
     busy = true;
     try {
-      const body = { tickets: [], keep_fees: false, to_gift_voucher: false, reason: word('dispute.void.reason') };
+      const body = {
+        tickets: [],
+        lines: [],
+        donate_to: null,
+        keep_fees: false,
+        to_gift_voucher: false,
+        reason: word('dispute.void.reason'),
+      };
       onchange(
         await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path: { order: order.id } }, body })),
       );
