@@ -1,6 +1,7 @@
 //! A large rollover is done in batches between other sales, and a new leader goes on where the old one stopped.
 
 use std::collections::BTreeSet;
+use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use futures_util::{StreamExt as _, stream};
@@ -65,8 +66,8 @@ async fn three_thousand_rights_on_twenty_six_dates() {
 
     let (began, addresses) = (Instant::now(), vec![cluster.nodes[follower - 1].http]);
     let rollover = Call::post(&format!("/api/v1/packages/{package}/rollover"), &json!({ "from": from }));
-    let rollover =
-        tokio::spawn(send_with_retries(addresses, 0, rollover.bearer(&cluster.key).idempotency_key(&unique_key())));
+    let mut sender = JoinSet::new();
+    sender.spawn(send_with_retries(addresses, 0, rollover.bearer(&cluster.key).idempotency_key(&unique_key())));
     let blocked = async |cluster: &Cluster, number, showtime: &str, index: u64| {
         let call = Call::get(&format!("/api/v1/showtimes/{showtime}/availability")).header("x-min-log-index", index);
         usize::try_from(cluster.call(number, &call).await.ok()?.json()["places"]["blocked"].as_u64()?).ok()
@@ -87,7 +88,7 @@ async fn three_thousand_rights_on_twenty_six_dates() {
     let (took, ended, history) = (began.elapsed(), Instant::now(), buyers.stop().await);
     println!("the leader was killed after {halfway} rights, and all took {took:.1?}");
     assert!(history.first_hold_after(began).is_some_and(|at| at < ended), "other sales went on");
-    rollover.await.unwrap().expect(200);
+    sender.join_next().await.unwrap().unwrap().expect(200);
 
     cluster.restart(leader).await;
     let index = cluster.settle().await;

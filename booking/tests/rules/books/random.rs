@@ -466,18 +466,11 @@ impl Evening {
         }
     }
 
-    /// A closing report's VAT covers exactly its takings, apart from refunds of gift vouchers that were bought online.
-    fn assert_takings_are_taxed(&self, till: &Till) {
-        let state = &self.office.fixture.state;
-        let is_gift_purchase = |id| state.order(id).unwrap().gift_purchase().is_some();
-        let postings = state.postings_of_till(till.id, None).map(|(_, posting)| posting);
-        let untaxed: i64 = postings
-            .filter(|posting| posting.kind.order().is_some_and(is_gift_purchase))
-            .map(|posting| posting.owed)
-            .sum();
+    /// A closing report's VAT covers exactly its takings.
+    fn assert_takings_are_taxed(till: &Till) {
         let takings: i64 = till.totals.flows.iter().map(|flow| flow.received - flow.paid_out).sum();
         let taxed: i64 = till.totals.taxes.iter().map(|sum| sum.gross).sum();
-        assert_eq!(takings - till.totals.rounding, taxed + untaxed, "{till:?}");
+        assert_eq!(takings - till.totals.rounding, taxed, "{till:?}");
     }
 
     /// Rebuilds the state from its stored records, as a restarted node does.
@@ -527,7 +520,7 @@ fn the_books_balance_and_no_report_ever_changes() {
         }
         for till in &evening.closed {
             assert_eq!(evening.office.fixture.state.till(till.id), Some(till), "seed {seed}");
-            evening.assert_takings_are_taxed(till);
+            Evening::assert_takings_are_taxed(till);
         }
     }
     assert!(done.len() == 29 && done.values().all(|times| *times >= 10), "too little was tried: {done:?}");

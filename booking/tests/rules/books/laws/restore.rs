@@ -193,7 +193,7 @@ impl Restored<'_> {
         let is_taken = self.office.obstacles().contains(&Some(booking::finance::lost_sales::Obstacle::ExtrasTaken));
         if is_taken {
             self.office.change_extra(crate::books::lines::PARKING, |parking| {
-                parking.stock = parking.stock.map(|stock| stock + 1)
+                parking.stock = parking.stock.map(|stock| stock + 1);
             });
         }
         is_taken
