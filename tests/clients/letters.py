@@ -149,7 +149,7 @@ class Run:
         order, _ = self.buy("gone@example.org")
         # The demo's invitations were followed before there was a mail server: they are told, too.
         of = lambda mails: [mail for mail in mails if mail["to"] == "gone@example.org"]
-        failed = until("the refusal", lambda: of(self.demo.staff("GET", "/api/v1/mails?state=failed")["items"]))
+        failed = until("the refusal", lambda: of(self.demo.staff("GET", "/api/v1/mails?state=failed&to=gone@")["items"]))
         expect(1, len(failed), "letters that were refused")
         if "no mailbox" not in failed[0]["why"]:
             sys.exit(f"not told why: {failed}")

@@ -90,7 +90,9 @@ def check_door_list(demo, showtime, tickets, keys):
     for ticket in tickets:
         expected = {"ticket": ticket["id"], "number": ticket["number"], "label": ticket["label"], "generation": 0, "inside": False}
         expected |= {"ticket_type_name": "Full price", "came": False}
-        expect(expected, listed.get(ticket["id"]), "a ticket of the list")
+        # Which seats are free, and so whether they have attributes, depends on the demo's content.
+        found = {name: value for name, value in listed.get(ticket["id"], {}).items() if name != "attributes"}
+        expect(expected, found, "a ticket of the list")
     header, says, signature = signed.split(".")
     forged = base64.urlsafe_b64decode(says + "==").replace(b'"inside":false', b'"inside":true ', 1)
     forged = base64.urlsafe_b64encode(forged).decode().rstrip("=")

@@ -83,9 +83,10 @@ const POLL_INTERVAL_MAX: Duration = Duration::from_millis(64);
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct OrderBody {
-    /// Holds for one or more showtimes of an organization. An order for a donation or with `adds_to` needs none.
+    /// Holds for one or more showtimes of an organization. Empty for a donation alone, or with `adds_to`.
     #[serde(default)]
-    #[schema(value_type = Vec<String>, max_items = 20)]
+    // Generated clients take the required fields by position, so programs rely on this one being among them.
+    #[schema(value_type = Vec<String>, max_items = 20, required = true)]
     holds: Vec<HoldId>,
     /// Beside those of the holds. They are sold with the places, or the order is refused.
     #[serde(default)]

@@ -167,6 +167,7 @@ pub(crate) struct OrderJson<'a> {
     additions: Vec<AdditionJson>,
     /// Gives access to an order without holds. Only returned when it is created.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     token: Option<String>,
     /// The cost breakdown of the whole order, after its exchanges.
     receipt: ReceiptJson,
