@@ -11013,7 +11013,7 @@ export interface components {
             tickets: components["schemas"]["Ticket"][];
             to_return?: components["schemas"]["Money"] | null;
             /** @description Gives access to an order without holds. Only returned when it is created. */
-            token?: string | null;
+            token?: string;
             /** @description Everything that was charged, including the differences of exchanges. */
             total: components["schemas"]["Money"];
             transfer?: components["schemas"]["Transfer"] | null;
@@ -11068,8 +11068,8 @@ export interface components {
             /** @description Beside those of the holds. They are sold with the places, or the order is refused. */
             extras?: components["schemas"]["WantedExtra"][];
             gift?: components["schemas"]["WantedGift"] | null;
-            /** @description Holds for one or more showtimes of an organization. An order for a donation or with `adds_to` needs none. */
-            holds?: string[];
+            /** @description Holds for one or more showtimes of an organization. Empty for a donation alone, or with `adds_to`. */
+            holds: string[];
             /** @description If the buyer has ticked a box for marketing e-mails: its wording. */
             marketing_consent?: string | null;
             payment: components["schemas"]["PaymentBody"];
