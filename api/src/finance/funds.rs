@@ -16,10 +16,7 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
-
-const fn yes() -> bool {
-    true
-}
+use crate::json::yes;
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

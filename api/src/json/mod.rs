@@ -8,3 +8,8 @@ pub(crate) mod people;
 pub(crate) mod places;
 pub(crate) mod prices;
 pub(crate) mod time;
+
+/// Serde needs a function for a field whose default is true.
+pub(crate) const fn yes() -> bool {
+    true
+}

@@ -8,7 +8,6 @@ pub(crate) mod collecting;
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
-use booking::catalogue::{EventState, ShowtimeState};
 use booking::command::SetExtra;
 use booking::identity::api_keys::Scope;
 use booking::ids::{EventId, ExtraId, OrganizationId, ShowtimeId};
@@ -17,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::visibility;
 use crate::http::pagination::{self, ListQuery, Page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
@@ -25,6 +25,7 @@ use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
+use crate::json::yes;
 
 const MINUTE_MS: u64 = 60_000;
 
@@ -36,10 +37,6 @@ struct VariantJson {
     name: Box<str>,
     /// By default the extra's own.
     price: Option<MoneyJson>,
-}
-
-const fn yes() -> bool {
-    true
 }
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -259,12 +256,7 @@ pub(crate) async fn offered(
 ) -> Result<ApiResponse, Problem> {
     let now_ms = app.now_ms();
     let state = app.read(request.consistency(Consistency::Local)?).await?;
-    let showtime = state.showtime(id).filter(|showtime| {
-        let is_published = state.event(showtime.event).is_some_and(|event| event.details.state != EventState::Draft);
-        (is_published && showtime.details.state != ShowtimeState::Draft)
-            || request.caller.can_see_unpublished(showtime.organization)
-    });
-    let showtime = showtime.ok_or_else(|| Kind::NotFound.problem())?;
+    let showtime = visibility::showtime(&state, &request.caller, id).ok_or_else(|| Kind::NotFound.problem())?;
     let is_staff = request.caller.organization_with(&[Scope::Sell]) == Some(showtime.organization);
     let json = |extra: &Arc<Extra>| {
         let ExtraBody { name, description, price, variants, one_per_ticket, .. } = ExtraBody::new(&extra.details);

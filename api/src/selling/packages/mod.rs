@@ -34,6 +34,7 @@ use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
+use crate::json::yes;
 use crate::selling::exchanges::rule::ExchangeRuleJson;
 use view::{PackageJson, view};
 
@@ -73,10 +74,6 @@ struct PriceBody {
     #[schema(value_type = String, max_length = 64)]
     name: Box<str>,
     price: MoneyJson,
-}
-
-const fn yes() -> bool {
-    true
 }
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]

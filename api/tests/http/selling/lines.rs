@@ -160,3 +160,13 @@ async fn the_desk_sells_a_gift_voucher_together_with_tickets() {
     let receipt = get(node, &format!("orders/{}/receipts", id(&order))).await["items"][0].take();
     assert_eq!(json!([receipt["total"], receipt["other_lines"][0]["gross"]]), json!([6_650, 2_000]));
 }
+
+#[tokio::test]
+async fn only_staff_see_the_extras_of_an_archived_event() {
+    let Bar { shop: Shop { node, fixture, .. }, .. } = &Bar::start().await;
+    let offered = format!("/api/v1/showtimes/{}/extras", fixture.showtime);
+    node.buyer("GET", &offered, &Value::Null).await.expect(200);
+    node.staff("PATCH", &format!("/api/v1/events/{}", fixture.event), &json!({"state": "archived"})).await.expect(200);
+    node.buyer("GET", &offered, &Value::Null).await.expect(404);
+    node.staff("GET", &offered, &Value::Null).await.expect(200);
+}
