@@ -9050,7 +9050,7 @@ export interface components {
             /** Format: int32 */
             line: number;
             name: string;
-            /** @description That of the tickets, or one that adds to it. */
+            /** @description The order with the tickets, or a later order that adds to it. */
             order: string;
             /**
              * Format: int32

@@ -23,7 +23,7 @@ use crate::selling::door::{self, NoTicket, ScanBody, TypedTicket};
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = ExtraToCollect)]
 struct LineJson {
-    /// That of the tickets, or one that adds to it.
+    /// The order with the tickets, or a later order that adds to it.
     #[schema(value_type = String)]
     order: OrderId,
     line: u16,

@@ -42,7 +42,7 @@ pub(crate) fn all(state: &State, order: &Order) -> Vec<LineRefund> {
     (0..order.lines().len() as u16).filter_map(|nth| LineRefund::rest_of(state, order, nth)).collect()
 }
 
-/// What is left of an order's extras for a showtime, whether or not they were collected.
+/// The unrefunded extras of an order for a showtime, collected or not.
 pub(crate) fn at_showtime(state: &State, order: &Order, showtime: ShowtimeId) -> Vec<LineRefund> {
     let own = order.extras().filter(|(_, _, extra)| extra.showtime == showtime);
     own.filter_map(|(nth, ..)| LineRefund::rest_of(state, order, nth)).collect()

@@ -80,7 +80,7 @@ pub struct SeasonTicket {
     pub card_generation: u16,
     /// Since when its holder has been a subscriber.
     pub since_ms: u64,
-    /// That of the order, which may be archived when the season ticket is renewed.
+    /// Copied from the order, because that may be in the archive by the time the season ticket is renewed.
     pub language: Option<Box<str>>,
 }
 

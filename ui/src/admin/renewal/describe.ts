@@ -1,4 +1,4 @@
-// What is out of the ordinary about a subscriber's seats, in words.
+// Describes anything unusual about a subscriber's seats.
 import { seatsIn } from '../desk/places';
 import { startOf } from '../subscriptions/subscription';
 import type { Renewal, Right } from './renewal';

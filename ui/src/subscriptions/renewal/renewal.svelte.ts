@@ -62,7 +62,7 @@ export class Renewal {
       [this.right, this.problem] = [right, undefined];
       void this.loadHouse();
     } catch (error) {
-      // What is shown already is better than nothing.
+      // A failed reload keeps the data that is already on the page.
       if (!this.right) this.problem = problemOf(error);
     }
   };

@@ -20,7 +20,7 @@ export function situationOf({ state, origin, overdue, former, answer_by, swaps_u
   if (state !== 'open') return state;
   if (overdue) return 'overdue';
   if (origin === 'waitlist') return 'offered';
-  // Whoever asked to move is given a new deadline when the swap round ends.
+  // Subscribers who asked to move get a new deadline when the swap round ends.
   const swapsEnd = Date.parse(swaps_until ?? '');
   if (swapsEnd <= now && swapsEnd < Date.parse(answer_by ?? '')) return former?.length ? 'moved' : 'stayed';
   if (former?.length) return 'other';
