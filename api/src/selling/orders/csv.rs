@@ -218,7 +218,7 @@ impl IntoParams for Export {
         ("language" = Option<String>, Query,
             description = "For people: `en`, `de`, `fr` or `tr`, optionally with a country"),
         ("each" = Option<String>, Query,
-            description = "For people: one line for each `order` (the default) or `ticket`")),
+            description = "For people: one line for each `order` (the default), `ticket`, or order `line`")),
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
     let organization = request.caller.authorized()?.organization;

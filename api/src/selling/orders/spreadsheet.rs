@@ -2,7 +2,9 @@
 //! their language. The stable format for API clients is in `csv`, and the filters are in `search`.
 
 use booking::State;
+use booking::finance::books::items::ItemKind;
 use booking::finance::money::Money;
+use booking::selling::orders::lines::OrderLine;
 use booking::selling::orders::{Order, OrderState, Payment, Ticket};
 use documents::showtime_view::ShowtimeView;
 use documents::spreadsheet::{BOM, CsvLine, Locale};
@@ -46,6 +48,7 @@ fn payment_label(order: &Order, locale: Locale) -> &'static str {
 enum RowKind {
     Order,
     Ticket,
+    Line,
 }
 
 /// The options of a localized export.
@@ -90,7 +93,8 @@ impl OrderSpreadsheet {
         let each = match each {
             None | Some("order") => RowKind::Order,
             Some("ticket") => RowKind::Ticket,
-            Some(_) => return Err(Problem::malformed("query", "each", "expected order or ticket")),
+            Some("line") => RowKind::Line,
+            Some(_) => return Err(Problem::malformed("query", "each", "expected order, ticket or line")),
         };
         Ok(Some(Self { locale: locale_in_query(language)?, row_kind: each }))
     }
@@ -99,6 +103,7 @@ impl OrderSpreadsheet {
         match self.row_kind {
             RowKind::Order => "attachment; filename=\"orders.csv\"",
             RowKind::Ticket => "attachment; filename=\"tickets.csv\"",
+            RowKind::Line => "attachment; filename=\"lines.csv\"",
         }
     }
 
@@ -147,6 +152,25 @@ impl OrderSpreadsheet {
                 booking_reference,
                 columns.ticket_number,
             ],
+            RowKind::Line => &[
+                columns.order,
+                columns.ordered_at,
+                columns.state,
+                columns.name,
+                columns.email,
+                columns.phone,
+                columns.kind,
+                columns.item,
+                columns.event,
+                columns.date,
+                self.locale.labels().quantity,
+                columns.quantity_refunded,
+                columns.currency,
+                columns.price,
+                columns.total,
+                columns.refunded,
+                booking_reference,
+            ],
         };
         for heading in headings {
             line.text(heading);
@@ -161,7 +185,46 @@ impl OrderSpreadsheet {
             RowKind::Ticket => {
                 order.tickets.iter().map(|ticket| self.ticket(state, order, ticket, showtimes)).collect()
             }
+            RowKind::Line => {
+                let (lines, view) = (order.lines(), showtimes.first());
+                (0..).zip(&*lines).map(|(nth, line)| self.order_line(state, order, (nth, line), view)).collect()
+            }
         }
+    }
+
+    fn order_line(
+        &self,
+        state: &State,
+        order: &Order,
+        (nth, sold): (u16, &OrderLine),
+        view: Option<&ShowtimeView>,
+    ) -> String {
+        let (labels, showtime) = (self.locale.labels(), sold.showtime().and_then(|id| state.showtime(id)));
+        let refunded = order.refunds.iter().flat_map(|refund| order.refunded_lines(refund));
+        let (quantity, amount) =
+            refunded.filter(|one| one.line == nth).fold((0, 0), |sum, one| (sum.0 + one.quantity, sum.1 + one.amount));
+        let mut line = self.locale.line();
+        line.text(&order.id.to_string());
+        line.raw(&local_time(order.placed_at_ms, view));
+        line.text(state_label(state, order, self.locale));
+        push_buyer(&mut line, order);
+        line.text(match sold.kind() {
+            ItemKind::Ticket | ItemKind::Fee | ItemKind::Extra => labels.extras,
+            ItemKind::Donation => labels.donations,
+            ItemKind::GiftVoucher => labels.gift_voucher,
+        });
+        line.text(&sold.name);
+        line.text(showtime.and_then(|one| state.event(one.event)).map_or("", |event| &event.details.title));
+        let starts_at = showtime.map(|one| time::format_wall_time(one.details.starts_at_ms, &one.details.zone));
+        line.raw(&starts_at.unwrap_or_default());
+        line.number(sold.quantity as usize);
+        line.number(quantity as usize);
+        line.text(&order.total.currency.to_string());
+        for amount in [sold.price, sold.total(), amount] {
+            line.money(Money { amount, ..order.total });
+        }
+        line.text(&order.booking_reference().to_string());
+        line.end()
     }
 
     fn order(&self, state: &State, order: &Order, showtimes: &[ShowtimeView]) -> String {

@@ -83,6 +83,19 @@ async fn a_basket_is_priced_sold_confirmed_and_reported() {
         json!([5_840, 500]),
         "{customer}"
     );
+
+    let refund = json!({"lines": [{"line": 0, "quantity": 1}]});
+    call(node, "POST", &format!("orders/{}/refunds", id(&order)), &refund).await.expect(201);
+    let table = String::from_utf8(node.staff("GET", "/api/v1/orders.csv?each=line", &Value::Null).await.body).unwrap();
+    let columns = |row: &str| [6, 7, 8, 10, 11, 13, 14, 15].map(|nth| row.split(',').nth(nth).unwrap()).join("|");
+    assert_eq!(
+        table.lines().map(columns).collect::<Vec<_>>(),
+        [
+            "Kind|Item|Event|Qty|Quantity refunded|Price|Total|Refunded",
+            "Extras|Wine|Play|2|1|5.95|11.90|5.95",
+            "Donations|Roof||1|0|5.00|5.00|0.00"
+        ]
+    );
 }
 
 #[tokio::test]

@@ -34,6 +34,20 @@ pub(super) struct DemoOrganization {
     pub(super) venue: Vec<DemoVenue>,
     pub(super) event: Vec<DemoEvent>,
     pub(super) package: Option<DemoPackage>,
+    #[serde(default)]
+    pub(super) extra: Vec<DemoExtra>,
+    /// In the API's format.
+    #[serde(default)]
+    pub(super) fund: Vec<Value>,
+}
+
+#[derive(Debug, Deserialize)]
+pub(super) struct DemoExtra {
+    /// The titles of the events that it is offered with.
+    pub(super) events: Vec<String>,
+    /// The remaining fields, in the API's format.
+    #[serde(flatten)]
+    pub(super) details: serde_json::Map<String, Value>,
 }
 
 #[derive(Debug, Deserialize)]

@@ -1,8 +1,9 @@
 //! The demo's sales of the past weeks: tickets at the desk, a promo code, reservations, invoices, bank transfers,
-//! subscriptions and a gift voucher. Each sale is planned for a day, and made when the demo's clock shows that day.
+//! subscriptions, extras, donations and a gift voucher. Each sale is planned for a day, and made when the demo's clock
+//! shows that day.
 
 use anyhow::Context as _;
-use client::{RestClient, text};
+use client::{RestClient, items, text};
 use serde_json::{Value, json};
 
 use super::HISTORY_DAYS;
@@ -24,6 +25,7 @@ enum SaleKind {
     Transfer { is_paid: bool },
     GiftVoucher,
     Subscription { tier: &'static str },
+    Basket { extras: usize, donation: Option<i64> },
 }
 
 /// The days ago, kind and number of tickets of the sales that every organization has.
@@ -46,6 +48,16 @@ const TRANSFER_EXAMPLES: [(u64, SaleKind, u64); 3] = [
 const SUBSCRIBERS: [(u64, &str, u64); 6] =
     [(26, "premium", 2), (24, "stalls", 2), (22, "circle", 1), (17, "stalls", 3), (11, "circle", 2), (4, "upper", 2)];
 
+/// The days ago, tickets, kinds of extra and donation of the orders that have more than tickets.
+const BASKETS: [(u64, u64, usize, Option<i64>); 6] = [
+    (18, 2, 3, Some(1_200)),
+    (14, 2, 1, None),
+    (10, 4, 3, None),
+    (7, 1, 2, Some(300)),
+    (3, 2, 3, Some(600)),
+    (1, 3, 1, None),
+];
+
 struct Sale {
     days_ago: u64,
     /// The id of a showtime, or of a package for a subscription.
@@ -58,11 +70,14 @@ struct Sale {
 pub(super) struct SalesPlan {
     organization: String,
     sales: Vec<Sale>,
+    /// As the API returned them.
+    pub(super) extras: Vec<Value>,
+    pub(super) funds: Vec<String>,
 }
 
 impl SalesPlan {
     pub(super) const fn new(organization: String) -> Self {
-        Self { organization, sales: Vec::new() }
+        Self { organization, sales: Vec::new(), extras: Vec::new(), funds: Vec::new() }
     }
 
     /// Plans the sale of this many tickets at the desk.
@@ -97,11 +112,18 @@ impl SalesPlan {
         }
     }
 
+    pub(super) fn add_baskets(&mut self, showtime: &str) {
+        for (days_ago, tickets, extras, donation) in BASKETS {
+            let kind = SaleKind::Basket { extras, donation };
+            self.sales.push(Sale { days_ago, subject: showtime.to_owned(), kind, tickets });
+        }
+    }
+
     /// Makes the sales that are planned for this day.
     pub(super) async fn sell(&self, rest: &mut RestClient, days_ago: u64) -> anyhow::Result<()> {
         for (number, sale) in self.sales.iter().enumerate().filter(|(_, sale)| sale.days_ago == days_ago) {
             let mut seller = SaleRequests { rest: &mut *rest, sale, number };
-            seller.send(&self.organization).await.with_context(|| format!("sale {number}, {:?}", sale.kind))?;
+            seller.send(self).await.with_context(|| format!("sale {number}, {:?}", sale.kind))?;
         }
         Ok(())
     }
@@ -123,7 +145,7 @@ struct SaleRequests<'a> {
 }
 
 impl SaleRequests<'_> {
-    async fn send(&mut self, organization: &str) -> anyhow::Result<()> {
+    async fn send(&mut self, plan: &SalesPlan) -> anyhow::Result<()> {
         let name = self.buyer_name();
         let at_desk = json!({"name": name});
         let online = json!({"name": name, "email": format!("{}@example.com", name.to_lowercase().replace(' ', "."))});
@@ -143,6 +165,16 @@ impl SaleRequests<'_> {
             }
             SaleKind::Subscription { .. } => {
                 self.order(online, tender("card")).await?;
+            }
+            SaleKind::Basket { extras, donation } => {
+                let extras: Vec<_> = plan.extras.iter().take(extras).map(|extra| self.choose(extra)).collect();
+                let donation = plan.funds.first().zip(donation);
+                let donations = Vec::from_iter(donation.map(|(fund, amount)| json!({"fund": fund, "amount": amount})));
+                let order = json!({
+                    "holds": [self.hold().await?], "buyer": online, "payment": tender("card"),
+                    "extras": extras, "donations": donations,
+                });
+                self.post("orders", order).await?;
             }
             SaleKind::Reservation => {
                 let hold = self.hold().await?;
@@ -164,7 +196,7 @@ impl SaleRequests<'_> {
             }
             SaleKind::GiftVoucher => {
                 let body = json!({
-                    "organization": organization, "amount": GIFT_CENTS, "message": "Happy birthday!",
+                    "organization": plan.organization, "amount": GIFT_CENTS, "message": "Happy birthday!",
                     "buyer": online, "payment": transfer,
                 });
                 let ordered = self.post("gift-orders", body).await?;
@@ -172,6 +204,13 @@ impl SaleRequests<'_> {
             }
         }
         Ok(())
+    }
+
+    /// A party takes one of what is scarce, and otherwise one for each ticket.
+    fn choose(&self, extra: &Value) -> Value {
+        let variant = items(extra, "variants").iter().cycle().nth(self.number).map(|variant| text(variant, "name"));
+        let quantity = if extra.get("stock").is_some_and(Value::is_u64) { 1 } else { self.sale.tickets };
+        json!({"id": text(extra, "id"), "variant": variant, "quantity": quantity})
     }
 
     fn buyer_name(&self) -> String {

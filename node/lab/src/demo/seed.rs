@@ -107,9 +107,10 @@ impl Seeder {
         }
         self.save_settings(&id, organization).await?;
         let (mut plan, mut season) = (SalesPlan::new(id), Vec::new());
+        let mut events = BTreeMap::new();
         for (n, event) in organization.event.iter().enumerate() {
             let hall = halls.get(event.hall.as_str()).with_context(|| format!("no hall {}", event.hall))?;
-            let showtimes =
+            let (event_id, showtimes) =
                 self.create_event(organization, event, hall, n).await.with_context(|| event.title.clone())?;
             for (showtime, percent) in showtimes.iter().zip(&event.sold) {
                 let places = self.count_places(showtime).await?;
@@ -124,7 +125,9 @@ impl Seeder {
             if organization.package.as_ref().is_some_and(|package| package.events.contains(&event.title)) {
                 season.extend(showtimes.last().cloned());
             }
+            events.insert(event.title.as_str(), (event_id, showtimes));
         }
+        self.create_extras_and_funds(organization, &events, &mut plan).await?;
         if let Some(package) = &organization.package {
             let this = self.create_package(package.details.clone(), season).await?;
             let (mut details, showtimes) = (package.next_season.details.clone(), std::mem::take(&mut self.next_season));
@@ -133,6 +136,34 @@ impl Seeder {
             self.seasons = Some(Seasons { this, next: self.create_package(details, showtimes).await? });
         }
         Ok(plan)
+    }
+
+    /// `events` has the id and the showtimes of each title.
+    async fn create_extras_and_funds(
+        &mut self,
+        organization: &DemoOrganization,
+        events: &BTreeMap<&str, (String, Vec<String>)>,
+        plan: &mut SalesPlan,
+    ) -> anyhow::Result<()> {
+        let mut showtime = None;
+        for extra in &organization.extra {
+            let offered = extra.events.iter().map(|title| events.get(title.as_str()).context("no such event"));
+            let offered = offered.collect::<anyhow::Result<Vec<_>>>()?;
+            showtime = showtime.or_else(|| offered.first()?.1.first());
+            let mut body = extra.details.clone();
+            body.insert("events".to_owned(), offered.iter().map(|(id, _)| id.as_str()).collect());
+            let body = Value::from(body);
+            let key = idempotency_key("extra", &text(&body, "name"));
+            plan.extras.push(self.rest.post_with_key("/api/v1/extras", &body, &key).await?);
+        }
+        for fund in &organization.fund {
+            let key = idempotency_key("fund", &text(fund, "name"));
+            plan.funds.push(text(&self.rest.post_with_key("/api/v1/funds", fund, &key).await?, "id"));
+        }
+        if let Some(showtime) = showtime {
+            plan.add_baskets(showtime);
+        }
+        Ok(())
     }
 
     async fn create_package(&mut self, mut body: Map<String, Value>, showtimes: Vec<String>) -> anyhow::Result<String> {
@@ -212,14 +243,14 @@ impl Seeder {
         Ok(text(&created, "organization"))
     }
 
-    /// Creates and publishes an event. Returns the ids of its showtimes.
+    /// Creates and publishes an event. Returns its id and those of its showtimes.
     async fn create_event(
         &mut self,
         organization: &DemoOrganization,
         event: &DemoEvent,
         hall: &Hall<'_>,
         n: usize,
-    ) -> anyhow::Result<Vec<String>> {
+    ) -> anyhow::Result<(String, Vec<String>)> {
         let picture = self.upload_poster(event).await?;
         let alt = format!("Poster: {}", event.title);
         let body = json!({
@@ -255,7 +286,7 @@ impl Seeder {
             self.next_season.extend(later);
         }
         self.rest.patch(&format!("/api/v1/events/{id}"), &json!({"state": "published"})).await?;
-        Ok(showtimes)
+        Ok((id, showtimes))
     }
 
     async fn create_showtimes(
