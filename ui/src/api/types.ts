@@ -7577,6 +7577,8 @@ export interface components {
             sells_gifts?: boolean | null;
             /** @description Whether a package is on sale or soon will be. Read only. */
             sells_packages?: boolean | null;
+            /** @description Whether a fund is open. Read only. */
+            takes_donations?: boolean | null;
             texts?: components["schemas"]["Texts"];
             /** @description For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of ticket types, the names of price tiers and fees, and the labels of links. */
             translations?: {
@@ -19728,7 +19730,7 @@ export interface operations {
                 sort?: components["parameters"]["sort"];
                 /** @description For people: `en`, `de`, `fr` or `tr`, optionally with a country */
                 language?: string;
-                /** @description For people: one line for each `order` (the default) or `ticket` */
+                /** @description For people: one line for each `order` (the default), `ticket`, or order `line` */
                 each?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];

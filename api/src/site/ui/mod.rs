@@ -20,7 +20,8 @@ use crate::http::problem::{Kind, Problem};
 use crate::selling::queues::plain;
 
 /// Pages whose path is a single fixed segment.
-const STATIC_PAGES: [&str; 13] = [
+const STATIC_PAGES: [&str; 14] = [
+    "donate",
     "subscriptions",
     "account",
     "basket",

@@ -246,13 +246,24 @@ pub(crate) fn for_hold(
 ) -> Result<Vec<OrderLine>, Rejection> {
     let lines = match c.extras.as_deref() {
         Some(wanted) => Sale { showtime, currency: places.currency, is_staff, held }.price(state, wanted.iter())?,
-        None => held.to_vec(),
+        None => kept_with(state, held, places.count()),
     };
     if !lines.is_empty() && (c.replaces.is_some() || state.reservation(c.id).is_some()) {
         return Err(Violation::HoldWithExtras.into());
     }
     check_one_per_ticket(state, &lines, &[], |_| places.count())?;
     Ok(lines)
+}
+
+/// Giving a place back gives back what was limited to one for each ticket, the latest variant first.
+fn kept_with(state: &State, held: &[OrderLine], places: u32) -> Vec<OrderLine> {
+    let mut kept: Vec<OrderLine> = Vec::with_capacity(held.len());
+    for line in held {
+        let limited = line.extra().filter(|sold| state.extra(sold.id).is_some_and(|one| one.details.is_one_per_ticket));
+        let room = limited.map_or(u32::MAX, |sold| places - stock::quantity(&kept, sold.showtime, sold.id));
+        kept.extend((room > 0).then(|| OrderLine { quantity: line.quantity.min(room), ..line.clone() }));
+    }
+    kept
 }
 
 /// `owned` has the extras that go with the same tickets already, each with its quantity.

@@ -175,8 +175,10 @@ fn a_hold_keeps_its_extras_at_their_price() {
         office.apply(ChangeHold { organization: None, wanted }.into_command()).map(drop)
     };
     change(&[2, 3], None).unwrap();
-    assert_eq!(change(&[2], None), Err(Violation::OneExtraPerTicket { extra: "Parking".into() }.into()));
-    change(&[2], Some(&[extra(WINE, 1), extra(PARKING, 1)])).unwrap();
+    let too_many = Violation::OneExtraPerTicket { extra: "Parking".into() }.into();
+    assert_eq!(change(&[2], Some(&[extra(PARKING, 2)])), Err(too_many));
+    change(&[2, 3], Some(&[extra(WINE, 1), extra(PARKING, 2)])).unwrap();
+    change(&[2], None).unwrap();
     let order = office.place_order(vec![hold], Pay::Cash).unwrap();
     assert_eq!((order.total.amount, office.parked()), (TICKET_PRICE + WINE_PRICE + PARKING_PRICE, [1, 0]));
 }
