@@ -9,6 +9,7 @@ const FILES = {
   'my-tickets.mjs': 'afterBuying',
   'own-shop.mjs': 'ownShop',
   'basket.mjs': 'basket',
+  'more-than-seats.mjs': 'moreThanSeats',
   'event-page.mjs': 'eventPage',
   'seats.mjs': 'seats',
   'wheelchair.mjs': 'wheelchair',

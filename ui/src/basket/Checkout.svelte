@@ -2,37 +2,53 @@
      never lead to a second order. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { client, drawn, given, type Schemas } from '../api/client';
+  import { client, drawn, given } from '../api/client';
   import { type Problem, problemOf, told } from '../api/problem';
   import { money } from '../i18n/format';
   import { language, say, sayIf } from '../i18n/words.svelte';
+  import type { Shortfall } from '../lines/buying/shortfall';
   import { brand } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { changed } from '../parts/questions';
   import SaleTerms from '../parts/SaleTerms.svelte';
-  import { go, leaveTo } from '../router.svelte';
-  import { PaymentMethod } from '../show/payment-method.svelte';
+  import type { PaymentMethod } from '../show/payment-method.svelte';
   import BuyerForm from './BuyerForm.svelte';
   import { type BasketContents, type Line, tokensOf } from './contents.svelte';
   import { Details } from './details.svelte';
   import Lapsed from './Lapsed.svelte';
+  import { leaveFor } from './leave';
+  import type { MoreThanSeats } from './more.svelte';
   import PromoCode from './PromoCode.svelte';
   import { questionsOf } from './questions';
-  import { forgetCodes, Quote, summaryRows } from './quote.svelte';
+  import { forgetCodes, isFinal, Quote, summaryRows } from './quote.svelte';
   import { markOrdered } from './store.svelte';
   import Summary from './Summary.svelte';
+  import { isEmpty, NO_LINES } from './wanted.svelte';
   import { tell } from './words';
 
-  /** `lines` are active and never empty. `onordered` is called just before the page is left. */
-  type Props = { contents: BasketContents; lines: Line[]; lapsed: Line[]; organization: string; onordered: () => void };
-  let { contents, lines, lapsed, organization, onordered }: Props = $props();
+  type Props = {
+    contents: BasketContents;
+    /** Active, and never empty. */
+    lines: Line[];
+    lapsed: Line[];
+    more: MoreThanSeats;
+    provider: PaymentMethod;
+    organization: string;
+    /** Says whether something outside this form has to be corrected before paying. */
+    needsCorrection: () => boolean;
+    /** Called just before the page is left. */
+    onordered: () => void;
+  };
+  let { contents, lines, lapsed, more, provider, organization, needsCorrection, onordered }: Props = $props();
   type Paying = typeof import('../paying/checkout');
 
   let details = $state(new Details());
-  const quote = new Quote(() => lines);
-  const provider = new PaymentMethod();
+  const wanted = $derived(more.linesFor(lines));
+  const quote = new Quote(() => ({ lines, wanted, headers: tokensOf(lines) }), true);
+  /** What a refusal was about, if it was for something that no hold keeps. */
+  let shortfall: Shortfall | undefined = $state.raw();
   /** Bank transfers and gift vouchers, loaded where the organization offers them. */
   let paying: Paying | undefined = $state.raw();
   let redeem: ReturnType<Paying['Redeem']> | undefined = $state();
@@ -45,9 +61,9 @@
   let idempotencyKey = drawn();
 
   const { options, basis } = $derived(quote);
-  /** A single hold without codes has its own final price, so paying by card need not wait for a quote. */
+  /** A single hold without codes or further lines has its own final price, so paying by card need not wait for a quote. */
   const ownReceipt = $derived(
-    lines.length === 1 && !quote.promo && !quote.gifts.length ? lines[0]?.hold.receipt : undefined,
+    lines.length === 1 && !quote.promo && !quote.gifts.length && isEmpty(wanted) ? lines[0]?.hold.receipt : undefined,
   );
   const receipt = $derived(ownReceipt ?? options?.receipt);
   const due = $derived(ownReceipt?.total ?? options?.due);
@@ -82,6 +98,7 @@
 
   async function refresh(): Promise<void> {
     await quote.refresh();
+    shortfall = quote.problem && isFinal(quote.problem) ? await more.explain(quote.problem, lines) : undefined;
     if (quote.problem?.code === 'hold-expired' || quote.problem?.code === 'conflict') await contents.load();
     if (!quote.options?.takes_gifts && !quote.options?.transfer) return;
     try {
@@ -110,7 +127,7 @@
   });
 
   async function order(): Promise<void> {
-    if (isOrdering || !isSettled || awaitsTransfer || !method || !due) return;
+    if (isOrdering || !isSettled || awaitsTransfer || !method || !due || needsCorrection()) return;
     [isOrdering, refusal] = [true, undefined];
     if ((await promoCode?.finish()) || (await redeem?.finish())) {
       isOrdering = false;
@@ -124,6 +141,7 @@
           headers: { ...tokensOf(lines), 'Idempotency-Key': idempotencyKey },
           body: {
             holds,
+            ...wanted,
             buyer: {
               name: name.trim(),
               email: email.trim(),
@@ -146,34 +164,26 @@
       markOrdered(holds, placed);
       details.finish();
       forgetCodes();
-      leaveFor(placed, `#${token}`, shown);
+      more.wanted.change(NO_LINES);
+      leaveFor(placed, token ?? '', shown);
     } catch (error) {
       await explain(problemOf(error));
       isOrdering = false;
     }
   }
 
-  function leaveFor({ id, state, payments: [payment] }: Schemas['Order'], hash: string, shown: Schemas['Money']): void {
-    // A code changed at the last moment. Nobody is sent to pay an amount that they have not seen.
-    if (state === 'pending' && payment?.amount.amount !== shown.amount) return go(`/o/${id}?repriced${hash}`, true);
-    if (!payment?.page) return go(`/o/${id}${hash}`, true);
-    // Back from the payment page leads to the order, not to this form.
-    history.replaceState(null, '', `/o/${id}${hash}`);
-    leaveTo(payment.page);
-  }
-
   /** Shows a refusal where the buyer can do something about it. */
   async function explain(problem: Problem): Promise<void> {
-    const isFinal = problem.status >= 400 && problem.status < 500;
+    const isRefused = problem.status >= 400 && problem.status < 500;
     // A refusal is its key's answer for good, so the next attempt needs a new one.
-    if (isFinal) idempotencyKey = drawn();
+    if (isRefused) idempotencyKey = drawn();
     const member = /^\/buyer\/(name|email|phone)$/.exec(problem.pointer ?? '')?.[1];
     const phoneKey = problem.reason === 'country-not-served' ? 'messages.sms.country.checkout' : 'messages.sms.wrong';
     if (member) return form?.showErrors({ [member]: (member === 'phone' && sayIf(phoneKey)) || told(problem) });
     if (problem.code === 'answer-wrong' && (await askAgain(problem))) return;
     const isRestTooSmall = problem.code === 'amount-too-small' && quote.gifts.length;
     refusal = isRestTooSmall ? { ...problem, code: 'rest-too-small' } : (paying?.explained(problem) ?? problem);
-    if (!isFinal) return;
+    if (!isRefused) return;
     // A hold may have ended or been ordered, and a code may have been used up.
     const before = lapsed.length;
     await contents.load();
@@ -223,7 +233,7 @@
     </label>
   {/if}
   <div class="panel">
-    {#if paying && options?.takes_gifts}<paying.Credit {quote} {options} {organization} />{/if}
+    {#if paying && options?.takes_gifts && !wanted.gift}<paying.Credit {quote} {options} {organization} />{/if}
     {#if (singles.length && receipt?.total.amount !== 0) || quote.promo || lines.some(({ hold }) => hold.voucher)}
       <PromoCode
         bind:this={promoCode}
@@ -236,12 +246,15 @@
     {#if receipt}
       <Summary
         rows={ownReceipt ? summaryRows(lines) : quote.rows}
+        lines={(ownReceipt ? lines[0]?.hold.extras : options?.lines) ?? []}
         {receipt}
         promo={quote.promo}
         discount={ownReceipt ? undefined : options?.discount}
       />
     {/if}
-    {#if paying && options?.takes_gifts && options.total.amount}<paying.Redeem
+    {#if wanted.gift}
+      {#if options?.takes_gifts}<p class="small dim">{more.parts?.tell('basket.gift.no_gifts')}</p>{/if}
+    {:else if paying && options?.takes_gifts && options.total.amount}<paying.Redeem
         bind:this={redeem}
         {quote}
         {options}
@@ -257,14 +270,21 @@
       />
     {/if}
     {#if lapsed.length}<div class="lapsed"><Lapsed lines={lapsed} /></div>{/if}
-    {#if refusal}<ProblemBox problem={refusal} />{/if}
-    {#if quote.problem && !(ownReceipt && method)}<ProblemBox problem={quote.problem} retry={refresh} />{/if}
+    {#if shortfall && more.parts}
+      <more.parts.Unavailable
+        {shortfall}
+        onaccept={(rest) => ((refusal = shortfall = quote.problem = undefined), more.wanted.change(rest))}
+      />
+    {:else}
+      {#if refusal}<ProblemBox problem={refusal} />{/if}
+      {#if quote.problem && !(ownReceipt && method)}<ProblemBox problem={quote.problem} retry={refresh} />{/if}
+    {/if}
     {#if provider.test && byCard}<div class="note warn" data-test-mode>
         <p><strong>{say('pay.test')}</strong></p>
       </div>{/if}
     {#if method && receipt && due}
       {#each lines as { hold, season } (hold.id)}{#if season}<season.Terms {hold} offer={season.offer} />{/if}{/each}
-      <SaleTerms {organization} sold={singles.map(({ show }) => show)} currency={due.currency}>
+      <SaleTerms {organization} sold={singles.map(({ show }) => show)} currency={due.currency} hasGift={!!wanted.gift}>
         <button
           class="button main wide pay"
           form="order"

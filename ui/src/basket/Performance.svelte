@@ -1,7 +1,7 @@
 <!-- One performance or subscription in the basket: its tickets with their types, or what can be done once its seats are released. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { date, money, time } from '../i18n/format';
+  import { date, list, money, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Ask from '../pages/waitlist/Ask.svelte';
   import { inLanguage } from '../parts/brand.svelte';
@@ -15,7 +15,7 @@
   import { leftText, readQuotas } from '../seats/quotas';
   import { byNumber, inWords, rowsOf, seatNotes } from '../show/rows';
   import type { BasketContents, Line } from './contents.svelte';
-  import { type HeldTicket, priceOf } from './tickets';
+  import { type HeldTicket, priceOf, ticketsTotal } from './tickets';
   import { tell } from './words';
 
   let { line, contents }: { line: Line; contents: BasketContents } = $props();
@@ -32,7 +32,7 @@
   const [light, dark, ink] = $derived(paperColours(image));
   const rows = $derived(rowsOf(hold.places.map((place) => place.label)));
   const orderFees = $derived(
-    season ? 0 : tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, hold.total.amount),
+    season ? 0 : tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, ticketsTotal(hold).amount),
   );
   const kind = $derived(hold.places.length ? '' : '.tickets');
   let asking: { ticket: HeldTicket | undefined } | undefined = $state.raw();
@@ -191,6 +191,9 @@
               contents.restoreTicket(line),
             )}
           {/if}
+          {#if line.lostExtras.length}
+            <p class="note warn small" role="alert">{tell('extras.lost', { names: list(line.lostExtras) })}</p>
+          {/if}
           {#if hold.together === false && hold.places.length > 1}<p class="small">{tell('seats.apart')}</p>{/if}
           {#if hold.voucher}<p class="small">{tell('promo.included', { code: hold.voucher })}</p>{/if}
           {#if orderFees > 0}<p class="small dim">
@@ -209,7 +212,7 @@
             >
               {tell('remove.all')}
             </button>
-            <strong class="num sum"><Exact text={money(hold.total)} /></strong>
+            <strong class="num sum"><Exact text={money(ticketsTotal(hold))} /></strong>
           </div>
         {:else}
           <div role="alert">

@@ -1,29 +1,41 @@
-<!-- What each performance costs, what is taken off, and the total with what it includes. -->
+<!-- What each performance, extra and donation costs, what is taken off, and the total with what it includes. -->
 <script lang="ts">
   import type { Schemas } from '../api/client';
-  import { feeName, list, money } from '../i18n/format';
+  import { dayShort, feeName, list, money, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import { lineName } from '../lines/lines';
   import { inLanguage } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import { includedReductions, reductionName } from '../parts/reductions';
   import { adjustments, repeatedCodes } from './adjustments';
   import type { SummaryRow } from './quote.svelte';
+  import { ticketsTotal } from './tickets';
   import { tell } from './words';
 
   type Props = {
     rows: SummaryRow[];
+    lines: Schemas['OrderLine'][];
     receipt: Schemas['Receipt'];
     promo: string;
     discount: Schemas['Money'] | null | undefined;
   };
-  let { rows, receipt, promo, discount }: Props = $props();
-  const { fees, codes } = $derived(adjustments(rows, { receipt, discount: discount ?? null }));
+  let { rows, lines, receipt, promo, discount }: Props = $props();
+  const { fees, codes } = $derived(adjustments(rows, { receipt, lines, discount: discount ?? null }));
   // The code that was entered at the checkout has its own row above the total.
   const reductions = $derived(
     receipt.reductions?.filter(
       ({ code }) => !discount?.amount || rows.some(({ hold }) => hold.voucher === code) || !code,
     ),
   );
+
+  /** The date that an extra is for, unless there is only one. */
+  function dateOf({ showtime }: Schemas['OrderLine']): string {
+    const date = rows.flatMap(({ hold }) => hold.package?.dates ?? []).find((one) => one.showtime === showtime);
+    if (date) return `${dayShort(date.starts_at, date.zone)}, ${time(date.starts_at, date.zone)}`;
+    return (rows.length > 1 && rows.find(({ hold }) => hold.showtime === showtime)?.when) || '';
+  }
+  /** The server calls the tax on an extra "VAT" if no ticket has its rate. */
+  const taxName = (name: string) => (lines.length && name === 'VAT' ? say('vat') : name);
 </script>
 
 {#snippet row(name: string, amount: Schemas['Money'], style = '', more = '')}
@@ -37,7 +49,7 @@
 <table class="receipt">
   <caption class="vh">{say('receipt')}</caption>
   <tbody>
-    {#each rows as { text, when, hold } (hold.id)}{@render row(text, hold.total, '', when)}{/each}
+    {#each rows as { text, when, hold } (hold.id)}{@render row(text, ticketsTotal(hold), '', when)}{/each}
     {#if codes}
       {@const text = tell('promo.once', { code: list(repeatedCodes(rows)) })}
       {@render row(text, { ...receipt.total, amount: codes })}
@@ -47,6 +59,7 @@
         amount: -discount.amount,
       })}{/if}
     {#if fees}{@render row(tell('fees.waived'), { ...receipt.total, amount: fees })}{/if}
+    {#each lines as line (line.line)}{@render row(lineName(line), line.total, '', dateOf(line))}{/each}
     <tr class="all">
       <th scope="row">{tell('total.all')}</th><td data-total><Exact text={money(receipt.total)} /></td>
     </tr>
@@ -58,7 +71,11 @@
         amount,
         'dim',
       )}{/each}
-    {#each receipt.taxes as { name, amount }, n (n)}{@render row(say('including', { name }), amount, 'dim')}{/each}
+    {#each receipt.taxes as { name, amount }, n (n)}{@render row(
+        say('including', { name: taxName(name) }),
+        amount,
+        'dim',
+      )}{/each}
   </tbody>
 </table>
 

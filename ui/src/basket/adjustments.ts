@@ -2,9 +2,10 @@
 //! and gets an amount off the order once.
 import type { Schemas } from '../api/client';
 import { listed } from '../seats/tiers';
+import { sumOfLines, ticketsTotal } from './tickets';
 
 export type Priced = { hold: Schemas['Hold']; showtime: Schemas['Showtime'] };
-export type Quoted = Pick<Schemas['PaymentOptions'], 'receipt' | 'discount'>;
+export type Quoted = Pick<Schemas['PaymentOptions'], 'receipt' | 'discount' | 'lines'>;
 
 const sum = (amounts: number[]) => amounts.reduce((all, amount) => all + amount, 0);
 
@@ -27,9 +28,11 @@ export function repeatedCodes(holds: Priced[]): string[] {
 }
 
 /** What to add to the holds' totals, less the order's own promo code, to arrive at the quoted total. */
-export function adjustments(holds: Priced[], { receipt, discount }: Quoted): { fees: number; codes: number } {
+export function adjustments(holds: Priced[], quoted: Quoted): { fees: number; codes: number } {
+  const { receipt, discount, lines } = quoted;
   const saving = discount?.amount ?? 0;
-  const difference = receipt.total.amount + saving - sum(holds.map(({ hold }) => hold.total.amount));
+  const listedSum = sum(holds.map(({ hold }) => ticketsTotal(hold).amount)) + sumOfLines(lines);
+  const difference = receipt.total.amount + saving - listedSum;
   const lost = sum(holds.map(({ hold }) => hold.receipt.discount.amount)) + saving - receipt.discount.amount;
   if (lost <= 0 || !repeatedCodes(holds).length) return { fees: difference, codes: 0 };
   // A smaller discount also raises added taxes and percentage fees, so the codes account for all but the waived fees.

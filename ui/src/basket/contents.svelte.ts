@@ -21,8 +21,11 @@ import {
   requestHold,
   saveItem,
 } from './store.svelte';
-import { type HeldTicket, requestFor, ticketsOf } from './tickets';
+import { extrasOf, type HeldTicket, requestFor, ticketsOf } from './tickets';
 import { isWorthRenewing, type TimedHold } from './timed';
+import { sellerOf } from './wanted.svelte';
+
+type Extras = Schemas['WantedExtra'][];
 
 /** The hold for which the others last got fresh time. */
 const RENEWED_FOR = 'usher.renewed';
@@ -38,6 +41,8 @@ export class Line {
   removedTicket: HeldTicket | undefined = $state.raw();
   /** Whether the buyer removed the whole performance, which Undo can bring back. */
   isRemoved = $state(false);
+  /** The names of the extras that could not be held again with the seats. */
+  lostExtras: string[] = $state.raw([]);
   /** The last attempt to hold the seats again that got no answer. Repeating it must not compete with itself. */
   unanswered = { body: '', key: '' };
 
@@ -76,9 +81,12 @@ export class Line {
     const { startsAt, zone } = this.item;
     return `${dayShort(startsAt, zone)}, ${time(startsAt, zone)}`;
   }
-  /** An order has one organization and one currency, so only lines with the same seller are paid together. */
   get seller(): string {
-    return `${this.show.event.organization} ${this.hold.total.currency}`;
+    return sellerOf(this.show.event.organization, this.hold.total.currency);
+  }
+  /** The performance, or each date of the subscription. */
+  get showtimes(): string[] {
+    return this.hold.package?.dates.map(({ showtime }) => showtime) ?? [this.hold.showtime];
   }
 }
 
@@ -214,6 +222,33 @@ export class BasketContents {
     });
   }
 
+  /** Returns a refusal instead of showing it on the line, because the extras are elsewhere on the page. */
+  async changeExtras(line: Line, change: (held: Extras) => Extras): Promise<Problem | undefined> {
+    let refusal: Problem | undefined;
+    await this.change(line, async () => {
+      refusal = await this.holdExtras(line, change(extrasOf(line.hold.extras)));
+      if (refusal) await this.read();
+    });
+    return refusal;
+  }
+
+  private async holdExtras(line: Line, extras: Extras): Promise<Problem | undefined> {
+    try {
+      line.hold = await changeHold(line.item, { ...requestFor(line.tickets), extras });
+      return undefined;
+    } catch (error) {
+      return problemOf(error);
+    }
+  }
+
+  /** Asks for one at a time, so that an extra that has sold out costs neither the seats nor the other extras. */
+  private async holdExtrasAgain(line: Line, before: Schemas['OrderLine'][]): Promise<void> {
+    line.lostExtras = [];
+    for (const extra of before)
+      if (await this.holdExtras(line, extrasOf([...(line.hold.extras ?? []), extra])))
+        line.lostExtras = [...line.lostExtras, extra.name];
+  }
+
   remove(line: Line): Promise<boolean> {
     return this.change(line, () => this.release(line));
   }
@@ -235,7 +270,7 @@ export class BasketContents {
   holdAgain(line: Line, similar = false): Promise<boolean> {
     return this.change(line, async () => {
       if (line.isActive) return;
-      const [{ showtime, renewal }, { voucher }, { season }] = [line.item, line.hold, line];
+      const [{ showtime, renewal }, { voucher, extras = [] }, { season }] = [line.item, line.hold, line];
       const same = season?.places ?? requestFor(line.tickets);
       const best = similar ? alike(season?.seats ?? line.hold.places) : undefined;
       const body = { ...(best ? { best_available: best, areas: same.areas } : same), ...(voucher ? { voucher } : {}) };
@@ -249,6 +284,7 @@ export class BasketContents {
         saveItem(line.item, hold);
         [line.hold, line.isRemoved, line.removedTicket] = [hold, false, undefined];
         line.unanswered = { body: '', key: '' };
+        await this.holdExtrasAgain(line, extras);
       } catch (error) {
         const problem = lacking(problemOf(error), best);
         if (problem.status >= 400 && problem.status < 500) line.unanswered = { body: '', key: '' };

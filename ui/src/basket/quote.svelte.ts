@@ -1,17 +1,23 @@
-//! What the basket costs as one order, with its promo code and gift vouchers, as the cluster calculates it.
+//! What the basket, or an order without holds, costs with its promo code and gift vouchers, as the cluster calculates it.
 import { client, given, type Schemas } from '../api/client';
 import { type Problem, problemOf } from '../api/problem';
 import { store, stored, visit } from '../api/storage';
 import { keepCodes, keptCodes } from '../paying/codes';
 import type { Priced } from './adjustments';
-import { type Line, tokensOf } from './contents.svelte';
+import type { Line } from './contents.svelte';
+import type { WantedLines } from './wanted.svelte';
 
 type Codes = { promo: string; gifts: string[] };
+export type Purchase = {
+  lines: Line[];
+  wanted: Partial<WantedLines> & { adds_to?: string };
+  headers: Record<string, string>;
+};
 export type SummaryRow = Priced & { text: string; when: string };
 const PROMO = 'usher.promo';
 
 /** A refusal that asking again would not change. */
-const isFinal = ({ status }: Problem) => status >= 400 && status < 500 && status !== 429;
+export const isFinal = ({ status }: Problem) => status >= 400 && status < 500 && status !== 429;
 
 export const summaryRows = (lines: Line[]): SummaryRow[] =>
   lines.map(({ tickets, title, show, when, hold }) => ({
@@ -25,8 +31,8 @@ export class Quote {
   options: Schemas['PaymentOptions'] | undefined = $state.raw();
   /** The performances as they were when `options` was calculated, so that the summary always adds up. */
   rows: SummaryRow[] = $state.raw([]);
-  promo = $state(stored(PROMO, '', visit));
-  gifts: string[] = $state.raw(keptCodes());
+  promo = $state('');
+  gifts: string[] = $state.raw([]);
   /** The codes that are known to be the buyer's credit, which pays like a gift voucher but is not called one. */
   creditCodes: string[] = $state.raw([]);
   /** Why there is no quote for the present basket. */
@@ -36,11 +42,19 @@ export class Quote {
   private quotedFor = $state('');
   private queue: Promise<unknown> = Promise.resolve();
 
-  constructor(private readonly lines: () => Line[]) {}
+  /** Only the basket's codes outlast the page. */
+  constructor(
+    private readonly purchase: () => Purchase,
+    private readonly isBasket = false,
+  ) {
+    if (isBasket) [this.promo, this.gifts] = [stored(PROMO, '', visit), keptCodes()];
+  }
 
   /** Changes whenever the price may have. */
   get basis(): string {
-    return JSON.stringify(this.lines().map(({ hold }) => [hold.id, hold.total, hold.voucher, hold.places, hold.areas]));
+    const { lines, wanted } = this.purchase();
+    const holds = lines.map(({ hold }) => [hold.id, hold.total, hold.voucher, hold.places, hold.areas, hold.extras]);
+    return JSON.stringify([holds, wanted]);
   }
 
   get usesOnlyCredit(): boolean {
@@ -58,15 +72,18 @@ export class Quote {
   }
 
   private async ask({ promo, gifts }: Codes): Promise<Problem | undefined> {
-    const [lines, basis, rows] = [this.lines(), this.basis, summaryRows(this.lines())];
-    const body = { holds: lines.map(({ hold }) => hold.id), gift_vouchers: gifts, voucher: promo || null };
+    const { lines, wanted, headers } = this.purchase();
+    const [basis, rows, holds] = [this.basis, summaryRows(lines), lines.map(({ hold }) => hold.id)];
+    // One gift voucher cannot pay for another.
+    const body = { holds, ...wanted, gift_vouchers: wanted.gift ? [] : gifts, voucher: promo || null };
     try {
-      this.options = await given(client.POST('/api/v1/payment-options', { headers: tokensOf(lines), body }));
+      this.options = await given(client.POST('/api/v1/payment-options', { headers, body }));
     } catch (error) {
       return problemOf(error);
     }
     [this.promo, this.gifts] = [promo, this.options.gifts.map((gift) => gift.code)];
     [this.quotedFor, this.rows, this.problem] = [basis, rows, undefined];
+    if (!this.isBasket) return undefined;
     store(PROMO, promo, visit);
     keepCodes(this.gifts);
     return undefined;

@@ -56,6 +56,7 @@ export function saveItem(item: BasketItem, hold: Hold): void {
       showtime: hold.package?.id ?? hold.showtime,
       expiresAt: Date.parse(hold.expires_at),
       extensionsLeft: hold.extensions_left,
+      currency: hold.total.currency,
       hasSeats: hold.places.length > 0,
       tickets: ticketCount(hold),
       ...(hold.state === 'active' ? { people: peopleIn(hold) } : {}),

@@ -44,3 +44,18 @@ export const peopleIn = (hold: Schemas['Hold']): string[] =>
   ticketsOf(hold).map(
     ({ ticket_type, ticket_types }) => ticket_types?.find(({ id }) => id === ticket_type)?.name ?? '',
   );
+
+export const sumOfLines = (lines: Schemas['OrderLine'][] = []): number =>
+  lines.reduce((sum, { total }) => sum + total.amount, 0);
+
+/** A hold's total without its extras. */
+export const ticketsTotal = ({ total, extras }: Pick<Schemas['Hold'], 'total' | 'extras'>): Schemas['Money'] => ({
+  ...total,
+  amount: total.amount - sumOfLines(extras),
+});
+
+/** The extras among these lines, in the form that a request takes. */
+export const extrasOf = (lines: Schemas['OrderLine'][] = []): Schemas['WantedExtra'][] =>
+  lines.flatMap(({ extra, variant = null, quantity, refunded }) =>
+    extra ? { id: extra, variant, quantity: quantity - refunded } : [],
+  );

@@ -6,16 +6,19 @@
   import Checkout from '../basket/Checkout.svelte';
   import { BasketContents } from '../basket/contents.svelte';
   import Lapsed from '../basket/Lapsed.svelte';
+  import { MoreThanSeats } from '../basket/more.svelte';
   import Performance from '../basket/Performance.svelte';
   import { adoptFromLink, basketItems } from '../basket/store.svelte';
   import Timer from '../basket/Timer.svelte';
+  import { isEmpty, WANTED } from '../basket/wanted.svelte';
   import { tell } from '../basket/words';
   import { list } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
-  import { home, wear } from '../parts/brand.svelte';
+  import { brand, home, wear } from '../parts/brand.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
   import { go, here } from '../router.svelte';
+  import { PaymentMethod } from '../show/payment-method.svelte';
 
   let { id }: { id: string } = $props();
   // The page is made anew for each path.
@@ -52,7 +55,14 @@
   const otherSellers = $derived([...new Set(elsewhere.map((line) => line.seller))]);
   const titles = (of: string) =>
     list([...new Set(elsewhere.filter((line) => line.seller === of).map((line) => line.title))]);
+  const more = $derived(seller && organization ? untrack(() => new MoreThanSeats(seller, organization)) : undefined);
+  const provider = $derived(seller ? new PaymentMethod() : undefined);
+  const holdStates = $derived(lines.map(({ hold }) => `${hold.id} ${hold.state}`).join());
+  let inBasket: { finish: () => boolean } | undefined = $state();
 
+  $effect(() => {
+    if (more && holdStates) void untrack(() => more.load(lines));
+  });
   $effect(() => {
     // Reading a performance dresses the page as its organization, so this runs again after each load.
     if (contents.isLoaded && contents.lines) void untrack(() => wear(organization));
@@ -66,6 +76,11 @@
   function reload(): void {
     if (!document.hidden && !hasOrdered && !isForeign) void contents.load();
   }
+  function followOtherTab({ key }: StorageEvent): void {
+    if (key !== WANTED || !more) return;
+    more.wanted.read();
+    if (!isEmpty(more.wanted.lines)) void more.loadParts();
+  }
   onMount(() => {
     if (!isForeign)
       void contents
@@ -76,7 +91,7 @@
 </script>
 
 <svelte:document onvisibilitychange={reload} />
-<svelte:window onhashchange={() => (adopt(), reload())} />
+<svelte:window onhashchange={() => (adopt(), reload())} onstorage={followOtherTab} />
 
 {#if isForeign}
   <div class="wrap page">
@@ -113,17 +128,38 @@
               {tell(active.some(({ hold }) => hold.places.length) ? 'basket.add.more' : 'basket.add.more.tickets')}
             </span>
           </p>
+          <!-- A house that takes no payments online gives only free tickets here. -->
+          {#if more && organization && !provider?.isMissing}
+            {#if more.parts}
+              {#key more}
+                <more.parts.InBasket
+                  bind:this={inBasket}
+                  {contents}
+                  lines={active}
+                  offers={more.offers}
+                  wanted={more.wanted}
+                  {organization}
+                />
+              {/key}
+            {/if}
+            {#if brand()?.sells_gifts && !more.wanted.lines.gift}
+              <p><a class="button quiet small" href="/gift/{organization}">{tell('basket.add.gift')}</a></p>
+            {/if}
+          {/if}
         {:else if contents.isLoaded}
           {#if !lines.length}<p class="say">{tell('basket.empty')}</p>{/if}
           <p><a class="button" class:main={!lines.length} href={home()}>{say('back.programme')}</a></p>
         {/if}
       </div>
-      {#if active.length && organization}
+      {#if active.length && organization && more && provider}
         {#key seller}<Checkout
             {contents}
             lines={active}
             {lapsed}
+            {more}
+            {provider}
             {organization}
+            needsCorrection={() => !!inBasket?.finish()}
             onordered={() => (hasOrdered = true)}
           />{/key}
       {/if}

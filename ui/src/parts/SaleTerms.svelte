@@ -1,5 +1,5 @@
 <!-- What a buyer must know before ordering: the refund rule, the right of withdrawal, the terms and the seller. The order
-     button goes between them, as the child. Without showtimes, the order is for a gift voucher. -->
+     button goes between them, as the child. Without showtimes, the order is for a gift voucher unless `hasGift` denies it. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Schemas } from '../api/client';
@@ -11,8 +11,14 @@
   import { tell } from '../legal/words';
   import { brand } from './brand.svelte';
 
-  type Props = { organization: string; sold?: SoldShowtime[]; currency?: string; children?: Snippet };
-  let { organization, sold, currency, children }: Props = $props();
+  type Props = {
+    organization: string;
+    sold?: SoldShowtime[];
+    currency?: string;
+    hasGift?: boolean;
+    children?: Snippet;
+  };
+  let { organization, sold, currency, hasGift = !sold, children }: Props = $props();
 
   const lateForRefunds = $derived(pastDeadline(sold ?? [], 'refunds', now()));
   const lateForExchanges = $derived(pastDeadline(sold ?? [], 'exchanges', now()));
@@ -59,18 +65,17 @@
   {before}<a href="{path}?of={organization}" target="_blank">{label ?? inside}</a>{after}
 {/snippet}
 
-<p class="small" data-refund-rule>
-  {#if events}
-    {#if events.length}<strong>{tell('sale.refund')}</strong>{/if}
-    {#each groups as { rule, titles }, n (n)}
-      {groups.length > 1 || lateForRefunds.length ? `${list(titles)}: ` : ''}{`${refundText(rule)} `}
-    {/each}
-    {#if lateTexts.length}<strong>{lateTexts.join(' ')}</strong>{/if}
-    {tell('sale.no_withdrawal')}
-  {:else}
-    {@render linked(tell('sale.withdrawal'), '/withdraw')}
-  {/if}
-</p>
+{#if events || hasGift}<p class="small" data-refund-rule>
+    {#if events}
+      {#if events.length}<strong>{tell('sale.refund')}</strong>{/if}
+      {#each groups as { rule, titles }, n (n)}
+        {groups.length > 1 || lateForRefunds.length ? `${list(titles)}: ` : ''}{`${refundText(rule)} `}
+      {/each}
+      {#if lateTexts.length}<strong>{lateTexts.join(' ')}</strong>{/if}
+      {tell('sale.no_withdrawal')}
+    {/if}
+    {#if hasGift}{@render linked(tell('sale.withdrawal'), '/withdraw')}{/if}
+  </p>{/if}
 {#each exchanges as text (text)}<p class="small" data-exchange-rule>{text}</p>{/each}
 {@render children?.()}
 <p class="small dim" data-sale-terms>

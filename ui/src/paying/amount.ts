@@ -18,3 +18,6 @@ export function amountOf(text: string, currency: string): number | undefined {
   const amount = Number(whole.replace(/[.,]/g, '')) * 10 ** digits + Number(decimals.padEnd(digits, '0') || 0);
   return amount <= AMOUNT_MAX ? amount : undefined;
 }
+
+/** Minor units as they would be typed. */
+export const amountText = (amount: number, currency: string): string => (amount / 10 ** digitsOf(currency)).toFixed(digitsOf(currency));

@@ -1,16 +1,17 @@
 <!-- Buying a gift voucher: its value, its message, who buys and how they pay, beside the voucher as it will look. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { client, drawn, given, type Schemas } from '../../api/client';
   import { keep, rememberedBuyer } from '../../api/kept';
   import { type Problem, problemOf, told } from '../../api/problem';
+  import { holdsOf, sellerOf, Wanted } from '../../basket/wanted.svelte';
   import { money } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import SaleTerms from '../../parts/SaleTerms.svelte';
-  import { amountOf } from '../../paying/amount';
+  import { amountOf, amountText } from '../../paying/amount';
   import Method from '../../paying/Method.svelte';
   import Voucher from '../../paying/Voucher.svelte';
   import { explained, tell } from '../../paying/words';
@@ -23,10 +24,12 @@
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   // The page is made anew for each organization.
-  // svelte-ignore state_referenced_locally
-  let suggested: number | undefined = $state(offer.amounts[Math.floor((offer.amounts.length - 1) / 2)]);
-  let own = $state('');
-  let message = $state('');
+  const { amounts, currency } = untrack(() => offer);
+  const basket = untrack(() => new Wanted(sellerOf(organization, currency)));
+  const inBasket = basket.lines.gift;
+  let suggested: number | undefined = $state(inBasket ? amounts.find((one) => one === inBasket.amount) : amounts[Math.floor((amounts.length - 1) / 2)]);
+  let own = $state(inBasket && !amounts.includes(inBasket.amount) ? amountText(inBasket.amount, currency) : '');
+  let message = $state(inBasket?.message ?? '');
   let name = $state(rememberedBuyer()?.name ?? '');
   let email = $state(rememberedBuyer()?.email ?? '');
   let wantsTransfer = $state(false);
@@ -69,6 +72,12 @@
     delete wrong.amount;
     await tick();
     document.getElementById('amount')?.focus();
+  }
+
+  function addToBasket(): void {
+    if (!value) return void correct({ amount: tell('shop.amount.wrong', range) });
+    basket.change({ gift: { amount: value.amount, message: message.trim() } });
+    go('/basket');
   }
 
   async function buy(submitted: SubmitEvent): Promise<void> {
@@ -122,6 +131,12 @@
       <div class="field"><label for="amount">{tell('shop.own', { currency: offer.currency })}</label><input id="amount" inputmode="decimal" bind:value={own} oninput={() => recheck('amount')} autocomplete="off" maxlength="16" required {...described('amount')} />{@render about('amount', tell('shop.range'))}</div>
     {/if}
     <div class="field"><label for="message">{tell('shop.message')} <span class="dim">({say('optional')})</span></label><textarea class="input" id="message" rows="3" bind:value={message} oninput={() => recheck('message')} maxlength={MESSAGE_MAX} {...described('message')}></textarea>{@render about('message', tell('shop.message.hint', { n: MESSAGE_MAX }))}</div>
+    {#if holdsOf(basket.seller).length}
+      <div class="panel stack">
+        <button class="button main wide" type="button" onclick={addToBasket}>{tell(inBasket ? 'shop.basket.update' : 'shop.basket')}</button>
+        <p class="small dim">{tell('shop.basket.more')}</p>
+      </div>
+    {/if}
     <div class="field"><label for="email">{tell('shop.email')}</label><input id="email" type="email" inputmode="email" bind:value={email} oninput={() => recheck('email')} autocomplete="email" maxlength="200" required {...described('email')} />{@render about('email', tell('shop.email.hint'))}</div>
     <div class="field"><label for="name">{tell('shop.name')}</label><input id="name" bind:value={name} oninput={() => recheck('name')} autocomplete="name" maxlength="200" required {...described('name')} />{@render about('name')}</div>
     <div class="panel stack">

@@ -1,4 +1,5 @@
 //! The selection in words: the two lines of the bar.
+import { ticketsTotal } from '../../basket/tickets';
 import { money } from '../../i18n/format';
 import { say } from '../../i18n/words.svelte';
 import { inLanguage } from '../../parts/brand.svelte';
@@ -26,7 +27,7 @@ export function placesLine({ lines, types, party, size }: Selection): string {
 
 /** The total, or what is still to do. */
 export function totalLine({ lines, missing, size, filter, house, people, hold, isInBasket }: Selection): string {
-  const sum = hold && isInBasket ? hold.total : total(lines);
+  const sum = hold && isInBasket ? ticketsTotal(hold) : total(lines);
   if (sum) return missing ? tell('pick.more', { n: missing }) : money(sum);
   const tier = typeof filter === 'number' && house.tiers[filter];
   const hasSpace = typeof filter === 'number' && freeSpaces(house, [filter]).length > 0;

@@ -1,0 +1,141 @@
+// Customers buy extras, donate and add a gift voucher: with their tickets, later, alone, and instead of a refund.
+import assert from 'node:assert/strict';
+import { api } from './demo.mjs';
+import { checkAllViews, SMALL_PHONE } from './views.mjs';
+import { fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
+
+const euros = (amount) => ({ amount, currency: 'EUR' });
+const button = (within, name) => within.getByRole('button', { name, exact: true });
+const payButton = (page, amount) => page.getByRole('button', { name: `Pay ${amount}`, disabled: false });
+const extra = (page, name) => page.locator(`[data-extra="${name}"]`);
+const more = (page, name) => page.getByRole('group', { name, exact: true }).getByRole('button').last();
+const receiptRow = (page, name, amount) =>
+  page.getByRole('row').filter({ hasText: name }).filter({ hasText: amount }).waitFor();
+
+/** Seats cost €20, red wine €6.50, white wine €7, a programme €4 and each of the two parking spaces €8. */
+async function theatre(demo) {
+  const { id, key } = await api(demo, 'POST', '/api/v1/organizations', { name: 'Corn Exchange' });
+  const call = (method, path, body) => api({ ...demo, key }, method, `/api/v1${path}`, body);
+  const address = { address: 'Test 1', city: 'Vienna', country: 'AT', zone: 'Europe/Vienna' };
+  const venue = await call('POST', '/venues', { name: 'Corn Hall', ...address });
+  const sections = [{ name: 'Stalls', rows: 4, seats: 8, categories: [{ category: 'Stalls' }] }];
+  const plan = await call('POST', `/venues/${venue.id}/plans/generate`, { name: 'Main house', sections });
+  const refunds = { until_minutes_before_start: 60, keep_fees: false };
+  const event = await call('POST', '/events', { title: 'The Salt Wedding', state: 'published', refunds });
+  const price_tiers = [{ id: 'stalls', name: 'Stalls', categories: ['Stalls'], price: euros(2_000) }];
+  const addDate = async (day) => {
+    const body = { plan: plan.id, price_tiers, starts_at: `2099-${day}T18:30:00Z`, state: 'on_sale' };
+    return (await call('POST', `/events/${event.id}/showtimes`, body)).id;
+  };
+  const showtime = await addDate('01-13');
+  const offer = (name, amount, rest) =>
+    call('POST', '/extras', { name, price: euros(amount), events: [event.id], ...rest });
+  const variants = [{ name: 'red' }, { name: 'white', price: euros(700) }];
+  await offer('Wine', 650, { variants, description: 'Waiting at the stalls bar in the interval.' });
+  await offer('Programme', 400, { one_per_ticket: true });
+  const parking = await offer('Parking', 800, { stock: 2 });
+  const description = 'Five euros bring a pupil to their first play.';
+  const fund = await call('POST', '/funds', { name: 'Schools Fund', description, amounts: [200, 500, 1_000] });
+  const hold = (quantity, extras = []) =>
+    call('POST', `/showtimes/${showtime}/holds`, { best_available: { quantity }, extras });
+  return { id, call, showtime, addDate, parking, fund, hold };
+}
+
+const openBasket = (page, demo, { id, token }) => page.goto(`${demo.url}/basket#${id}=${token}`);
+
+export const moreThanSeats = (demo) => ({
+  'extras: a phone pays once for seats, wine, parking and a donation': async () => {
+    const [{ showtime, parking, hold }, page] = [await theatre(demo), await visitor(SMALL_PHONE)];
+    await page.goto(`${demo.url}/s/${showtime}`);
+    await takeBest(page);
+    await extra(page, 'Parking').getByText('Only 2 left').waitFor();
+    await payButton(page, '€40.00').waitFor();
+    assert.equal(await page.locator('[data-fund] [aria-pressed=true]').count(), 0);
+
+    await more(page, 'Wine, white').dblclick();
+    await more(page, 'Parking').click();
+    await extra(page, 'Parking').getByText('Only 1 left').waitFor();
+    await hold(2, [{ id: parking.id, quantity: 1 }]);
+    await more(page, 'Parking').click();
+    await page.getByText('Sorry, Parking has just sold out.').waitFor();
+
+    await fillIn(page);
+    await button(page, 'Other amount').click();
+    await page.getByLabel('Amount in EUR').fill('seven');
+    await payButton(page, '€62.00').click();
+    await page.getByText('Enter the amount in figures').waitFor();
+    await page.getByLabel('Amount in EUR').fill('7,50');
+    // 2 × 20 for the seats, 2 × 7 for the wine, 8 for parking and 7.50 for the fund.
+    await payButton(page, '€69.50').waitFor();
+    await page.reload();
+    await receiptRow(page, '2 × The Salt Wedding', '€40.00');
+    await receiptRow(page, '2 × Wine, white', '€14.00');
+    await receiptRow(page, '1 × Parking', '€8.00');
+    await receiptRow(page, 'Donation: Schools Fund', '€7.50');
+    assert.equal(await page.getByLabel('Amount in EUR').inputValue(), '7.50');
+    await checkAllViews(page, 'basket with extras');
+
+    await payButton(page, '€69.50').click();
+    await reachPaymentPage(page);
+    await page.goBack();
+    await page.locator('[data-line=donation]').waitFor();
+    await pay(page);
+    await state(page, 'paid');
+    assert.equal(await page.locator('[data-total]').innerText(), '€69.50');
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'extras: a basket with a subscription, a promo code and a gift voucher goes on without what has sold out':
+    async () => {
+      const [{ call, showtime, addDate, parking, hold }, page] = [await theatre(demo), await visitor(PHONE)];
+      await call('PUT', '/gift-shop', { offered: true, currency: 'EUR', amounts: [2_500], min: 1_000, max: 9_000 });
+      await call('POST', '/vouchers', { code: 'TENTH', discount: { basis_points: 1_000 } });
+      const showtimes = [await addDate('02-10'), await addDate('03-17')];
+      const prices = [{ tier: 'stalls', price: euros(3_000) }];
+      const season = await call('POST', '/packages', { name: 'Spring', showtimes, prices, state: 'on_sale' });
+      await openBasket(
+        page,
+        demo,
+        await call('POST', `/packages/${season.id}/holds`, { best_available: { quantity: 2 } }),
+      );
+      await page.locator('summary', { hasText: '10 Feb' }).tap();
+      await more(page, 'Parking').tap();
+      await button(page, '€5').tap();
+      await payButton(page, '€73.00').waitFor();
+
+      await page.getByRole('link', { name: 'Add a gift voucher' }).tap();
+      await page.getByLabel('Message').fill('Enjoy!');
+      await button(page, 'Add to basket').tap();
+      await receiptRow(page, 'Gift voucher', '€25.00');
+
+      await page.goto(`${demo.url}/s/${showtime}`);
+      await takeBest(page);
+      await more(page, 'Wine, red').tap();
+      await page.getByLabel('Promo code').fill('TENTH');
+      await button(page, 'Apply').tap();
+      // 60 + 8 + 5 + 25 as before, 2 × 18 for the seats and 6.50 for the wine.
+      await payButton(page, '€140.50').waitFor();
+      await button(page, 'Remove all tickets for The Salt Wedding').tap();
+      await payButton(page, '€98.00').waitFor();
+      await button(page, 'Undo').tap();
+      await receiptRow(page, '1 × Wine, red', '€6.50');
+      await button(page, 'Remove all tickets for The Salt Wedding').tap();
+      await payButton(page, '€98.00').waitFor();
+
+      const extras = [{ id: parking.id, quantity: 2 }];
+      await call('POST', `/showtimes/${showtimes[0]}/holds`, { best_available: { quantity: 2 }, extras });
+      await fillIn(page);
+      await payButton(page, '€98.00').tap();
+      await page.getByText('Sold out or no longer available: Parking').waitFor();
+      await button(page, 'Continue with what’s available').tap();
+      await payButton(page, '€90.00').tap();
+      await pay(page);
+      await state(page, 'paid');
+      await page.locator('[data-line=gift_voucher] [data-code]').waitFor();
+
+      await openBasket(page, demo, await hold(2));
+      await page.locator('[data-fund]').waitFor();
+      await payButton(page, '€40.00').waitFor();
+      assert.deepEqual(page.complaints, []);
+    },
+});

@@ -1,0 +1,53 @@
+// What one seller's basket is offered and has chosen beside tickets, and the components for that, once they are needed.
+import type { Problem } from '../api/problem';
+import type { Shortfall } from '../lines/buying/shortfall';
+import { Offers } from '../lines/offers.svelte';
+import type { Line } from './contents.svelte';
+import { isEmpty, Wanted, type WantedLines } from './wanted.svelte';
+
+const datesOf = (lines: Line[]) => lines.flatMap(({ hold }) => hold.package?.dates ?? []);
+
+export class MoreThanSeats {
+  readonly offers = new Offers();
+  readonly wanted: Wanted;
+  parts: typeof import('../lines/buying/basket') | undefined = $state.raw();
+
+  constructor(
+    seller: string,
+    private readonly organization: string,
+  ) {
+    this.wanted = new Wanted(seller);
+  }
+
+  /** Call this whenever the holds have changed. `lines` include those that have lapsed, which may come back. */
+  async load(lines: Line[]): Promise<void> {
+    const { offers, wanted } = this;
+    wanted.keepFor(datesOf(lines.filter(({ isRemoved }) => !isRemoved)).map(({ showtime }) => showtime));
+    const showtimes = lines.filter(({ isActive }) => isActive).flatMap((line) => line.showtimes);
+    if (!showtimes.length) return;
+    await Promise.all([
+      offers.funds ?? offers.loadFunds(this.organization),
+      ...showtimes.map((id) => offers.loadExtras(id)),
+    ]);
+    const isOffered = offers.funds?.length || showtimes.some((id) => offers.extras[id]?.length);
+    if (isOffered || !isEmpty(wanted.lines) || lines.some(({ hold }) => hold.extras?.length)) await this.loadParts();
+  }
+
+  async loadParts(): Promise<void> {
+    this.parts ??= await import('../lines/buying/basket').catch(() => undefined);
+  }
+
+  /** What is sent with an order of these holds. */
+  linesFor(lines: Line[]): WantedLines {
+    const [all, dates] = [this.wanted.lines, datesOf(lines)];
+    return { ...all, extras: all.extras.filter((extra) => dates.some(({ showtime }) => showtime === extra.showtime)) };
+  }
+
+  async explain(problem: Problem, active: Line[]): Promise<Shortfall | undefined> {
+    const lines = this.linesFor(active);
+    if (isEmpty(lines)) return undefined;
+    await this.loadParts();
+    const ticketsAt = (id: string) => datesOf(active).find(({ showtime }) => showtime === id)?.places.length ?? 0;
+    return this.parts?.findShortfall(this.offers, { problem, lines, organization: this.organization, ticketsAt });
+  }
+}

@@ -1,0 +1,33 @@
+<!-- A donation to each of a house's funds. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import Donation from './Donation.svelte';
+
+  type Given = Schemas['NewDonation'][];
+  type Props = {
+    funds: Schemas['Fund'][];
+    currency: string;
+    donations: Given;
+    onchange: (donations: Given) => void;
+    mayDecline?: boolean;
+  };
+  let { funds, currency, donations, onchange, mayDecline = true }: Props = $props();
+  const fields: Record<string, ReturnType<typeof Donation> | undefined> = $state({});
+
+  const give = (fund: string, amount: number) =>
+    onchange([...donations.filter((one) => one.fund !== fund), ...(amount ? [{ fund, amount }] : [])]);
+
+  /** Says whether an amount has to be corrected before paying. */
+  export const finish = (): boolean => funds.some(({ id }) => fields[id]?.finish());
+</script>
+
+{#each funds as fund (fund.id)}
+  <Donation
+    bind:this={fields[fund.id]}
+    {fund}
+    {currency}
+    {mayDecline}
+    amount={donations.find((one) => one.fund === fund.id)?.amount ?? 0}
+    onchange={(amount) => give(fund.id, amount)}
+  />
+{/each}

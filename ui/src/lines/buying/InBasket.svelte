@@ -1,0 +1,98 @@
+<!-- What the basket has and offers beside tickets: a gift voucher, extras for each performance, and donations. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import type { BasketContents, Line } from '../../basket/contents.svelte';
+  import type { Wanted } from '../../basket/wanted.svelte';
+  import { dayShort, money, time } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import type { Offers } from '../offers.svelte';
+  import { type Choice, rowsOf, stepped } from './choices';
+  import Donations from './Donations.svelte';
+  import ExtraList from './ExtraList.svelte';
+  import HeldExtras from './HeldExtras.svelte';
+  import { tell } from './words';
+
+  type Props = { contents: BasketContents; lines: Line[]; offers: Offers; wanted: Wanted; organization: string };
+  let { contents, lines, offers, wanted, organization }: Props = $props();
+  let donations: ReturnType<typeof Donations> | undefined = $state();
+  const { gift, extras } = $derived(wanted.lines);
+  const currency = $derived(lines[0]?.hold.total.currency ?? '');
+  const singles = $derived(
+    lines.filter(({ hold }) => !hold.package && (offers.extras[hold.showtime]?.length || hold.extras?.length)),
+  );
+  const dates = $derived(
+    lines.flatMap(({ hold }) => hold.package?.dates ?? []).filter(({ showtime }) => offers.extras[showtime]?.length),
+  );
+  const chosenFor = (id: string) => extras.filter(({ showtime }) => showtime === id);
+
+  function step({ showtime }: Schemas['HeldDate'], choice: Choice, by: number): void {
+    const own = stepped(chosenFor(showtime), choice, by).map((one) => ({ ...one, showtime }));
+    wanted.change({ extras: [...extras.filter((one) => one.showtime !== showtime), ...own] });
+  }
+
+  /** Says whether something has to be corrected before paying. */
+  export const finish = (): boolean => !!donations?.finish();
+</script>
+
+{#if gift}
+  <section class="panel" aria-labelledby="basket-gift">
+    <h2 id="basket-gift">{say('gift')} · <Exact text={money({ amount: gift.amount, currency })} /></h2>
+    {#if gift.message}<p class="small message" translate="no">{gift.message}</p>{/if}
+    <div class="row">
+      <a class="button quiet small" href="/gift/{organization}">{tell('basket.gift.change')}</a>
+      <button class="button quiet small" type="button" onclick={() => wanted.change({ gift: null })}>
+        {tell('basket.gift.remove')}
+      </button>
+    </div>
+  </section>
+{/if}
+{#if singles.length || dates.length}
+  <section aria-labelledby="basket-extras">
+    <h2 id="basket-extras">{tell('extras.title')}</h2>
+    <p class="small dim">{tell('extras.more')}</p>
+    {#each singles as line (line)}
+      {#if lines.length > 1}<h3>{line.title}, {line.when}</h3>{/if}
+      <HeldExtras {line} {contents} {offers} />
+    {/each}
+    {#each dates as date, n (n)}
+      {@const { showtime, title, starts_at: at, zone, places } = date}
+      <details>
+        <summary>{title}, {dayShort(at, zone)}, {time(at, zone)}</summary>
+        <ExtraList
+          rows={rowsOf(offers.extras[showtime] ?? [], { chosen: chosenFor(showtime), tickets: places.length })}
+          onstep={(choice, by) => step(date, choice, by)}
+        />
+      </details>
+    {/each}
+  </section>
+{/if}
+{#if offers.funds?.length}
+  <section class="stack" aria-labelledby="basket-donation">
+    <h2 id="basket-donation">{tell('donation.title')}</h2>
+    <Donations
+      bind:this={donations}
+      funds={offers.funds}
+      {currency}
+      donations={wanted.lines.donations}
+      onchange={(donations) => wanted.change({ donations })}
+    />
+  </section>
+{/if}
+
+<style>
+  h3 {
+    margin-block-start: var(--s4);
+    font-size: var(--t-m);
+  }
+  p {
+    margin-block: var(--s2) 0;
+  }
+  .panel h2 {
+    font-size: var(--t-l);
+  }
+  .message {
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+  }
+</style>
