@@ -75,6 +75,7 @@ const FILES = {
   'contention.mjs': 'contention',
   'staff-subscriptions.mjs': 'staffSubscriptions',
   'staff-renewal.mjs': 'staffRenewal',
+  'staff-extras.mjs': 'staffExtras',
 };
 
 const TYPES = 'the types are those of the interface';

@@ -1,6 +1,7 @@
 <!-- At the door: codes by camera, by a scanner that types, or by hand; a verdict that is seen, read, heard and felt; who is in. -->
 <script lang="ts">
   import { onMount, tick } from 'svelte';
+  import './door/verdict.css';
   import { client, given, type Schemas } from '../api/client';
   import { type Problem, problemOf, Refused } from '../api/problem';
   import { device } from '../api/storage';
@@ -17,7 +18,9 @@
   import Find from './door/Find.svelte';
   import { type Outcome, outcomeOf, verdictOf } from './door/outcome';
   import SeatLabel from './door/SeatLabel.svelte';
+  import { oncePerSighting } from './door/sightings';
   import DoorChoice from './DoorChoice.svelte';
+  import ExtrasLink from './interval/Link.svelte';
   import { forgetDoor, keepDoorPage } from './kept-door';
   import { forgetScans } from './late-scans';
   import { isAway, OfflineDoor } from './offline-door.svelte';
@@ -34,8 +37,6 @@
 
   let { id }: { id: string } = $props();
   const COUNT_EVERY_MS = 2_000;
-  /** The camera sees a code many times: the same is not scanned again for so long. */
-  const SAME_MS = 4_000;
   const LAST = 6;
   /** Nobody stands at a door longer than this: then the list decides. */
   const PATIENCE_MS = 4_000;
@@ -114,17 +115,7 @@
     }
   }
 
-  let before = { text: '', at: 0 };
-  function seen(text: string): void {
-    const now = performance.now();
-    if (text === before.text && now - before.at < SAME_MS) {
-      before.at = now;
-      return;
-    }
-    if (busy) return;
-    before = { text, at: now };
-    void scan(text);
-  }
+  const seen = oncePerSighting(() => busy, scan);
   async function typed(event: Event): Promise<void> {
     event.preventDefault();
     allowSound();
@@ -219,7 +210,7 @@
   {@const { event, showtime, zone } = one}
   <Head title={event.title} window="{tell('door')}: {event.title}">
     {#snippet sub()}{dayShort(offline.opensAt ?? showtime.starts_at, zone)}, {#if isTimed}{tell('door.slots')}{:else}<Exact text={time(showtime.starts_at, zone)} />{/if}{/snippet}
-    {#if attendance}<span class="num" data-attendance><strong>{n(attendance.inside)}</strong> {tell('door.inside')} · {tell('door.came', { n: attendance.came, all: attendance.tickets })}</span>{/if}
+    {#if attendance}<span class="num" data-attendance><strong>{n(attendance.inside)}</strong> {tell('door.inside')} · {tell('door.came', { n: attendance.came, all: attendance.tickets })}</span><ExtrasLink {showtime} />{/if}
   </Head>
 
   <div class="verdict" bind:this={panel} data-verdict={refused ? 'refused' : last ? (last.ok ? 'ok' : last.offer ? 'ask' : 'no') : 'none'} data-list={offline.ready} class:old={busy} role="status" aria-live="assertive">
@@ -271,17 +262,6 @@
 {:else}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}
 
 <style>
-  .verdict { display: flex; gap: var(--s4); align-items: center; min-block-size: 148px; padding: var(--s4) var(--s5); border: 4px solid var(--line); border-radius: 2px; background: var(--card); margin-block-end: var(--s4); }
-  /* Nobody goes in by the word for the one before. */
-  .verdict.old { opacity: 0.3; transition: opacity var(--quick) 200ms; }
-  .verdict > div { display: grid; gap: 2px; }
-  .verdict strong { font: 750 clamp(1.6rem, 6vw, 2.6rem)/1.05 var(--display); letter-spacing: -0.02em; }
-  .verdict .seat { font: 700 1.35rem/1.2 var(--display); }
-  .verdict .form { font: 800 5rem/1 var(--display); inline-size: 1.1em; text-align: center; flex: none; }
-  .verdict[data-verdict='ok'] { background: #0b6b4b; border-color: #0b6b4b; color: #fff; }
-  .verdict[data-verdict='no'], .verdict[data-verdict='refused'] { background: #b3202e; border-color: #b3202e; color: #fff; }
-  .verdict[data-verdict='ask'] { background: #8a4b00; border-color: #8a4b00; color: #fff; }
-  .verdict .type { justify-self: start; margin-block: var(--s1); padding: 2px var(--s2); background: #fff; color: #000; font: 750 1.6rem/1.2 var(--display); overflow-wrap: anywhere; }
   .offer { margin-block-end: var(--s4); }
   .number { font-size: 0.9rem; overflow-wrap: anywhere; }
   .tools { display: grid; gap: var(--s5); grid-template-columns: minmax(0, 1fr); }

@@ -21,6 +21,8 @@
   import { nameOf } from './owners';
   import Head from './frame/Head.svelte';
   import Letters from './Letters.svelte';
+  import AddExtras from './lines/AddExtras.svelte';
+  import DonateInstead from './lines/DonateInstead.svelte';
   import Admitted from './orders/Admitted.svelte';
   import { chargebackOwed, giftToSetOff } from './orders/balance';
   import Balance from './orders/Balance.svelte';
@@ -67,6 +69,7 @@
   let chosen: string[] = $state([]);
   let keepFees = $state(false);
   let toVoucher = $state(false);
+  let fund: string | null = $state(null);
   let reason = $state('');
   let asks: 'refund' | 'cancel' | 'payment' | 'transfer' | 'holder' | 'print' | undefined = $state();
   let busy = $state(false);
@@ -93,7 +96,7 @@
   const isUnspentGift = $derived(order?.state === 'paid' && !!order.gift && order.gift.balance?.amount === order.gift.value.amount);
   const giftRest = $derived(order && giftToSetOff(order));
   /** What would go back for the chosen tickets, and for all. */
-  const preview = new RefundPreview(() => (asks === 'refund' ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees, to_gift_voucher: toVoucher } } : undefined));
+  const preview = new RefundPreview(() => (asks === 'refund' ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees, to_gift_voucher: toVoucher, donate_to: fund } } : undefined));
   const sum = $derived(preview.answer?.amount);
   const isDisputed = $derived(!!order?.balance?.disputed.amount);
   /** Tickets that have not been paid for are cancelled, not refunded. */
@@ -133,11 +136,10 @@
     busy = true;
     refused = undefined;
     const path = { order: id };
-    const earlier = order?.refunds.map((refund) => refund.id);
     try {
       if (asks === 'cancel') await given(client.POST('/api/v1/orders/{order}/cancel', { params: { path }, body: { reason: reason.trim() } }));
-      else await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, lines: [], donate_to: null, keep_fees: keepFees, to_gift_voucher: toVoucher, reason: reason.trim() } }));
-      done = order?.state === 'pending' || giftRest ? word('order.cancel.done') : order?.unpaid ? word('owed.cancel.done') : tell('refund.done');
+      else await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, lines: [], donate_to: fund, keep_fees: keepFees, to_gift_voucher: toVoucher, reason: reason.trim() } }));
+      done = order?.state === 'pending' || giftRest ? word('order.cancel.done') : order?.unpaid ? word('owed.cancel.done') : asks === 'refund' && fund ? word('owed.donate.done') : tell('refund.done');
       chosen = [];
       reason = '';
     } catch (error) {
@@ -145,6 +147,11 @@
     }
     busy = false;
     asks = undefined;
+    await afterRefund();
+  }
+  /** Goes on to the payout if the new refund needs one. */
+  async function afterRefund(): Promise<void> {
+    const earlier = order?.refunds.map((refund) => refund.id);
     await load();
     payingOut = order && !isDisputed ? refundsDue(order).find((refund) => refund.to_pay_out && !earlier?.includes(refund.id)) : undefined;
     if (payingOut) done = '';
@@ -163,7 +170,7 @@
   async function askToRefund(): Promise<void> {
     await load();
     chosen = picked.map((ticket) => ticket.id);
-    if (chosen.length) [asks, toVoucher] = ['refund', false];
+    if (chosen.length) [asks, toVoucher, fund] = ['refund', false, null];
   }
   /** What it costs to cancel is named before. */
   async function askToCancel(): Promise<void> {
@@ -205,6 +212,7 @@
   <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {order.booking_reference}" state={order.state} back={list}>
     {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each subscriptions as { id: subscription, name }, i (subscription)}{i ? ' · ' : ''}<a href="/admin/subscription/{subscription}">{name}</a>{/each}{#each order ? singlePerformances(order) : [] as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i || subscriptions.length ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
     {#if !picked.length && valid.some((ticket) => ticket.season_ticket) && may('sell')}<button class="button" type="button" onclick={printCards}>{word('order.print.cards', { n: order.season_tickets?.length ?? 0 })}</button>{/if}
+    {#if valid.length && may('sell')}<AddExtras {order} {performanceOf} />{/if}
     {#if toPrint.length && may('sell')}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: toPrint.length })}</button>{/if}
   </Head>
   {#if order.test || order.disputes}{#await import('./payments/OrderNotes.svelte') then { default: OrderNotes }}<OrderNotes {order} onchange={(now) => settled(now, '')} onpay={() => (asks = 'payment')} />{/await}{/if}
@@ -271,7 +279,7 @@
           {#if may('sell') && (order.state === 'pending' || isUnspentGift || giftRest)}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>{/if}
         </section>
       {/if}
-      {#if showsLines(order)}{#await import('./orders/Lines.svelte') then { default: Lines }}<Lines {order} {performanceOf} />{/await}{/if}
+      {#if showsLines(order)}{#await import('./orders/Lines.svelte') then { default: Lines }}<Lines {order} {performanceOf} onrefunded={(text) => { done = text; void afterRefund(); }} />{/await}{/if}
       {#if hasOnlyLines(order) && order.state === 'pending' && may('sell')}<p><button class="button" type="button" disabled={busy} onclick={askToCancel}>{tell('cancel')}</button></p>{/if}
       {#if order.asked?.length && order.tickets.length}<fieldset class="slip" disabled={!may('sell')}><Answered title={tell('order.answers')} {order} onsaved={(now) => (order = now)} /></fieldset>{/if}
       <div class="cols even">
@@ -323,10 +331,10 @@
       <label class="check"><input type="checkbox" bind:checked={keepFees} />{tell('refund.fees')}</label>
       {#if preview.problem}<Refusal problem={preview.problem} />{/if}
       {#if sum?.amount && order.unpaid}<InvoiceEffect amount={sum} unpaid={order.unpaid} />
-      {:else if sum}<p><strong data-preview><Filled text={tell('refund.preview')} price={preview.isCurrent ? money(sum) : '–'} /></strong></p>{/if}
+      {:else if sum}<p><strong data-preview><Filled text={fund ? word('owed.donate.preview') : tell('refund.preview')} price={preview.isCurrent ? money(sum) : '–'} /></strong></p>{/if}
       {@render lines(order, preview.answer, chosen)}
-      {@render destinations(preview.answer, !preview.isCurrent)}
-      {#if sum?.amount && !order.unpaid?.amount}<label class="check"><input type="checkbox" bind:checked={toVoucher} /><span><strong>{word('owed.to_voucher')}</strong><br /><span class="dim">{word('owed.to_voucher.more')}</span></span></label>{/if}
+      {#if !fund}{@render destinations(preview.answer, !preview.isCurrent)}{/if}
+      {#if sum?.amount && !order.unpaid?.amount}<label class="check"><input type="checkbox" disabled={!!fund} bind:checked={toVoucher} /><span><strong>{word('owed.to_voucher')}</strong><br /><span class="dim">{word('owed.to_voucher.more')}</span></span></label><DonateInstead disabled={toVoucher} bind:fund />{/if}
     </Confirm>
   {:else if asks === 'cancel'}
     <Confirm title={tell('cancel.sure')} does={tell('cancel')} {busy} onyes={change} onno={() => (asks = undefined)}>

@@ -1,11 +1,13 @@
 <!-- What a sale costs: an estimate while tickets are being chosen, and the server's figures once they are held. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { adjustments, repeatedCodes } from '../../basket/adjustments';
+  import { adjustments, type Quoted, repeatedCodes } from '../../basket/adjustments';
   import { feeName, list, money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { lineName } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import { includedReductions, reductionLines } from '../../parts/reductions';
+  import { totalOf } from '../lines/wanted';
   import { estimate, sumOf } from './basket';
   import Items from './Items.svelte';
   import type { SaleItem } from './items.svelte';
@@ -32,13 +34,18 @@
     const once = estimate(tickets) - sumOf(lines.map((line) => line.amount));
     return once ? [...lines, { text: say('fee.once'), amount: once }] : lines;
   }
+  function withoutLines({ receipt, discount, lines = [] }: Schemas['PaymentOptions']): Quoted {
+    const amount = receipt.total.amount - sumOf(lines.map((line) => line.total.amount));
+    return { discount, receipt: { ...receipt, total: { ...receipt.total, amount } } };
+  }
   const lines = $derived(sale.hold ? held(sale.hold) : wanted());
   const sum = $derived(sumOf(sale.others.map(({ hold }) => hold.total.amount)) + (sale.hold?.total.amount ?? sumOf(lines.map((line) => line.amount))));
-  const total = $derived(sale.ready ? sale.total?.amount : sum);
+  const total = $derived(sale.ready ? sale.total?.amount : sum + totalOf(sale.lines));
+  const ordered = $derived(sale.quote?.lines?.map((line) => ({ ...line, price: line.price.amount })) ?? sale.lines);
   const receipt = $derived(sale.quote?.receipt ?? (sale.ready && sale.items.length === 1 ? sale.items[0]?.hold.receipt : undefined));
   /** Several performances are listed with their own totals, unless a waiver covers them together. A subscription's price includes its saving and fees. */
   const isItemised = $derived(sale.ready && !sale.hasSubscription && (!sale.others.length || !!sale.waived || !!sale.waiver));
-  const adjusted = $derived(sale.quote && !isItemised ? adjustments(sale.items, sale.quote) : undefined);
+  const adjusted = $derived(sale.quote && !isItemised ? adjustments(sale.items, withoutLines(sale.quote)) : undefined);
 </script>
 
 <div>
@@ -58,6 +65,7 @@
       <p><span>{feeName(name)}</span><span class="num"><Exact text={money(amount)} /></span></p>
     {/each}
   {/if}
+  {#each ordered as line, n (n)}<p data-line={line.kind}><span>{lineName(line)}</span><span class="num"><Exact text={show(line.price * line.quantity)} /></span></p>{/each}
   <p class="total"><span>{word('desk.total')}</span><b class="num" data-total><Exact text={total === undefined ? '…' : show(sale.payment.way === 'free' ? 0 : total)} /></b></p>
 </div>
 

@@ -13,6 +13,7 @@
   import { startOf } from '../days';
   import { has } from '../fold';
   import Head from '../frame/Head.svelte';
+  import TakeDonation from '../lines/TakeDonation.svelte';
   import { word as paying } from '../paying/words';
   import Refusal from '../Refusal.svelte';
   import { isSoldAtDesk, readSubscriptions, type Subscription } from '../subscriptions/subscription';
@@ -63,7 +64,7 @@
   }
 </script>
 
-<Head title={tell('nav.desk')} sub={word('desk.which')}><a class="button" href="/admin/till">{paying('tender.till')}</a></Head>
+<Head title={tell('nav.desk')} sub={word('desk.which')}><TakeDonation /><a class="button" href="/admin/till">{paying('tender.till')}</a></Head>
 {#if customer}<div class="note sale"><Chosen id={customer} onremove={() => go(here.path, true)} /></div>{/if}
 {#if saleItems().length}
   <section class="note sale">

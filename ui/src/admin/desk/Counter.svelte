@@ -122,7 +122,7 @@
   }
 
   const onkeydown = shortcuts({
-    escape: startOver, r: reserve, a: addDate, d: () => sale.busy || go(otherDates), n: () => pay?.askName(), m: () => seats?.chooseByHand(),
+    escape: startOver, r: reserve, a: addDate, d: () => sale.busy || go(otherDates), n: () => pay?.askName(), x: () => pay?.addLines(), m: () => seats?.chooseByHand(),
     c: () => pay?.choose('cash'), k: () => pay?.choose('card'), v: () => pay?.choose('gift'), i: () => pay?.choose('invoice'), f: () => pay?.choose('free'),
     p: () => lastSale?.print(), u: () => lastSale?.undo(),
     '+1': () => seats?.takeOther(0), '+2': () => seats?.takeOther(1), '+3': () => seats?.takeOther(2),
@@ -174,7 +174,7 @@
 {:else if asks === 'reserve' && sale.ready}
   {@const parts = sale.items.map((item) => ({ ...item, startsAt: item.showtime.starts_at }))}
   {@const known = sale.items.findLast((item) => item.reservation)?.reservation}
-  <Reserve {parts} {zone} total={sale.total} terms={sale.waived} waiver={sale.waiver} {known} caller={sale.buyer} ondone={onreserved} onno={(caller) => { setBuyer(sale, caller); back(); }} />
+  <Reserve {parts} {zone} total={sale.total} terms={sale.waived} waiver={sale.waiver} {known} warning={sale.lines.length ? word('desk.lines.not_reserved') : undefined} caller={sale.buyer} ondone={onreserved} onno={(caller) => { setBuyer(sale, caller); back(); }} />
 {/if}
 
 <style>

@@ -3,10 +3,12 @@
   import { onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { money, time } from '../../i18n/format';
+  import { chargedLines, giftLineOf, lineName } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { refundableLines } from '../lines/refundable';
   import { singleTickets, withSeasonSeatsOnce } from '../orders/groups';
   import InvoiceEffect from '../orders/InvoiceEffect.svelte';
   import IssueInvoice from '../orders/IssueInvoice.svelte';
@@ -36,7 +38,9 @@
   const total = $derived(money({ ...order.total, amount: order.payments[0]?.kind === 'comp' ? 0 : order.total.amount + (order.rounding?.amount ?? 0) }));
 
   const [cards, singles] = $derived([order.season_tickets?.length ?? 0, singleTickets(order.tickets)]);
-  const count = $derived([cards && word('desk.count.season', { n: cards }), singles.length && word('desk.count', { n: singles.length })].filter(Boolean).join(', '));
+  const lines = $derived(chargedLines(order).map(lineName));
+  const giftCode = $derived(giftLineOf(order)?.gift?.code);
+  const count = $derived([cards && word('desk.count.season', { n: cards }), singles.length && word('desk.count', { n: singles.length }), ...lines].filter(Boolean).join(', '));
 
   export const print = () => work.busy || work.do(async () => {
     if (cards) await saveCards(order);
@@ -52,7 +56,12 @@
   async function cancel(): Promise<void> {
     const params = { path: { order: order.id } };
     await work.do(async () => {
-      await given(client.POST('/api/v1/orders/{order}/cancel', { params, body: { reason: word('desk.undo.reason') } }));
+      const reason = word('desk.undo.reason');
+      const tickets = order.tickets.filter(({ state }) => state === 'valid').map(({ id }) => id);
+      const body = { tickets, lines: refundableLines(order).map(({ line }) => ({ line })), keep_fees: false, to_gift_voucher: false, donate_to: null, reason };
+      // Cancelling would leave the donations and the gift voucher.
+      if (body.lines.length) await given(client.POST('/api/v1/orders/{order}/refunds', { params, body }));
+      else await given(client.POST('/api/v1/orders/{order}/cancel', { params, body: { reason } }));
       order = await given(client.GET('/api/v1/orders/{order}', { params }));
     });
     if (due) asks = 'payout';
@@ -69,6 +78,7 @@
 {#if stands}
   <button class="button" type="button" onclick={print}>{cards && !singles.length ? word('desk.print.cards', { n: cards }) : word(printer().afterSale ? 'desk.print.again' : 'desk.print')}<kbd aria-hidden="true">P</kbd></button>
   <button class="button" type="button" onclick={undo}>{word('desk.undo')}<kbd aria-hidden="true">U</kbd></button>
+  {#if giftCode}<a class="button" href="/admin/gifts?code={encodeURIComponent(giftCode)}"><span><Filled text={word('desk.gift')} code={giftCode} /></span></a>{/if}
   {#if invoice}{@const issued = invoice}<button class="button" type="button" onclick={() => work.do(() => savePdf(issued))}>{orders('billing.invoice', { number: invoice.number })} (PDF)</button>
   {:else if order.unpaid?.amount && !sold.isRecalled}<button class="button" type="button" onclick={() => (asks = 'invoice')}>{orders('billing.issue')}</button>{/if}
 {:else if due}<button class="button" type="button" onclick={() => (asks = 'payout')}>{orders('owed.payout')}</button>{/if}
@@ -83,6 +93,7 @@
 {:else if asks === 'undo'}
   <Confirm title={word('desk.undo.sure')} does={tell('cancel')} grave busy={work.busy} onyes={cancel} onno={close}>
     <p><Filled text={word(order.unpaid ? 'desk.undo.unpaid' : 'desk.undo.more')} places={placesIn(withSeasonSeatsOnce(order))} amount={total} /></p>
+    {#if lines.length}<p>{word('desk.undo.lines', { lines: lines.join(' · ') })}</p>{/if}
     {#if order.unpaid}<InvoiceEffect amount={order.total} unpaid={order.unpaid} />{/if}
   </Confirm>
 {/if}

@@ -9,6 +9,8 @@
   import Chosen from '../customers/Chosen.svelte';
   import NameField from '../customers/NameField.svelte';
   import UseCredit from '../customers/UseCredit.svelte';
+  import Choose from '../lines/Choose.svelte';
+  import { word as linesWord } from '../lines/words';
   import type { Way } from '../paying/tenders';
   import Tenders from '../paying/Tenders.svelte';
   import { printer } from '../printing/printer.svelte';
@@ -19,6 +21,7 @@
   import { unaccompanied } from './companions';
   import { setBuyer, setCustomer } from './customer';
   import Held from './Held.svelte';
+  import { LinesOffer } from './lines-offer.svelte';
   import { GROUP_MAX, lifting } from './overrides';
   import { ticketsIn } from './places';
   import type { Sale } from './sale.svelte';
@@ -33,6 +36,10 @@
   let name: ReturnType<typeof NameField> | undefined = $state();
   let foot: HTMLElement | undefined = $state();
   let naming = $state(false);
+  let isAdding = $state(false);
+  // svelte-ignore state_referenced_locally
+  const linesOffer = new LinesOffer(sale);
+  const offer = $derived(sale.ready ? linesOffer.current : undefined);
   const { hold, payment, ready } = $derived(sale);
   const tickets = $derived(sumOf(sale.items.map((item) => ticketsIn(item.hold))));
   const kind = $derived(sale.items.every((item) => item.hold.package) ? '.season' : printer().afterSale ? '.print' : '');
@@ -51,7 +58,7 @@
   }
 
   // The total of several dates arrives after the hold, and the field for cash only appears with it.
-  let focusedFor: typeof hold;
+  let focusedFor: typeof hold = $state.raw();
   $effect(() => {
     if (!hold) [naming, focusedFor] = [false, undefined];
     else if (hold !== focusedFor) {
@@ -64,6 +71,19 @@
   });
   export const focus = () => tenders?.focus();
   export const choose = (way: Way) => sale.busy || tenders?.choose(way);
+  export function addLines(): void {
+    if (!offer || sale.busy) return;
+    linesOffer.refresh();
+    isAdding = true;
+  }
+  function closeLines(): void {
+    [isAdding, focusedFor] = [false, undefined];
+    void focus();
+  }
+  // The dialog must not come back by itself with the next customer's seats.
+  $effect(() => {
+    if (!offer) isAdding = false;
+  });
   export async function askName(): Promise<void> {
     naming = true;
     await tick();
@@ -83,12 +103,14 @@
   {/if}
   {#if leftOut}<p class="note small" role="status">{word('desk.left_out', { n: leftOut })}</p>{/if}
   <Bill {sale} onremove={(item) => { sale.remove(item); onremoved(); }} />
+  {#if offer}<button class="button wide" type="button" data-add-lines onclick={addLines}>{word(!offer.funds.length ? 'desk.lines.extras' : offer.performances.length ? 'desk.lines' : 'desk.lines.donation')}<kbd aria-hidden="true">X</kbd></button>{/if}
   {#if sale.buyer.customer}
     <Chosen id={sale.buyer.customer} onremove={() => setCustomer(sale)}>
       {#snippet children(customer)}<UseCredit {customer} {payment} onused={focus} />{/snippet}
     </Chosen>
   {/if}
   {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} />{/if}
+  {#if ready && sale.obstacle}<p class="note warn" role="alert" data-obstacle>{linesWord(`sell.refused.${sale.obstacle}`)}</p>{/if}
   {#if ready && payment.cash && sale.desk.till.current && !sale.desk.till.current.till}<p class="note warn small" data-no-till>{word('desk.no_till')}</p>{/if}
   {#if ready}<Waiver {sale} {tickets} />{/if}
   {#if ready && sale.isAllReserved && sale.waiver}<button class="button" type="button" onclick={onreserve}>{word('desk.reserve.save')}</button>{/if}
@@ -104,7 +126,7 @@
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
   <div class="next">
     {#if ready}
-      <button class="button main big wide" aria-disabled={sale.busy || !sale.total || !!payment.missing}>{word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${kind}`, { n: tickets })}<kbd aria-hidden="true">↵</kbd></button>
+      <button class="button main big wide" aria-disabled={sale.busy || !sale.total || !!payment.missing || !!sale.obstacle}>{word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${kind}`, { n: tickets })}<kbd aria-hidden="true">↵</kbd></button>
       {#if isOverLimit}<button class="button wide" type="button" disabled={sale.busy} onclick={() => sale.sell(true)}>{word('desk.beyond')}</button>{/if}
     {:else}
       <button class="button main big wide" form="tickets" aria-disabled={sale.busy || !canFind}>{word(sale.reservation ? 'desk.reserve.save' : sale.held ? 'desk.update' : sale.desk.house.count ? 'desk.find' : 'desk.continue')}<kbd aria-hidden="true">↵</kbd></button>
@@ -116,6 +138,7 @@
     <button class="button quiet push" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
   </p>
 </form>
+{#if isAdding && offer}<Choose {offer} lines={sale.lines} ondone={(lines) => { sale.setLines(lines); closeLines(); }} onno={closeLines} />{/if}
 
 <style>
   .quiet { padding-inline: var(--s1); }

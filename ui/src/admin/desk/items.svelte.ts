@@ -3,6 +3,7 @@
 import { client, given, type Schemas } from '../../api/client';
 import { Skew } from '../../api/clock';
 import type { Caller } from '../customers/caller';
+import type { WantedLine } from '../lines/wanted';
 import { organization } from '../session.svelte';
 import type { Override } from './overrides';
 
@@ -28,7 +29,8 @@ export const wholeSale: {
   terms: Terms | undefined;
   /** Whether the sale began by opening a reservation, and the clerk has not asked to add to it. */
   isOnlyOpened: boolean;
-} = $state({ terms: undefined, isOnlyOpened: false });
+  lines: WantedLine[];
+} = $state({ terms: undefined, isOnlyOpened: false, lines: [] });
 
 let items: SaleItem[] = $state.raw([]);
 /** The cluster's time, as the answers about holds tell it. */

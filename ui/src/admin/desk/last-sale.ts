@@ -18,6 +18,8 @@ export async function recallSale(): Promise<Sold | undefined> {
   const isUntouched =
     order?.state === 'paid' &&
     !order.exchanges?.length &&
+    !order.additions?.length &&
+    !order.lines?.some(({ collected_at }) => collected_at) &&
     !order.tickets.some(({ inside_since, left_at }) => inside_since ?? left_at);
   return isUntouched ? { order, isRecalled: true } : undefined;
 }

@@ -8,10 +8,11 @@ import type { House } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
 import { type Caller, callerOf, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
+import { bodyOf, type Obstacle, obstacleOf, type WantedLine } from '../lines/wanted';
+import { boxOfficePayment } from '../paying/box-office';
 import { Once } from '../paying/once';
 import { Payment } from '../paying/payment.svelte';
 import type { OwnTill } from '../paying/till.svelte';
-import { usesOtherRegister } from '../session.svelte';
 import { withSeasonSeats } from '../subscriptions/as-performance';
 import { pathOf, type Subscription } from '../subscriptions/subscription';
 import { asked, type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from './basket';
@@ -79,12 +80,12 @@ export class Sale {
     this.payment = new Payment({ due: () => this.total ?? { amount: 0, currency: this.currency }, ways: () => WAYS, till: desk.till });
     this.offers = $derived(desk.version() >= 0 ? offersOf(desk.house).map((offer) => withDefaultFirst(offer, desk.showtime)) : []);
     this.mine = $derived(new Set((this.hold ? this.#heldSeats : this.#wantedSeats).map(({ seat }) => seat)));
-    this.#contents = $derived(JSON.stringify([this.#newWaiver, this.items.map(({ hold }) => [hold.id, hold.receipt])]));
+    this.#contents = $derived(JSON.stringify([this.#newWaiver, this.lines, this.items.map(({ hold }) => [hold.id, hold.receipt])]));
     $effect(() => {
       if (this.#contents) void untrack(() => this.#quote());
     });
     onMount(() => {
-      if (!saleItems().length) [wholeSale.terms, wholeSale.isOnlyOpened] = [undefined, false];
+      if (!saleItems().length) [wholeSale.terms, wholeSale.isOnlyOpened, wholeSale.lines] = [undefined, false, []];
       const kept = saleItem(desk.showtime.id);
       this.buyer = { ...(saleItems().findLast(({ buyer }) => hasDetails(buyer)) ?? this).buyer };
       if (kept) {
@@ -122,11 +123,23 @@ export class Sale {
   /** The server's total, once it is known. */
   get total(): Schemas['Money'] | undefined {
     const [first, second] = this.ready ? this.items : [];
-    if (!second && !this.#newWaiver) return first?.hold.total;
+    if (!second && !this.#newWaiver && !this.lines.length) return first?.hold.total;
     return this.quote?.total;
   }
   get quote(): Schemas['PaymentOptions'] | undefined {
     return this.ready && this.#quoted?.contents === this.#contents ? this.#quoted.options : undefined;
+  }
+  /** Extras count only while their performance is in the sale. */
+  get lines(): WantedLine[] {
+    const { items } = this;
+    return wholeSale.lines.filter((line) => line.kind !== 'extra' || items.some(({ showtime }) => showtime.id === line.showtime));
+  }
+  setLines(lines: WantedLine[]): void {
+    [wholeSale.lines, this.refused] = [lines, undefined];
+    this.#itemsChanged();
+  }
+  get obstacle(): Obstacle | undefined {
+    return obstacleOf(this.lines, this.payment);
   }
   get terms(): Terms {
     return wholeSale.terms ?? agreedTerms(this.items);
@@ -401,16 +414,14 @@ export class Sale {
     if (!this.ready || this.busy) return;
     // The clerk has to see the total before it is taken.
     if (!this.total) return this.#quote();
-    if (payment.missing) return;
+    if (payment.missing || this.obstacle) return;
     [this.busy, this.refused] = [true, undefined];
-    const { tenders, change } = payment;
-    // A total of zero has no tenders, and without cash it cannot be sent as `cash` either.
-    const paid = tenders.length ? { tenders } : usesOtherRegister() && payment.way !== 'free' ? { tenders: [{ method: 'register' as const }] } : { kind: payment.way === 'free' ? ('comp' as const) : ('cash' as const) };
+    const { change } = payment;
     const phone = this.buyer.phone.trim();
     const buyer = { name: this.buyer.name.trim(), email: this.buyer.email.trim(), ...(phone ? { phone } : {}), language: this.buyer.language };
     const beyond = beyondLimit || items.some(({ overrides }) => overrides.includes('group'));
     const waiver = payment.way === 'free' ? { free_places: 0, fees: false, reason: this.terms.reason.trim() } : this.waiver;
-    const body = { holds: items.map(({ hold }) => hold.id), customer: this.buyer.customer, payment: { method: 'box_office', ...paid }, ...(beyond ? { beyond_limit: true } : {}), ...(buyer.name || buyer.email || phone ? { buyer } : {}), waiver };
+    const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), ...(buyer.name || buyer.email || phone ? { buyer } : {}), waiver };
     try {
       await this.#sold({ order: await this.#once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))), change });
     } catch (error) {
@@ -450,7 +461,7 @@ export class Sale {
     this.#clearDate();
     this.refused = this.expired = undefined;
     [this.lostNote, this.buyer] = ['', nobody()];
-    [wholeSale.terms, wholeSale.isOnlyOpened] = [undefined, false];
+    [wholeSale.terms, wholeSale.isOnlyOpened, wholeSale.lines] = [undefined, false, []];
     this.#itemsChanged();
   }
 
@@ -504,10 +515,10 @@ export class Sale {
 
   async #quote(): Promise<void> {
     const [contents, holds] = [this.#contents, this.items.map(({ hold }) => hold.id)];
-    const { waiver } = this;
-    if (holds.length < 2 && !waiver) return;
+    const { waiver, lines } = this;
+    if (holds.length < (lines.length ? 1 : 2) && !waiver) return;
     try {
-      const options = await given(client.POST('/api/v1/payment-options', { body: { holds, ...(waiver ? { waiver } : {}) } }));
+      const options = await given(client.POST('/api/v1/payment-options', { body: { holds, ...bodyOf(lines), ...(waiver ? { waiver } : {}) } }));
       if (contents === this.#contents) this.#quoted = { contents, options };
     } catch (error) {
       if (contents === this.#contents) this.refused = problemOf(error);

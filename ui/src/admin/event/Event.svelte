@@ -6,6 +6,7 @@
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
   import Confirm from '../Confirm.svelte';
+  import ExtrasOfEvent from '../extras/OfEvent.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -108,6 +109,7 @@
       <Sale {editing} />
       <Exchanges {editing} />
       <Questions {editing} />
+      {#if editing.id}<ExtrasOfEvent event={editing.id} />{/if}
       <Venues {dates} />
       {#if editing.id}<PromoterLink event={editing.id} />{/if}
     </div>

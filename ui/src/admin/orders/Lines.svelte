@@ -4,15 +4,43 @@
   import List from '../../lines/List.svelte';
   import { headingOf } from '../../lines/title';
   import { tell } from '../../lines/words';
+  import { refundableLines } from '../lines/refundable';
+  import RefundLines from '../lines/RefundLines.svelte';
+  import { word as linesWord } from '../lines/words';
+  import { may } from '../session.svelte';
+  import { tell as staffWord } from '../words';
+  import RecordWithdrawal from './RecordWithdrawal.svelte';
+  import { word } from './words';
 
-  let { order, performanceOf }: { order: Schemas['Order']; performanceOf: (showtime: string) => string } = $props();
+  type Props = {
+    order: Schemas['Order'];
+    performanceOf: (showtime: string) => string;
+    /** Gets the sentence that says what was done. */
+    onrefunded: (text: string) => void;
+  };
+  let { order, performanceOf, onrefunded }: Props = $props();
+  let isRefunding = $state(false);
+
+  function refunded(isDonated: boolean): void {
+    isRefunding = false;
+    onrefunded(isDonated ? word('owed.donate.done') : staffWord('refund.done'));
+  }
 </script>
 
 <section class="slip">
-  <h2>{headingOf(order)}</h2>
+  <div class="row">
+    <h2>{headingOf(order)}</h2>
+    {#if may('sell') && refundableLines(order).length}
+      <button class="button push" type="button" onclick={() => (isRefunding = true)}>
+        {linesWord('give_back.open')}
+      </button>
+    {/if}
+  </div>
   <List {order} {performanceOf} linkTo={(addition) => `/admin/order/${addition.order}`} />
   {#if order.adds_to}<p><a href="/admin/order/{order.adds_to}">{tell('lines.tickets')}</a></p>{/if}
+  {#if may('sell')}<RecordWithdrawal {order} ondone={() => onrefunded(word('order.withdrawal.done'))} />{/if}
 </section>
+{#if isRefunding}<RefundLines {order} ondone={refunded} onno={() => (isRefunding = false)} />{/if}
 
 <style>
   section {

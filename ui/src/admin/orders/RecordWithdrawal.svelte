@@ -3,6 +3,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import { lastDay } from '../../legal/dates';
+  import { giftLineOf } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
@@ -14,7 +15,7 @@
 
   const work = new Work();
   let isAsking = $state(false);
-  const withdrawal = $derived(order.gift?.withdrawal);
+  const withdrawal = $derived((order.gift ?? giftLineOf(order)?.gift)?.withdrawal);
 
   async function record(): Promise<void> {
     const params = { path: { order: order.id } };

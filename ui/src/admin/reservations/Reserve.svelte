@@ -35,13 +35,14 @@
     known?: Partial<Reservation>;
     /** What the desk has taken down so far. */
     caller?: Caller;
+    warning?: string;
     ticketsLink?: string;
     onmove?: () => void;
     ondone: (reservation: Reservation) => void;
     /** Gets what has been taken down here, so that the desk can keep it. */
     onno: (caller: Caller) => void;
   };
-  let { parts, zone, total, terms, waiver, known = {}, caller, ticketsLink, onmove, ondone, onno }: Props = $props();
+  let { parts, zone, total, terms, waiver, known = {}, caller, warning, ticketsLink, onmove, ondone, onno }: Props = $props();
   const dates = $derived(parts.toSorted((a, b) => a.startsAt.localeCompare(b.startsAt)));
   const tickets = $derived(parts.reduce((sum, { hold }) => sum + ticketsIn(hold), 0));
   const work = new Work();
@@ -76,6 +77,7 @@
     {#if terms}<br />{termsText(terms)}{/if}
     {#if ticketsLink}<br /><a href={ticketsLink}>{word('reserve.change.tickets')}</a>{/if}
   </p>
+  {#if warning}<p class="note warn">{warning}</p>{/if}
   {#if onmove}<p><button class="button" type="button" onclick={onmove}>{word('reserve.move')}</button></p>{/if}
   <div class="fields">
     <NameField label={say('form.name')} required bind:value={who.name} onpick={pick} />

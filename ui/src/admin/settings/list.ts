@@ -11,6 +11,8 @@ const SETTINGS = [
   { group: 'theatre', name: 'translations', address: 'translations' },
   { group: 'theatre', name: 'widget', address: 'widget' },
   { group: 'selling', name: 'gifts', address: 'gifts/shop' },
+  { group: 'selling', name: 'extras', address: 'extras' },
+  { group: 'selling', name: 'funds', address: 'funds' },
   { group: 'selling', name: 'register', address: 'register' },
   { group: 'selling', name: 'wallets', address: 'wallets' },
   { group: 'money', name: 'payments', address: 'payments' },

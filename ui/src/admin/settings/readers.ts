@@ -4,6 +4,7 @@ import { every } from '../../api/every';
 import { date, languageName, locale, money } from '../../i18n/format';
 import { hasMailServer } from '../../i18n/words.svelte';
 import { readSettings } from '../customers/settings';
+import { readExtras, readFunds } from '../extras/read';
 import { may, organization, usesOtherRegister } from '../session.svelte';
 import type { SettingName } from './list';
 import { word } from './words';
@@ -19,6 +20,12 @@ function listing(all: string[], tagIfEmpty?: Summary['tag']): Summary {
   if (!all.length) return unset(tagIfEmpty);
   const names = all.slice(0, NAMED_MAX).join(', ');
   return { value: all.length > NAMED_MAX ? word('settings.more', { names, n: all.length - NAMED_MAX }) : names };
+}
+
+function offered(all: { name: string; offered: boolean }[]): Summary {
+  const open = all.filter((one) => one.offered);
+  const summary = listing((open.length ? open : all).map(({ name }) => name));
+  return all.length && !open.length ? { ...summary, tag: 'off' } : summary;
 }
 
 export const READERS: Record<SettingName, () => Summary | Promise<Summary>> = {
@@ -50,6 +57,8 @@ export const READERS: Record<SettingName, () => Summary | Promise<Summary>> = {
     const format = (amount: number) => money({ amount, currency }, true);
     return offered ? { value: amounts.map(format).join(' · ') || `${format(min)} – ${format(max)}` } : unset('off');
   },
+  extras: async () => offered(await readExtras()),
+  funds: async () => offered(await readFunds()),
   register: () => ({ value: word(usesOtherRegister() ? 'settings.register.other' : 'settings.register.own') }),
   async wallets() {
     const { apple, google } = await given(client.GET('/api/v1/wallets'));

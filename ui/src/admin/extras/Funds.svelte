@@ -1,0 +1,92 @@
+<!-- The funds that take donations, and the link for donors. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Copy from '../books/Copy.svelte';
+  import Head from '../frame/Head.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { organization } from '../session.svelte';
+  import { houseCurrency } from './currency';
+  import EditFund from './EditFund.svelte';
+  import { readFunds } from './read';
+  import { word } from './words';
+
+  let { id: _ }: { id: string } = $props();
+  const link = `${location.origin}/donate/${organization()}`;
+  const work = new Work();
+  let funds: Schemas['Fund'][] | undefined = $state.raw();
+  let currency = $state('');
+  let edited: { fund?: Schemas['Fund'] } | undefined = $state.raw();
+
+  const load = () => work.do(async () => ([funds, currency] = await Promise.all([readFunds(), houseCurrency()])));
+  void load();
+  function saved(): void {
+    edited = undefined;
+    void load();
+  }
+</script>
+
+<Head title={word('setup.funds')}>
+  <button class="button main" type="button" disabled={!funds} onclick={() => (edited = {})}>
+    {word('setup.fund.new')}
+  </button>
+</Head>
+{#if work.problem}<Refusal problem={work.problem} retry={load} />
+{:else if funds?.length}
+  <div class="cols">
+    <ul class="card plain todo">
+      {#each funds as fund (fund.id)}
+        <li data-fund={fund.name}>
+          <div class="what">
+            <strong>{fund.name}</strong>
+            {#if !fund.offered}<span class="tag">{word('setup.fund.closed')}</span>{/if}
+            <div>{fund.description}</div>
+            <div class="small dim">
+              <Exact text={fund.amounts.map((amount) => money({ amount, currency }, true)).join(' · ')} />
+            </div>
+          </div>
+          <button
+            class="button"
+            type="button"
+            aria-label="{word('setup.fund.edit')}: {fund.name}"
+            onclick={() => (edited = { fund })}
+          >
+            {word('setup.fund.edit')}
+          </button>
+        </li>
+      {/each}
+    </ul>
+    <section class="card">
+      <header><h2>{word('setup.funds.link')}</h2></header>
+      <div class="in">
+        {#if funds.some(({ offered }) => offered)}
+          <p><a href={link} target="_blank" data-donate-link><Exact text={link} /></a></p>
+          <Copy text={link} label={word('setup.funds.copy')} />
+        {:else}<p class="dim">{word('setup.funds.closed')}</p>{/if}
+      </div>
+    </section>
+  </div>
+{:else if funds}
+  <div class="card empty">
+    <h2>{word('setup.funds.none')}</h2>
+    <p>{word('setup.funds.none.more')}</p>
+  </div>
+{:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+{#if edited}<EditFund fund={edited.fund} {currency} ondone={saved} onno={() => (edited = undefined)} />{/if}
+
+<style>
+  ul {
+    margin: 0;
+  }
+  .what {
+    flex: 1;
+    min-inline-size: 0;
+  }
+  .what,
+  section p {
+    margin-block: 0;
+    overflow-wrap: anywhere;
+  }
+</style>

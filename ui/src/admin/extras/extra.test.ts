@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { draftOf, emptyDraft, readDraft } from './extra';
+
+const wine = { ...emptyDraft('EUR', ['evt_1']), name: ' Wine ', price: '6,50' };
+
+test('amounts and rates may have a decimal comma, and empty fields clear their values', () => {
+  const variants = [
+    { name: 'red', price: '' },
+    { name: '', price: '' },
+    { name: 'sparkling', price: '8,5' },
+  ];
+  const { body, faults } = readDraft({ ...wine, vat: '7,7', variants });
+  expect(faults).toEqual([]);
+  expect(body).toMatchObject({ name: 'Wine', price: { amount: 650 }, vat_rate: 770, stock: null });
+  expect(body.variants).toEqual([{ name: 'red' }, { name: 'sparkling', price: { amount: 850, currency: 'EUR' } }]);
+});
+
+test('a rate and a stock of zero are not taken for empty fields', () => {
+  const { body } = readDraft({ ...wine, vat: '0', stock: '0' });
+  expect(body).toMatchObject({ vat_rate: 0, stock: 0 });
+  expect(readDraft(draftOf(body)).body).toEqual(body);
+});
+
+test('each field that cannot be read is named', () => {
+  const variants = [
+    { name: 'red', price: 'x' },
+    { name: 'red ', price: '' },
+  ];
+  const { faults } = readDraft({ ...wine, name: '', price: '', vat: '101', stock: '-1', closes: '1.5', variants });
+  expect(faults).toEqual(['name', 'price', 'variant.0.price', 'variant.1.name', 'vat', 'stock', 'closes']);
+});

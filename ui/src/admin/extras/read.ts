@@ -1,0 +1,23 @@
+// Reads an organisation's extras and funds.
+import { client, given, type Schemas } from '../../api/client';
+import { every } from '../../api/every';
+import { organization } from '../session.svelte';
+
+export const readExtras = (): Promise<Schemas['Extra'][]> =>
+  every((query) => given(client.GET('/api/v1/extras', { params: { query } })));
+
+export const readFunds = (): Promise<Schemas['Fund'][]> =>
+  every((query) => given(client.GET('/api/v1/funds', { params: { query } })));
+
+export const readOpenFunds = (): Promise<Schemas['Fund'][]> =>
+  every((query) =>
+    given(client.GET('/api/v1/funds', { params: { query: { ...query, organization: organization() } } })),
+  );
+
+export async function readOffered(showtime: string): Promise<Schemas['OfferedExtra'][]> {
+  const params = { path: { showtime } };
+  return (await given(client.GET('/api/v1/showtimes/{showtime}/extras', { params }))).items;
+}
+
+export const readOnSale = async (showtime: string): Promise<Schemas['OfferedExtra'][]> =>
+  (await readOffered(showtime)).filter((extra) => extra.on_sale);

@@ -1,0 +1,141 @@
+<!-- What to prepare, and each party's extras in the order of the seats. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { time } from '../../i18n/format';
+  import { sayIf } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { seatsIn } from '../desk/places';
+  import { has } from '../fold';
+  import Refusal from '../Refusal.svelte';
+  import { may } from '../session.svelte';
+  import { collect, named } from './collect';
+  import { word } from './words';
+
+  type Party = Schemas['PartyWithExtras'];
+  type Line = Schemas['ExtraToCollect'];
+  type Props = { showtime: string; zone: string; list: Schemas['OrderedExtras']; onchange: () => Promise<void> };
+  let { showtime, zone, list, onchange }: Props = $props();
+  const work = new Work();
+  let search = $state('');
+  let refusal = $state('');
+
+  const textOf = ({ buyer, booking_reference: reference, places, lines }: Party) =>
+    [buyer, reference, ...places, ...lines.map(({ name }) => name)].join(' ');
+  const found = $derived(list.items.filter((party) => has(textOf(party), search)));
+
+  async function tick(box: HTMLInputElement, party: Party, line: Line): Promise<void> {
+    const undo = !box.checked;
+    refusal = '';
+    await work.do(async () => {
+      const { verdict } = await collect(showtime, { ticket: party.ticket, lines: named([line]), undo });
+      if (verdict === 'collected' || verdict === 'undone') return;
+      refusal = `${line.name}: ${sayIf(`interval.verdict.${verdict}`) ?? sayIf(`verdict.${verdict}`) ?? verdict}`;
+    });
+    if (work.problem) box.checked = undo;
+    await onchange();
+  }
+</script>
+
+<section class="card">
+  <table class="list-table" data-totals>
+    <thead>
+      <tr>
+        <th scope="col">{word('interval.prepare')}</th>
+        <th scope="col" class="n">{word('interval.ordered')}</th>
+        <th scope="col" class="n">{word('interval.left')}</th>
+      </tr>
+    </thead>
+    <tbody>
+      {#each list.totals as { name, quantity, collected } (name)}
+        <tr>
+          <th scope="row">{name}</th>
+          <td class="n strong">{quantity}</td>
+          <td class="n">{quantity - collected}</td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</section>
+<section class="card">
+  <header>
+    <h2>{word('interval.parties')}</h2>
+    <input
+      class="input push no-print"
+      type="search"
+      aria-label={word('interval.search')}
+      placeholder={word('interval.search')}
+      bind:value={search}
+    />
+  </header>
+  {#if work.problem || refusal}
+    <div class="trouble no-print">
+      {#if work.problem}<Refusal problem={work.problem} />{:else}<p class="note bad" role="alert">{refusal}</p>{/if}
+    </div>
+  {/if}
+  <ul class="plain">
+    {#each found as party (party.order)}
+      <li data-party={party.booking_reference}>
+        <div>
+          <strong><Exact text={seatsIn(party.places).join(' · ')} /></strong>
+          <div>
+            {party.buyer}
+            <a class="small num" href="/admin/order/{party.order}"><Exact text={party.booking_reference} /></a>
+          </div>
+        </div>
+        <div>
+          {#each party.lines as line (`${line.order}/${line.line}`)}
+            <label class="check">
+              <input
+                type="checkbox"
+                checked={!!line.collected_at}
+                disabled={!may('door')}
+                onchange={({ currentTarget }) => tick(currentTarget, party, line)}
+              />
+              <span>
+                {line.quantity} × {line.name}
+                {#if line.collected_at}
+                  <span class="tag ok">{word('interval.at', { time: time(line.collected_at, zone) })}</span>
+                {/if}
+              </span>
+            </label>
+          {/each}
+        </div>
+      </li>
+    {:else}<li class="dim">{word('interval.search.none')}</li>{/each}
+  </ul>
+</section>
+
+<style>
+  header input {
+    inline-size: min(100%, 16rem);
+  }
+  ul {
+    margin: 0;
+  }
+  li {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 13rem), 1fr));
+    gap: 0 var(--s4);
+    padding: var(--s2) var(--s4);
+    break-inside: avoid;
+  }
+  li + li {
+    border-block-start: 1px solid var(--hair);
+  }
+  li,
+  tbody th {
+    overflow-wrap: anywhere;
+  }
+  li a {
+    white-space: nowrap;
+  }
+  .check {
+    display: flex;
+  }
+  .trouble {
+    position: sticky;
+    inset-block-start: 4rem;
+    padding: var(--s2) var(--s4) 0;
+  }
+</style>

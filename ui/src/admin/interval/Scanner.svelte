@@ -1,0 +1,140 @@
+<!-- Hands out extras against a ticket: by camera, by a scanner that types, or by its number. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import '../door/verdict.css';
+  import type { Schemas } from '../../api/client';
+  import { time } from '../../i18n/format';
+  import { sayIf } from '../../i18n/words.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Camera from '../Camera.svelte';
+  import { oncePerSighting } from '../door/sightings';
+  import Refusal from '../Refusal.svelte';
+  import { american } from '../scanned';
+  import { allowSound, signal } from '../signal';
+  import { tell } from '../words';
+  import { collect, collectScanned, named, type Scan } from './collect';
+  import { word } from './words';
+
+  let { showtime, zone, onchange }: { showtime: string; zone: string; onchange: () => void } = $props();
+  const work = new Work();
+  let last: Scan | undefined = $state.raw();
+  let code = $state('');
+  let keys = '';
+  let hasCamera = $state(false);
+  let field: HTMLInputElement | undefined = $state();
+
+  const tone = $derived.by(() => {
+    if (work.problem) return 'refused';
+    if (!last || last.verdict === 'undone') return 'none';
+    return last.verdict === 'collected' ? 'ok' : last.verdict === 'nothing_ordered' ? 'ask' : 'no';
+  });
+  const earlier = $derived(last?.others.filter(({ collected_at }) => collected_at) ?? []);
+  const nameOf = ({ quantity, name }: Schemas['ExtraToCollect']) => `${quantity} × ${name}`;
+  const headingOf = (verdict: string) =>
+    sayIf(`interval.verdict.${verdict}`) ?? sayIf(`verdict.${verdict}`) ?? tell('verdict.void');
+
+  /** A hand scanner's Enter must not press a button. On a phone the keyboard would cover the verdict. */
+  function focus(): void {
+    if (matchMedia('(pointer: fine)').matches) field?.focus({ preventScroll: true });
+  }
+  onMount(focus);
+
+  // A scanner may type the next code before the answer has come, or the same one twice.
+  let queue = Promise.resolve();
+  let waiting = '';
+  function scan(text: string, pressed = ''): void {
+    if (text === waiting) return;
+    waiting = text;
+    queue = queue.then(async () => {
+      await work.do(async () => (last = await collectScanned(showtime, text, pressed)));
+      if (text === waiting) waiting = '';
+      signal(tone === 'ok');
+      onchange();
+    });
+  }
+  const seen = oncePerSighting(() => work.busy, scan);
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    allowSound();
+    if (code.trim()) scan(code, keys);
+    code = keys = '';
+    focus();
+  }
+  async function undo({ ticket, lines }: Scan): Promise<void> {
+    focus();
+    await work.do(async () => {
+      last = { ...(await collect(showtime, { ...ticket, lines: named(lines), undo: true })), ticket };
+    });
+    onchange();
+  }
+  function startCamera(): void {
+    allowSound();
+    hasCamera = true;
+  }
+</script>
+
+<div>
+  <div class="verdict" class:old={work.busy} data-verdict={tone} role="status" aria-live="assertive">
+    {#if work.problem}
+      <span class="form" aria-hidden="true">!</span>
+      <div><strong>{tell('verdict.not.asked')}</strong></div>
+    {:else if last}
+      {#if tone !== 'none'}
+        <span class="form" aria-hidden="true">{tone === 'ok' ? '✓' : tone === 'ask' ? '–' : '✕'}</span>
+      {/if}
+      <div>
+        <strong>{headingOf(last.verdict)}</strong>
+        {#each last.lines as line (`${line.order}/${line.line}`)}
+          <span class={tone === 'ok' ? 'type' : 'seat'} translate="no">{nameOf(line)}</span>
+        {/each}
+        {#each earlier as line (`${line.order}/${line.line}`)}
+          <span class:seat={tone === 'no'}>
+            <Filled text={word('interval.earlier')} line={nameOf(line)} time={time(line.collected_at ?? '', zone)} />
+          </span>
+        {/each}
+      </div>
+    {:else}<div><strong>{word('interval.ready')}</strong></div>{/if}
+  </div>
+  <div class="stack">
+    {#if work.problem}<Refusal problem={work.problem} />{/if}
+    {#if last?.verdict === 'collected' && !work.problem}
+      {@const done = last}
+      <button class="button wide" type="button" disabled={work.busy} onclick={() => undo(done)}>
+        {word('interval.undo')}
+      </button>
+    {/if}
+    <form onsubmit={submit}>
+      <label class="field">
+        <span>{tell('door.code')}</span>
+        <input
+          autocomplete="off"
+          autocapitalize="none"
+          spellcheck="false"
+          enterkeyhint="go"
+          bind:this={field}
+          bind:value={code}
+          onkeydown={(event) => (keys += american(event))}
+          oninput={() => code || (keys = '')}
+        />
+      </label>
+      <button class="button">{word('interval.hand_out')}</button>
+    </form>
+    {#if hasCamera}<Camera old oncode={seen} onend={() => (hasCamera = false)} />
+    {:else}<button class="button main big wide" type="button" onclick={startCamera}>{tell('camera.start')}</button>{/if}
+    <p class="small dim">{word('interval.scan.hint')}</p>
+  </div>
+</div>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: var(--s2);
+    align-items: end;
+  }
+  .wide {
+    inline-size: 100%;
+  }
+</style>

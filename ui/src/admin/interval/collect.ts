@@ -1,0 +1,34 @@
+// Hands out the extras that go with a ticket.
+import { client, given, type Schemas } from '../../api/client';
+import { scanOf } from '../codes';
+import { oldReadings, readings } from '../scanned';
+import { ticketNumberOf } from '../ticket-number';
+
+export type Ticket = Pick<Schemas['NewCollection'], 'code' | 'ticket'>;
+export type Scan = Schemas['Collection'] & { ticket: Ticket };
+
+const MISREAD = ['forged', 'unreadable', 'unknown'];
+
+export function collect(showtime: string, body: Schemas['NewCollection']): Promise<Schemas['Collection']> {
+  return given(client.POST('/api/v1/showtimes/{showtime}/collections', { params: { path: { showtime } }, body }));
+}
+
+export const named = (lines: Schemas['ExtraToCollect'][]): Schemas['NamedLine'][] =>
+  lines.map(({ order, line }) => ({ order, line }));
+
+/** The tickets that a text may stand for, the likeliest first. `keys` is the text on an American keyboard. */
+export function ticketsFor(text: string, keys: string): Ticket[] {
+  const number = ticketNumberOf(text);
+  const own = number ? [{ ticket: number }] : readings(text, keys).flatMap((reading) => scanOf(reading) ?? []);
+  return [...own, ...oldReadings(text, keys).map((code) => ({ code }))];
+}
+
+export async function collectScanned(showtime: string, text: string, keys = ''): Promise<Scan> {
+  let first: Scan | undefined;
+  for (const ticket of ticketsFor(text, keys)) {
+    const scan = { ...(await collect(showtime, ticket)), ticket };
+    if (!MISREAD.includes(scan.verdict)) return scan;
+    first ??= scan;
+  }
+  return first ?? { verdict: 'unreadable', lines: [], others: [], ticket: {} };
+}

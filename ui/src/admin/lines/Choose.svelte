@@ -1,0 +1,28 @@
+<!-- Asks which extras, donations and gift voucher go with the tickets on the desk. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { money } from '../../i18n/format';
+  import Confirm from '../Confirm.svelte';
+  import Fields from './Fields.svelte';
+  import { focusFirstField } from './focus';
+  import { type Offer, readTyped, typedOf } from './form';
+  import { totalOf, type WantedLine } from './wanted';
+  import { word } from './words';
+
+  type Props = { offer: Offer; lines: WantedLine[]; ondone: (lines: WantedLine[]) => void; onno: () => void };
+  let { offer, lines: before, ondone, onno }: Props = $props();
+  let typed = $state(untrack(() => typedOf(before, offer.currency)));
+  const { lines, wrong } = $derived(readTyped(offer, typed));
+  onMount(focusFirstField);
+</script>
+
+<Confirm
+  title={word('sell.title')}
+  does={word(lines.length ? 'sell.add' : 'sell.add.none')}
+  amount={money({ amount: totalOf(lines), currency: offer.currency })}
+  ready={!wrong.length}
+  onyes={() => ondone(lines)}
+  {onno}
+>
+  <Fields {offer} {wrong} bind:typed />
+</Confirm>

@@ -1,0 +1,127 @@
+<!-- The fields for extras, donations and a gift voucher. They go inside a form. -->
+<script lang="ts">
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import Amount from '../books/Amount.svelte';
+  import { textOf } from '../prices/amounts';
+  import { GIFT, keyOf, MESSAGE, mostOf, type Offer, rowsOf, type Typed } from './form';
+  import { word } from './words';
+
+  let { offer, typed = $bindable(), wrong }: { offer: Offer; typed: Typed; wrong: string[] } = $props();
+  const id = $props.id();
+  const { currency } = $derived(offer);
+  const countOf = (key: string) => Number(typed[key]) || 0;
+  const step = (key: string, by: number) => (typed[key] = String(Math.max(0, countOf(key) + by) || ''));
+</script>
+
+{#each offer.performances as performance (performance.id)}
+  <div role="group" aria-label={performance.name || word('sell.extras')}>
+    {#if performance.name}<h3>{performance.name}</h3>{/if}
+    {#each performance.extras as extra (extra.id)}
+      {@const most = mostOf(performance, extra)}
+      {@const rows = rowsOf(performance.id, extra)}
+      {@const isFull = rows.reduce((n, row) => n + countOf(keyOf(row)), 0) >= most}
+      {#each rows as row (row.variant)}
+        {@const key = keyOf(row)}
+        {@const isWrong = wrong.includes(key)}
+        <div class="extra">
+          <div class="what">
+            <label for="{id}-{key}">{row.name}</label>
+            <div class="small" class:dim={!isWrong} class:bad={isWrong} id="{id}-{key}-note">
+              <Exact text={money({ amount: row.price, currency })} />
+              {#if extra.left === 0}· {word('sell.sold_out')}
+              {:else if isWrong}· {word('sell.most', { n: most })}
+              {:else if extra.one_per_ticket}· {word('sell.one')}
+              {:else if extra.left}· {word('sell.left', { n: extra.left })}{/if}
+            </div>
+          </div>
+          <button
+            class="button"
+            type="button"
+            tabindex="-1"
+            aria-label={word('sell.less', { name: row.name })}
+            disabled={!countOf(key)}
+            onclick={() => step(key, -1)}
+          >
+            −
+          </button>
+          <input
+            class="input num"
+            id="{id}-{key}"
+            inputmode="numeric"
+            autocomplete="off"
+            placeholder="0"
+            aria-invalid={isWrong}
+            aria-describedby="{id}-{key}-note"
+            bind:value={typed[key]}
+          />
+          <button
+            class="button"
+            type="button"
+            tabindex="-1"
+            aria-label={word('sell.more', { name: row.name })}
+            disabled={isFull}
+            onclick={() => step(key, 1)}
+          >
+            +
+          </button>
+        </div>
+      {/each}
+    {/each}
+  </div>
+{/each}
+{#each offer.funds as fund (fund.id)}
+  <div class="fund">
+    <Amount
+      label={say('donation', { fund: fund.name })}
+      {currency}
+      bind:text={() => typed[fund.id] ?? '', (text) => (typed[fund.id] = text)}
+    />
+    <div class="row">
+      {#each fund.amounts as amount (amount)}
+        <button class="button" type="button" onclick={() => (typed[fund.id] = textOf(amount, currency))}>
+          <Exact text={money({ amount, currency }, true)} />
+        </button>
+      {/each}
+    </div>
+  </div>
+{/each}
+{#if offer.hasGift}
+  <Amount label={say('gift')} {currency} bind:text={() => typed[GIFT] ?? '', (text) => (typed[GIFT] = text)} />
+  {#if typed[GIFT]?.trim()}
+    <label class="field">
+      <span>{word('sell.gift.message')} <span class="dim">{say('optional')}</span></span>
+      <input maxlength="200" autocomplete="off" bind:value={typed[MESSAGE]} />
+    </label>
+  {/if}
+{/if}
+
+<style>
+  h3 {
+    margin: 0;
+  }
+  .extra {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto 3.5rem auto;
+    gap: var(--s1);
+    align-items: center;
+    padding-block: var(--s1);
+    border-block-end: 1px solid var(--hair);
+  }
+  .what {
+    font-weight: 550;
+    overflow-wrap: anywhere;
+  }
+  .small {
+    font-weight: 400;
+  }
+  .extra input {
+    inline-size: 100%;
+    text-align: center;
+  }
+  .fund {
+    display: grid;
+    gap: var(--s2);
+  }
+</style>

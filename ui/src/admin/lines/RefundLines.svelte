@@ -1,0 +1,143 @@
+<!-- Refunds some of an order's extras, donations or its gift voucher, and leaves the tickets valid. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import { say } from '../../i18n/words.svelte';
+  import { lineName } from '../../lines/lines';
+  import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Confirm from '../Confirm.svelte';
+  import InvoiceEffect from '../orders/InvoiceEffect.svelte';
+  import { RefundPreview } from '../orders/refund-preview.svelte';
+  import Returned from '../orders/Returned.svelte';
+  import { word as orders } from '../orders/words';
+  import { Once } from '../paying/once';
+  import Refusal from '../Refusal.svelte';
+  import { tell } from '../words';
+  import DonateInstead from './DonateInstead.svelte';
+  import { refundableLines } from './refundable';
+  import { word } from './words';
+
+  type Props = { order: Schemas['Order']; ondone: (isDonated: boolean) => void; onno: () => void };
+  let { order, ondone, onno }: Props = $props();
+  const [work, once] = [new Work(), new Once()];
+  const rows = $state(
+    untrack(() => refundableLines(order)).map((line, _, all) => {
+      const left = line.quantity - line.refunded;
+      return { line, left, isChosen: all.length === 1, quantity: left };
+    }),
+  );
+  let toVoucher = $state(false);
+  let fund: string | null = $state(null);
+  let reason = $state('');
+
+  const chosen = $derived(rows.filter(({ isChosen }) => isChosen));
+  const isValid = $derived(
+    chosen.length > 0 && chosen.every(({ quantity: n, left }) => Number.isInteger(n) && n >= 1 && n <= left),
+  );
+  /** Donations and gift vouchers go back only as money. */
+  const hasChoice = $derived(!order.unpaid?.amount && chosen.every(({ line }) => line.kind === 'extra'));
+  const terms = $derived({
+    tickets: [],
+    lines: chosen.map(({ line: { line }, quantity }) => ({ line, quantity })),
+    keep_fees: false,
+    to_gift_voucher: hasChoice && toVoucher,
+    donate_to: hasChoice ? fund : null,
+  });
+  // A request without lines would be about all tickets.
+  const preview = new RefundPreview(() => (isValid ? { order: order.id, body: terms } : undefined));
+  const sum = $derived(preview.problem ? undefined : preview.answer?.amount);
+  const isReady = $derived(isValid && preview.isCurrent);
+
+  async function refund(): Promise<void> {
+    const request = { params: { path: { order: order.id } }, body: { ...terms, reason: reason.trim() } };
+    await once.send((headers) => given(client.POST('/api/v1/orders/{order}/refunds', { ...request, headers })));
+    ondone(!!request.body.donate_to);
+  }
+</script>
+
+<Confirm
+  title={word('give_back.title')}
+  does={word(!sum || !isReady ? 'give_back' : terms.donate_to ? 'give_back.donate.do' : 'give_back.do')}
+  amount={sum && money(sum)}
+  busy={work.busy}
+  ready={isReady}
+  onyes={() => work.do(refund)}
+  {onno}
+>
+  <div>
+    {#each rows as row (row.line.line)}
+      {@const { line, left } = row}
+      <div class="line">
+        <label class="check">
+          <input type="checkbox" bind:checked={row.isChosen} />
+          <span>
+            {lineName({ ...line, quantity: left })}
+            {#if line.collected_at}<span class="tag warn">{word('give_back.collected')}</span>{/if}
+          </span>
+        </label>
+        {#if row.isChosen && left > 1}
+          <input
+            class="input num"
+            type="number"
+            required
+            min="1"
+            max={left}
+            aria-label={word('give_back.quantity', { name: line.name })}
+            bind:value={row.quantity}
+          />
+        {/if}
+        <span class="num"><Exact text={left > 1 ? `× ${money(line.price)}` : money(line.price)} /></span>
+      </div>
+    {/each}
+  </div>
+  {#if !chosen.length}<p class="dim">{word('give_back.choose')}</p>{/if}
+  {#if chosen.some(({ line }) => line.kind === 'gift_voucher')}<p>{word('give_back.gift')}</p>{/if}
+  <label class="field">
+    <span>{tell('refund.reason')} <span class="dim">{say('optional')}</span></span>
+    <input maxlength="500" bind:value={reason} />
+  </label>
+  {#if preview.problem}<Refusal problem={preview.problem} />{/if}
+  {#if sum?.amount && order.unpaid}<InvoiceEffect amount={sum} unpaid={order.unpaid} />
+  {:else if sum}
+    {@const text = terms.donate_to ? orders('owed.donate.preview') : tell('refund.preview')}
+    <p><strong data-preview><Filled {text} price={preview.isCurrent ? money(sum) : '–'} /></strong></p>
+  {/if}
+  {#if sum && !terms.donate_to}
+    <Returned
+      returned={preview.answer?.returned}
+      hidesDeducted
+      isStale={!preview.isCurrent}
+      isDisputed={!!order.balance?.disputed.amount}
+    />
+  {/if}
+  {#if hasChoice && preview.answer?.amount.amount}
+    <label class="check">
+      <input type="checkbox" disabled={!!fund} bind:checked={toVoucher} />
+      <span>
+        <strong>{orders('owed.to_voucher')}</strong><br /><span class="dim">{orders('owed.to_voucher.more')}</span>
+      </span>
+    </label>
+    <DonateInstead disabled={toVoucher} bind:fund />
+  {/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>
+
+<style>
+  .line {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-block-size: calc(var(--control) + var(--s2));
+    border-block-end: 1px solid var(--hair);
+  }
+  .line label {
+    flex: 1;
+    overflow-wrap: anywhere;
+  }
+  .line .input {
+    inline-size: 4.5rem;
+  }
+</style>

@@ -1,0 +1,108 @@
+<!-- Sells without new tickets: extras for the tickets of an order, or a donation by itself. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
+  import { language, say } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Confirm from '../Confirm.svelte';
+  import { recognised, setContact, unknownCaller } from '../customers/caller';
+  import NameField from '../customers/NameField.svelte';
+  import { boxOfficePayment } from '../paying/box-office';
+  import { Once } from '../paying/once';
+  import { Payment } from '../paying/payment.svelte';
+  import Tenders from '../paying/Tenders.svelte';
+  import { OwnTill } from '../paying/till.svelte';
+  import TillNote from '../paying/TillNote.svelte';
+  import Refusal from '../Refusal.svelte';
+  import Fields from './Fields.svelte';
+  import { focusFirstField } from './focus';
+  import { type Offer, readTyped, type Typed } from './form';
+  import { bodyOf, obstacleOf, totalOf } from './wanted';
+  import { word } from './words';
+
+  type Props = { offer: Offer; addsTo?: string; ondone: (order: Schemas['Order']) => void; onno: () => void };
+  let { offer, addsTo, ondone, onno }: Props = $props();
+  const [work, once, till] = [new Work(), new Once(), new OwnTill()];
+  let typed: Typed = $state({});
+  let donor = $state(unknownCaller(language()));
+  let reason = $state('');
+  const { lines, wrong } = $derived(readTyped(offer, typed));
+  const payment = new Payment({
+    due: () => ({ amount: totalOf(lines), currency: offer.currency }),
+    ways: () => (addsTo ? ['cash', 'card', 'gift', 'invoice', 'free'] : ['cash', 'card']),
+    till,
+  });
+  const obstacle = $derived(obstacleOf(lines, payment));
+  const isEmpty = $derived(!lines.some(({ kind }) => kind === (addsTo ? 'extra' : 'donation')));
+  onMount(focusFirstField);
+
+  async function sell(): Promise<void> {
+    const buyer = { name: donor.name.trim(), email: donor.email.trim(), language: donor.language };
+    const body: Schemas['OrderBody'] = {
+      holds: [],
+      adds_to: addsTo,
+      ...bodyOf(lines),
+      payment: boxOfficePayment(payment),
+      ...(buyer.name || buyer.email ? { buyer, customer: donor.customer } : {}),
+      ...(payment.way === 'free' ? { waiver: { free_places: 0, fees: false, reason: reason.trim() } } : {}),
+    };
+    ondone(await once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))));
+  }
+</script>
+
+<Confirm
+  title={word(addsTo ? 'sell.later' : 'sell.donation')}
+  does={word(payment.way === 'free' ? 'sell.give' : addsTo ? 'sell.do' : 'sell.donation.do')}
+  amount={money(payment.total)}
+  busy={work.busy}
+  ready={!isEmpty && !wrong.length && !obstacle && !payment.missing}
+  onyes={() => work.do(sell)}
+  {onno}
+>
+  <Fields {offer} {wrong} bind:typed />
+  {#if !addsTo}
+    <NameField label={say('form.name')} bind:value={donor.name} onpick={(one) => (donor = recognised(donor, one))} />
+    <label class="field">
+      <span>{say('form.email')} <span class="dim">{say('optional')}</span></span>
+      <input
+        type="email"
+        maxlength="200"
+        autocomplete="off"
+        bind:value={() => donor.email, (text) => setContact(donor, 'email', text)}
+      />
+    </label>
+  {/if}
+  {#if isEmpty}<p class="dim">{word(addsTo ? 'sell.later.empty' : 'sell.donation.empty')}</p>
+  {:else}
+    <p class="total">
+      <span>{word('sell.total')}</span>
+      <b class="num" data-total><Exact text={money(payment.way === 'free' ? payment.total : payment.terms.due())} /></b>
+    </p>
+    <Tenders {payment} />
+    {#if payment.way === 'free'}
+      <label class="field">
+        <span>{word('sell.give.reason')}</span>
+        <input required pattern=".*\S.*" maxlength="200" autocomplete="off" bind:value={reason} />
+      </label>
+    {/if}
+    {#if obstacle}<p class="note warn" role="alert">{word(`sell.refused.${obstacle}`)}</p>{/if}
+    <p class="small"><TillNote {till} currency={offer.currency} /></p>
+  {/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>
+
+<style>
+  .total {
+    display: flex;
+    justify-content: space-between;
+    align-items: baseline;
+    max-inline-size: none;
+    font-weight: 600;
+  }
+  b {
+    font-size: 2.125rem;
+    line-height: 1.1;
+  }
+</style>

@@ -1,0 +1,87 @@
+// Reads the fields in which a clerk enters extras, donations and a gift voucher.
+import type { Schemas } from '../../api/client';
+import { amountOf, textOf } from '../prices/amounts';
+import type { WantedLine } from './wanted';
+
+const QUANTITY_MAX = 500;
+export const [GIFT, MESSAGE] = ['gift', 'message'];
+
+export type Performance = {
+  id: string;
+  /** Empty if the sale has only one. */
+  name: string;
+  tickets: number;
+  extras: Schemas['OfferedExtra'][];
+  /** The lines that the customer has bought before. */
+  owned?: Pick<Schemas['OrderLine'], 'extra' | 'quantity' | 'refunded'>[];
+};
+export type Offer = { currency: string; performances: Performance[]; funds: Schemas['Fund'][]; hasGift: boolean };
+/** By the key of an extra's row, the id of a fund, `GIFT` or `MESSAGE`. */
+export type Typed = Record<string, string | undefined>;
+type ExtraLine = Extract<WantedLine, { kind: 'extra' }>;
+
+export function keyOf(line: WantedLine): string {
+  if (line.kind === 'extra') return `${line.showtime}/${line.id}/${line.variant ?? ''}`;
+  return line.kind === 'donation' ? line.id : GIFT;
+}
+
+/** One for each variant. */
+export function rowsOf(showtime: string, { id, name, price, variants }: Schemas['OfferedExtra']): ExtraLine[] {
+  const row = { kind: 'extra' as const, id, showtime, quantity: 0 };
+  if (!variants.length) return [{ ...row, name, variant: undefined, price: price.amount }];
+  return variants.map((one) => ({
+    ...row,
+    name: `${name}, ${one.name}`,
+    variant: one.name,
+    price: (one.price ?? price).amount,
+  }));
+}
+
+/** How many can be sold, of all variants together. */
+export function mostOf({ tickets, owned = [] }: Performance, extra: Schemas['OfferedExtra']): number {
+  const had = owned.reduce((n, line) => n + (line.extra === extra.id ? line.quantity - line.refunded : 0), 0);
+  return Math.max(0, Math.min(extra.left ?? QUANTITY_MAX, extra.one_per_ticket ? tickets - had : QUANTITY_MAX));
+}
+
+/** `wrong` has the keys of the fields that cannot be sold as they are. */
+export function readTyped(offer: Offer, typed: Typed): { lines: WantedLine[]; wrong: string[] } {
+  const [lines, wrong]: [WantedLine[], string[]] = [[], []];
+  for (const performance of offer.performances) {
+    for (const extra of performance.extras) {
+      let left = mostOf(performance, extra);
+      for (const row of rowsOf(performance.id, extra)) {
+        const text = typed[keyOf(row)]?.trim() ?? '';
+        const quantity = Number(text);
+        if (!/^\d*$/.test(text) || quantity > left) wrong.push(keyOf(row));
+        else if (quantity) {
+          lines.push({ ...row, quantity });
+          left -= quantity;
+        }
+      }
+    }
+  }
+  const message = typed[MESSAGE]?.trim() ?? '';
+  const amounts: WantedLine[] = offer.funds.map(({ id, name }) => ({
+    kind: 'donation',
+    id,
+    name,
+    quantity: 1,
+    price: 0,
+  }));
+  if (offer.hasGift) amounts.push({ kind: 'gift_voucher', name: '', message, quantity: 1, price: 0 });
+  for (const line of amounts) {
+    const price = amountOf(typed[keyOf(line)]?.trim() || '0', offer.currency);
+    if (price === undefined) wrong.push(keyOf(line));
+    else if (price) lines.push({ ...line, price });
+  }
+  return { lines, wrong };
+}
+
+export function typedOf(lines: WantedLine[], currency: string): Typed {
+  const typed: Typed = {};
+  for (const line of lines) {
+    typed[keyOf(line)] = line.kind === 'extra' ? String(line.quantity) : textOf(line.price, currency);
+    if (line.kind === 'gift_voucher') typed[MESSAGE] = line.message;
+  }
+  return typed;
+}
