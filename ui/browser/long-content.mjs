@@ -120,6 +120,27 @@ async function addSales(call, showtime) {
   return { closedTill, till, order, gift };
 }
 
+async function addLines(call, { event, showtime }) {
+  const variant = 'Grüner Veltliner Federspiel aus der Wachau';
+  const { id: extra } = await call('POST', '/extras', {
+    name: 'Pausengetränk am reservierten Stehtisch im Hauptfoyer',
+    price: euros(6.5),
+    variants: [{ name: variant }, { name: 'Winzersekt', price: euros(12) }],
+    events: [event],
+  });
+  const name = 'Restaurierung des historischen Bühnenvorhangs';
+  const { id: fund } = await call('POST', '/funds', { name, amounts: [500, 2_500, 100_000] });
+  const hold = await call('POST', `/showtimes/${showtime}/holds`, { best_available: { quantity: 2 } });
+  const { id: linesOrder } = await call('POST', '/orders', {
+    holds: [hold.id],
+    extras: [{ id: extra, variant, quantity: 2 }],
+    donations: [{ fund, amount: 2_500 }],
+    buyer: CUSTOMER,
+    payment: { method: 'box_office', tenders: [{ method: 'card' }] },
+  });
+  return { extra, linesOrder };
+}
+
 async function addSubscription(call, { showtime, later }) {
   const { id: subscription } = await call('POST', '/packages', {
     name: 'Premierenabonnement Großes Haus, Donnerstag',
@@ -182,6 +203,7 @@ export async function longContent(demo, roles) {
   await invite('publikumsdienst', 'scanner');
   const programme = await addProgramme(call);
   const sales = await addSales(call, programme.showtime);
+  const lines = await addLines(call, programme);
   const season = await addSubscription(call, programme);
   await importStatement(house);
   const { customer } = await call('GET', `/orders/${sales.order}`);
@@ -192,5 +214,5 @@ export async function longContent(demo, roles) {
     access_needs: 'Rollstuhlplatz mit Begleitperson, bitte den Seiteneingang aufschließen',
   });
   await call('POST', '/customers', { name: 'Maximiliane Oberhuber-Schwarz', phone });
-  return { members, ids: { ...programme, ...sales, ...season, customer } };
+  return { members, ids: { ...programme, ...sales, ...lines, ...season, customer } };
 }

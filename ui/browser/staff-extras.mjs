@@ -195,10 +195,13 @@ export const staffExtras = (demo) => ({
     await page.getByLabel('Donate instead').check();
     await shows(page.locator('[data-preview]'), 'To be donated: €10.00');
     await look(page, 'refund-donated');
-    await button(dialog(page), 'Refund 1 ticket').click();
+    await button(page, 'Donate €10.00').click();
     await page.getByText('Instead of a refund').waitFor();
     await look(page, 'order-donated');
     assert.equal(await cash(), 7_150);
+    await page.locator('[data-addition-due]').getByRole('link').click();
+    await payOut(page, '€4.00');
+    assert.equal(await cash(), 6_750);
     assert.deepEqual(page.complaints, []);
   },
 });

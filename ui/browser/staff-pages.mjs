@@ -31,6 +31,8 @@ function allAddresses({
   customer,
   subscription,
   seasonOrder,
+  extra,
+  linesOrder,
 }) {
   const source = readFileSync(new URL('../src/admin/frame/places.ts', import.meta.url), 'utf8');
   const pages = [...source.matchAll(/^ {2}'?([\w/-]*)'?: \{\s+under/gm)].map(([, page]) => page);
@@ -38,6 +40,7 @@ function allAddresses({
   const ids = {
     house: showtime,
     sale: showtime,
+    interval: showtime,
     waitlist: soldOut,
     audience: showtime,
     queue: later,
@@ -60,7 +63,7 @@ function allAddresses({
     ...[`venues/${venue}`, `month/${new Date().toISOString().slice(0, 7)}`, 'apps/new', 'webhooks/new'],
     ...['subscriptions/new', `subscriptions/${subscription}`, `subscription/${subscription}?view=list`],
     ...['renewal', 'import', 'next', 'swaps'].map((view) => `subscription/${subscription}?view=${view}`),
-    ...[`desk/${subscription}`, `order/${seasonOrder}`],
+    ...[`desk/${subscription}`, `order/${seasonOrder}`, `extras/${extra}`, `order/${linesOrder}`],
   ];
 }
 

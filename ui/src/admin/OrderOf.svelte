@@ -22,7 +22,9 @@
   import Head from './frame/Head.svelte';
   import Letters from './Letters.svelte';
   import AddExtras from './lines/AddExtras.svelte';
+  import AdditionsDue from './lines/AdditionsDue.svelte';
   import DonateInstead from './lines/DonateInstead.svelte';
+  import { word as linesWord } from './lines/words';
   import Admitted from './orders/Admitted.svelte';
   import { chargebackOwed, giftToSetOff } from './orders/balance';
   import Balance from './orders/Balance.svelte';
@@ -229,6 +231,7 @@
   {#each refundsDue(order) as refund (refund.id)}
     <div class="note warn row"><strong><Filled text={word(refund.state === 'failed' ? 'owed.failed.more' : 'owed.due.more')} amount={money(inMoney(refund))} /></strong>{#if isDisputed}<span>{word('owed.payout.waits')}</span>{:else if may('sell')}<button class="button main push" type="button" onclick={() => (payingOut = refund)}>{word(refund.state === 'failed' ? 'owed.failed.payout' : 'owed.payout')}</button>{/if}</div>
   {/each}
+  {#if order.additions}<AdditionsDue additions={order.additions} />{/if}
   {#if order.unpaid?.amount}
     <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, zone, { dateStyle: 'long' })} /></span>{/if}{#if may('sell')}<span class="row push">{#if due && may('manage')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('manage') ? 'owed.record.other' : 'owed.record')}</button></span>{/if}</div>
   {/if}
@@ -324,7 +327,7 @@
   {:else if asks === 'print'}
     <Reprint {order} tickets={toPrint.map((ticket) => ticket.id)} onchange={(now) => ([order, done] = [now, word('reprint.done')])} onclose={() => (asks = undefined)} />
   {:else if asks === 'refund'}
-    <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={refundLabel} {busy} ready={preview.isCurrent} onyes={change} onno={() => (asks = undefined)}>
+    <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={fund && sum ? linesWord('give_back.donate.do') : refundLabel} amount={fund && sum ? money(sum) : undefined} {busy} ready={preview.isCurrent} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={picked} />
       <p>{tell(picked.some((ticket) => isCalledOff(ticket) || isOver(ticket)) ? 'refund.sure.off-sale' : 'refund.sure.more', { places: chosen.length > UNGROUPED_MAX ? word('order.count', { n: chosen.length }) : chosen.map(labelOf).join(' · ') })}</p>
       {@render reasonField()}

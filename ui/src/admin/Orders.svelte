@@ -9,6 +9,7 @@
   import { go, here } from '../router.svelte';
   import ArchiveGap from './archive/ArchiveGap.svelte';
   import { startOf } from './days';
+  import { hasExtrasOrFunds } from './extras/read';
   import Head from './frame/Head.svelte';
   import Waiting from './frame/Waiting.svelte';
   import { toPayOut, transferDue } from './orders/owed';
@@ -78,7 +79,8 @@
     target.closest('tr')?.querySelector('a')?.click();
   }
   /** All that fit, not only those that are shown, for a spreadsheet in the language of this page. */
-  const saveAll = (each: 'order' | 'ticket') => saving.do(() => save(`/api/v1/orders.csv?${new URLSearchParams({ ...asQuery(asked), language: language(), each })}`, credentials(), `${each}s.csv`));
+  const hasLines = may('finance') && hasExtrasOrFunds().catch(() => false);
+  const saveAll = (each: 'order' | 'ticket' | 'line') => saving.do(() => save(`/api/v1/orders.csv?${new URLSearchParams({ ...asQuery(asked), language: language(), each })}`, credentials(), `${each}s.csv`));
 </script>
 
 <Head title={tell('orders')}>{#if may('sell')}<a class="button" href="/admin/desk">{tell('today.sell')}</a>{/if}</Head>
@@ -108,7 +110,7 @@
 {:else if list.items}
   {#if !list.items.length && !list.next}<p class="dim">{tab === 'all' ? tell('orders.none') : word(`orders.tab.${tab}.none`)}</p>
   {:else}
-    {#if tab === 'all' && may('finance')}<p class="row"><span class="small dim">{tell('orders.newest')}</span><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('order')}>{tell('orders.table')}</button><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('ticket')}>{tell('orders.table.tickets')}</button></p>{/if}
+    {#if tab === 'all' && may('finance')}<p class="row"><span class="small dim">{tell('orders.newest')}</span><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('order')}>{tell('orders.table')}</button><button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('ticket')}>{tell('orders.table.tickets')}</button>{#await hasLines then has}{#if has}<button class="button quiet small" type="button" disabled={saving.busy} onclick={() => saveAll('line')}>{word('orders.table.lines')}</button>{/if}{/await}</p>{/if}
     <div class="stacked" role="presentation" onclick={openRow}><Table orders={list.items} owed={OWED[tab]} /></div>
     {#if list.next}<p class="next"><button class="button" type="button" aria-disabled={list.isFilling} onclick={() => list.isFilling || list.more()}>{list.isFilling ? tell('orders.searching') : say('more')}</button></p>{/if}
   {/if}

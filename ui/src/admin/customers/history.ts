@@ -25,7 +25,7 @@ const titlesOf = (order: Schemas['Order']): string[] => [
 const orderEntry = (order: Schemas['Order']): Entry => ({
   at: order.placed_at,
   text: word('cus.history.order'),
-  more: order.gift ? say('gift') : titlesOf(order).join(', '),
+  more: order.gift ? say('gift') : titlesOf(order).join(' · '),
   link: { href: `/admin/order/${order.id}`, text: order.booking_reference },
   order,
 });

@@ -183,7 +183,7 @@
   }
   .variant {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 12rem) auto;
+    grid-template-columns: minmax(0, 3fr) minmax(8rem, 2fr) auto;
     gap: var(--s3);
     align-items: start;
   }

@@ -14,7 +14,7 @@
   import { word } from './words';
 
   let { id: _ }: { id: string } = $props();
-  const link = `${location.origin}/donate/${organization()}`;
+  const link = `${location.origin}/donate?of=${organization()}`;
   const work = new Work();
   let funds: Schemas['Fund'][] | undefined = $state.raw();
   let currency = $state('');

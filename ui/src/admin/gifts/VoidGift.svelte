@@ -6,8 +6,10 @@
   import { giftLineOf } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { go } from '../../router.svelte';
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';
+  import { refundsDue } from '../orders/owed';
   import { Once } from '../paying/once';
   import { Payment } from '../paying/payment.svelte';
   import Tenders from '../paying/Tenders.svelte';
@@ -33,26 +35,28 @@
     voiding.sale?.map((tender) => `${methodName(tender.method)} ${show(tender.amount)}`).join(', '),
   );
 
-  async function request(headers: Record<string, string>): Promise<unknown> {
-    if (voiding.order) {
-      const params = { path: { order: voiding.order } };
-      // Unless the voucher's line is named, the tickets that were bought with it would be refunded instead.
-      const line = giftLineOf(await given(client.GET('/api/v1/orders/{order}', { params })));
-      const lines = line ? { lines: [{ line: line.line }] } : {};
-      return given(
-        client.POST('/api/v1/orders/{order}/refunds', {
-          params,
-          headers,
-          body: { reason, tickets: [], lines: [], donate_to: null, keep_fees: false, to_gift_voucher: false, ...lines },
-        }),
-      );
-    }
+  async function refund(order: string, headers: Record<string, string>): Promise<void> {
+    const params = { path: { order } };
+    const read = () => given(client.GET('/api/v1/orders/{order}', { params }));
+    const before = await read();
+    // Unless the voucher's line is named, the tickets that were bought with it would be refunded instead.
+    const line = giftLineOf(before);
+    const lines = line ? [{ line: line.line }] : [];
+    const body = { reason, tickets: [], lines, donate_to: null, keep_fees: false, to_gift_voucher: false };
+    await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body }));
+    const owed = refundsDue(await read()).find(({ id }) => !before.refunds.some((earlier) => earlier.id === id));
+    if (owed) go(`/admin/order/${order}?payout=${owed.id}`);
+    else ondone();
+  }
+  async function request(headers: Record<string, string>): Promise<void> {
+    if (voiding.order) return refund(voiding.order, headers);
     const body = { reason, ...(how === 'payout' ? { tenders: payment.tenders } : {}) };
-    return given(
+    await given(
       client.POST('/api/v1/gift-vouchers/{gift}/void', { params: { path: { gift: gift.id } }, headers, body }),
     );
+    ondone();
   }
-  const send = () => work.do(() => once.send(request).then(ondone));
+  const send = () => work.do(() => once.send(request));
 </script>
 
 <Confirm
@@ -66,7 +70,7 @@
 >
   <p>
     <Filled
-      text={word(voiding.order ? 'gifts.void.online' : 'gifts.void.effect')}
+      text={word(voiding.order ? 'gifts.void.order' : 'gifts.void.effect')}
       code={gift.code}
       amount={show(gift.balance)}
     />

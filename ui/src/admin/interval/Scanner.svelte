@@ -30,6 +30,9 @@
     return last.verdict === 'collected' ? 'ok' : last.verdict === 'nothing_ordered' ? 'ask' : 'no';
   });
   const earlier = $derived(last?.others.filter(({ collected_at }) => collected_at) ?? []);
+  const timeOf = ({ collected_at }: Schemas['ExtraToCollect']) => time(collected_at ?? '', zone);
+  const times = $derived([...new Set(earlier.map(timeOf))]);
+  const sameTime = $derived(last?.verdict === 'already_collected' && times.length === 1 ? times[0] : undefined);
   const nameOf = ({ quantity, name }: Schemas['ExtraToCollect']) => `${quantity} × ${name}`;
   const headingOf = (verdict: string) =>
     sayIf(`interval.verdict.${verdict}`) ?? sayIf(`verdict.${verdict}`) ?? tell('verdict.void');
@@ -85,13 +88,19 @@
         <span class="form" aria-hidden="true">{tone === 'ok' ? '✓' : tone === 'ask' ? '–' : '✕'}</span>
       {/if}
       <div>
-        <strong>{headingOf(last.verdict)}</strong>
+        <strong>
+          {#if sameTime}<Filled text={word('interval.already')} time={sameTime} />{:else}{headingOf(last.verdict)}{/if}
+        </strong>
         {#each last.lines as line (`${line.order}/${line.line}`)}
           <span class={tone === 'ok' ? 'type' : 'seat'} translate="no">{nameOf(line)}</span>
         {/each}
         {#each earlier as line (`${line.order}/${line.line}`)}
           <span class:seat={tone === 'no'}>
-            <Filled text={word('interval.earlier')} line={nameOf(line)} time={time(line.collected_at ?? '', zone)} />
+            {#if sameTime}{nameOf(line)}{:else}<Filled
+                text={word('interval.earlier')}
+                line={nameOf(line)}
+                time={timeOf(line)}
+              />{/if}
           </span>
         {/each}
       </div>

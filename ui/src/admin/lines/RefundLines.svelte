@@ -5,6 +5,7 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { lineName } from '../../lines/lines';
+  import { tell as linesWord } from '../../lines/words';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -20,8 +21,13 @@
   import { refundableLines } from './refundable';
   import { word } from './words';
 
-  type Props = { order: Schemas['Order']; ondone: (isDonated: boolean) => void; onno: () => void };
-  let { order, ondone, onno }: Props = $props();
+  type Props = {
+    order: Schemas['Order'];
+    performanceOf: (showtime: string) => string;
+    ondone: (isDonated: boolean) => void;
+    onno: () => void;
+  };
+  let { order, performanceOf, ondone, onno }: Props = $props();
   const [work, once] = [new Work(), new Once()];
   const rows = $state(
     untrack(() => refundableLines(order)).map((line, _, all) => {
@@ -70,15 +76,19 @@
   <div>
     {#each rows as row (row.line.line)}
       {@const { line, left } = row}
+      {@const performance = line.showtime && performanceOf(line.showtime)}
+      {@const isCounted = row.isChosen && left > 1}
       <div class="line">
         <label class="check">
           <input type="checkbox" bind:checked={row.isChosen} />
           <span>
             {lineName({ ...line, quantity: left })}
             {#if line.collected_at}<span class="tag warn">{word('give_back.collected')}</span>{/if}
+            {#if line.instead_of}<span class="tag">{linesWord('lines.instead')}</span>{/if}
+            {#if performance}<br /><span class="small dim">{performance}</span>{/if}
           </span>
         </label>
-        {#if row.isChosen && left > 1}
+        {#if isCounted}
           <input
             class="input num"
             type="number"
@@ -89,7 +99,11 @@
             bind:value={row.quantity}
           />
         {/if}
-        <span class="num"><Exact text={left > 1 ? `× ${money(line.price)}` : money(line.price)} /></span>
+        <span class="num">
+          <Exact
+            text={isCounted ? `× ${money(line.price)}` : money({ ...line.price, amount: line.price.amount * left })}
+          />
+        </span>
       </div>
     {/each}
   </div>
@@ -136,6 +150,9 @@
   .line label {
     flex: 1;
     overflow-wrap: anywhere;
+  }
+  .line > span {
+    white-space: nowrap;
   }
   .line .input {
     inline-size: 4.5rem;

@@ -40,7 +40,7 @@
   {#if order.adds_to}<p><a href="/admin/order/{order.adds_to}">{tell('lines.tickets')}</a></p>{/if}
   {#if may('sell')}<RecordWithdrawal {order} ondone={() => onrefunded(word('order.withdrawal.done'))} />{/if}
 </section>
-{#if isRefunding}<RefundLines {order} ondone={refunded} onno={() => (isRefunding = false)} />{/if}
+{#if isRefunding}<RefundLines {order} {performanceOf} ondone={refunded} onno={() => (isRefunding = false)} />{/if}
 
 <style>
   section {

@@ -73,7 +73,7 @@
         {#if refund.charged_back}<br /><Filled text={word('owed.charged_back')} amount={money(refund.charged_back)} />{/if}
         {#each refund.credited ?? [] as { code, amount }, n (n)}<br /><Filled text={word('owed.credited')} amount={money(amount)} /> {@render reference('gift', code)}{/each}
         {#each refund.paid_out ?? [] as tender, n (n)}<br />{way(tender.method)} <Exact text={show(tender.amount)} /> {@render reference(tender.method, tender.reference)}{/each}</span>
-        <span class="num"><Exact text={show(-refund.amount.amount)} /></span></li>
+        <span class="num"><Exact text={show(-refund.amount.amount || 0)} /></span></li>
     {/each}
   </ul>
 {/if}

@@ -25,11 +25,11 @@
   <div class="sold"><b data-count="sold">{n(date.places.sold)}</b> <span class="dim">{word('programme.of', { n: seatsOf(date.places) })}</span><br />
     {#if inside}<b data-inside>{n(inside)}</b> <span class="dim">{word('programme.today.inside')}</span>{:else}<span class="fill" style:--part="{filled(date.places)}%" aria-hidden="true"></span>{/if}</div>
   <div class="row on">
-    {#if staff && !day && is !== 'cancelled' && is !== 'postponed'}{#await import('../interval/Link.svelte').catch(() => undefined) then extras}{#if extras}<extras.default showtime={date} of={label} />{/if}{/await}{/if}
     {#if staff && (is === 'on_sale' || is === 'later')}<a class="button" class:main={next} href="/admin/sale/{date.id}" aria-label="{tell('today.sell')}{label}">{tell('today.sell')}</a>{:else if staff}<span class="button none" aria-hidden="true">{tell('today.sell')}</span>{/if}
     {#if date.slots && may('manage')}<a class="button" href={slotsHref(date, at)} aria-label="{word('programme.times')}{label}">{word('programme.times')}</a>
     {:else if staff}<a class="button" href="/admin/house/{date.id}" aria-label="{tell('today.house')}{label}">{tell('today.house')}</a>{/if}
     {#if is !== 'cancelled' && is !== 'postponed'}<a class="button" href="/admin/door/{date.id}" aria-label="{tell('today.door')}{label}">{tell('today.door')}</a>{/if}
+    {#if staff && !day && is !== 'cancelled' && is !== 'postponed'}{#await import('../interval/Link.svelte').catch(() => undefined) then extras}{#if extras}<extras.default showtime={date} of={label} />{/if}{/await}{/if}
   </div>
 </li>
 

@@ -15,8 +15,8 @@ export async function loadReceipts(source: ReceiptSource): Promise<Receipt[]> {
 }
 
 /** Enough paper for one piece, in millimetres: a roll printer cuts at the end of each page. */
-function rollLength({ lines, taxes, tenders, seller, total }: Receipt): number {
-  const rows = taxes.length + 2 * tenders.length + seller.address.split('\n').length;
+function rollLength({ lines, other_lines = [], taxes, tenders, seller, total }: Receipt): number {
+  const rows = taxes.length + 2 * (tenders.length + other_lines.length) + seller.address.split('\n').length;
   return 95 + 14 * lines.length + 5 * rows + (total < 0 ? 30 : 0);
 }
 
