@@ -117,10 +117,21 @@ export const staffExtras = (demo) => ({
     await shows(toCollect, '2', '1');
     await page.getByRole('checkbox', { name: '1 × Wine, sparkling' }).check();
     await shows(toCollect, '2', '0');
-    await scan(tickets[0]);
+    const { code } = await call('GET', `/tickets/${tickets[0].id}`);
+    await page.evaluate((rawValue) => {
+      window.BarcodeDetector = class {
+        static getSupportedFormats = async () => ['qr_code'];
+        detect = async () => [{ rawValue }];
+      };
+      navigator.mediaDevices.getUserMedia = async () => document.createElement('canvas').captureStream();
+    }, code);
+    await button(page, 'Scan with the camera').click();
     await verdict('ok').getByText('1 × Wine, sparkling: handed out at').waitFor();
+    await button(page, 'Stop the camera').click();
     await scan(tickets[1]);
-    await verdict('no').getByText('Already handed out').waitFor();
+    await verdict('no')
+      .getByText(/Already handed out at \d/)
+      .waitFor();
     await look(page, 'interval-again');
 
     await open(`order/${id}`);

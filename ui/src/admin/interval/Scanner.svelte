@@ -130,7 +130,7 @@
       </label>
       <button class="button">{word('interval.hand_out')}</button>
     </form>
-    {#if hasCamera}<Camera old oncode={seen} onend={() => (hasCamera = false)} />
+    {#if hasCamera}<Camera oncode={seen} onend={() => (hasCamera = false)} />
     {:else}<button class="button main big wide" type="button" onclick={startCamera}>{tell('camera.start')}</button>{/if}
     <p class="small dim">{word('interval.scan.hint')}</p>
   </div>
