@@ -3,6 +3,7 @@ import type { Schemas } from '../api/client';
 import { cluster, minutes } from '../api/clock';
 import { type Problem, problemOf } from '../api/problem';
 import { orderFee, repeatedCodes } from '../basket/adjustments';
+import { sumOfLines, ticketsTotal } from '../basket/tickets';
 import { dayShort, lasting, money, time } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 import { reductionName } from '../parts/reductions';
@@ -155,7 +156,7 @@ export class Basket {
   }
 
   private otherView(held: Held): Child {
-    const { total, id } = held.hold;
+    const [total, { id }] = [ticketsTotal(held.hold), held.hold];
     return h(
       'li',
       { key: id },
@@ -181,10 +182,13 @@ export class Basket {
     if (!choice && !all.length) return notes;
 
     const held = choice?.held;
-    const own = choice?.isHeld ? held?.hold.total : total(lines);
+    const own = choice?.isHeld && held ? ticketsTotal(held.hold) : total(lines);
+    // Extras are chosen at the checkout, and are still in the holds when the buyer comes back.
+    const extras = all.flatMap(({ hold }) => hold.extras ?? []);
     const fees = [once(lines).amount, ...others.map(orderFee)];
     const fee = Math.max(...fees);
-    const amount = (own?.amount ?? 0) + sumOf(others.map(({ hold }) => hold.total.amount)) - sumOf(fees) + fee;
+    const tickets = (own?.amount ?? 0) + sumOf(others.map(({ hold }) => ticketsTotal(hold).amount));
+    const amount = tickets + sumOfLines(extras) - sumOf(fees) + fee;
     const currency = (own ?? others[0]?.hold.total)?.currency;
     // A hold gets a promo code on Usher's own pages. Only those may ask what several holds cost as one order.
     const repeated = repeatedCodes(all).join(', ');
@@ -229,6 +233,13 @@ export class Basket {
           h('span', {}, reductionName({ reason: 'voucher', code: held?.hold.voucher })),
           exact(`−${money({ amount: saving, currency })}`),
         ),
+      h(
+        'div',
+        {},
+        ...extras.map(({ quantity, name, total }) =>
+          h('p.held.small', {}, h('span', {}, `${quantity} × ${name}`), exact(money(total))),
+        ),
+      ),
       !!repeated && h('p.small', {}, word('basket.code.once', { code: repeated })),
       !currency && h('p.small.dim', {}, word(choice?.house.count ? 'basket.empty' : 'basket.none')),
       held &&
