@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { api } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
+import { originOf, pageWith } from './website.mjs';
 
 const euros = (amount) => ({ amount, currency: 'EUR' });
 const button = (within, name) => within.getByRole('button', { name, exact: true });
@@ -35,16 +36,16 @@ async function theatre(demo) {
   await offer('Programme', 400, { one_per_ticket: true });
   const parking = await offer('Parking', 800, { stock: 2 });
   const description = 'Five euros bring a pupil to their first play.';
-  const fund = await call('POST', '/funds', { name: 'Schools Fund', description, amounts: [200, 500, 1_000] });
+  await call('POST', '/funds', { name: 'Schools Fund', description, amounts: [200, 500, 1_000] });
   const hold = (quantity, extras = []) =>
     call('POST', `/showtimes/${showtime}/holds`, { best_available: { quantity }, extras });
-  return { id, call, showtime, addDate, parking, fund, hold };
+  return { id, event: event.id, call, showtime, addDate, parking, hold };
 }
 
 const openBasket = (page, demo, { id, token }) => page.goto(`${demo.url}/basket#${id}=${token}`);
 
 export const moreThanSeats = (demo) => ({
-  'extras: a phone pays once for seats, wine, parking and a donation': async () => {
+  'extras: a phone pays once for seats, wine, parking and a donation, and adds programmes later': async () => {
     const [{ showtime, parking, hold }, page] = [await theatre(demo), await visitor(SMALL_PHONE)];
     await page.goto(`${demo.url}/s/${showtime}`);
     await takeBest(page);
@@ -82,6 +83,17 @@ export const moreThanSeats = (demo) => ({
     await pay(page);
     await state(page, 'paid');
     assert.equal(await page.locator('[data-total]').innerText(), '€69.50');
+
+    await page.getByRole('link', { name: 'My tickets' }).click();
+    await button(page, 'Add drinks and extras').click();
+    await extra(page, 'Parking').getByText('Sold out').waitFor();
+    await more(page, 'Programme').dblclick();
+    await extra(page, 'Programme').getByText('Limited to one per ticket').waitFor();
+    await payButton(page, '€8.00').waitFor();
+    await checkAllViews(page, 'extras later');
+    await payButton(page, '€8.00').click();
+    await pay(page);
+    await page.locator('[data-line=extra]', { hasText: /2 × Programme\s*To collect.*Added with order/s }).waitFor();
     assert.deepEqual(page.complaints, []);
   },
 
@@ -107,6 +119,7 @@ export const moreThanSeats = (demo) => ({
       await page.getByLabel('Message').fill('Enjoy!');
       await button(page, 'Add to basket').tap();
       await receiptRow(page, 'Gift voucher', '€25.00');
+      await page.getByRole('heading', { name: 'Gift voucher · €25.00' }).waitFor();
 
       await page.goto(`${demo.url}/s/${showtime}`);
       await takeBest(page);
@@ -125,17 +138,76 @@ export const moreThanSeats = (demo) => ({
       const extras = [{ id: parking.id, quantity: 2 }];
       await call('POST', `/showtimes/${showtimes[0]}/holds`, { best_available: { quantity: 2 }, extras });
       await fillIn(page);
-      await payButton(page, '€98.00').tap();
+      await payButton(page, '€98.00').click();
       await page.getByText('Sold out or no longer available: Parking').waitFor();
       await button(page, 'Continue with what’s available').tap();
-      await payButton(page, '€90.00').tap();
+      await payButton(page, '€90.00').click();
       await pay(page);
       await state(page, 'paid');
       await page.locator('[data-line=gift_voucher] [data-code]').waitFor();
 
+      await page.getByRole('button', { name: /^Add drinks and extras: .*17 Mar/ }).tap();
+      await more(page, 'Programme').tap();
+      await page.getByText('Have a gift voucher?').tap();
+      const code = await page.locator('[data-code] [translate=no]').innerText();
+      await page.getByLabel('Gift voucher code').fill(code);
+      await button(page, 'Redeem').tap();
+      await payButton(page, '€4.00 by gift voucher').click();
+      await page.getByRole('link', { name: 'Open the order with the tickets' }).waitFor();
+
+      await page.getByRole('link', { name: 'Withdraw from contract' }).tap();
+      await page.getByRole('link', { name: /^Gift voucher, .*€25.00/ }).tap();
+      await page.getByText('The rest of your order stays as it is.').waitFor();
+      await button(page, 'Confirm withdrawal').tap();
+      await page.getByText('€21.00 goes back').waitFor();
+
       await openBasket(page, demo, await hold(2));
       await page.locator('[data-fund]').waitFor();
       await payButton(page, '€40.00').waitFor();
+      assert.deepEqual(page.complaints, []);
+    },
+
+  'extras: a widget hands over to the checkout for wine and a donation, and shows the wine on the way back':
+    async () => {
+      const [{ id, event, call }, page] = [await theatre(demo), await visitor(PHONE)];
+      await call('PUT', `/organizations/${id}/sites`, { origins: [originOf('theatre')] });
+      const code = `<script src="${demo.url}/widget.js" async></script><usher-tickets event="${event}"></usher-tickets>`;
+      await page.goto(await pageWith(demo, code));
+      await button(page, 'Find best 2 seats').tap();
+      await button(page, 'Add to basket').tap();
+      await button(page, 'Checkout').tap();
+      await more(page, 'Wine, red').tap();
+      await button(page, '€2').tap();
+      await payButton(page, '€48.50').waitFor();
+      await page.goBack();
+      await page.getByText('1 × Wine, red').waitFor();
+      assert.equal(await page.locator('[data-total]').innerText(), '€46.50');
+      await button(page, 'Checkout').tap();
+      await fillIn(page);
+      await payButton(page, '€48.50').click();
+      await pay(page);
+      await state(page, 'paid');
+    },
+
+  'extras: an offer from the waitlist takes programmes, loses one with its seat, and is ordered by transfer':
+    async () => {
+      const [{ call, showtime, hold }, page] = [await theatre(demo), await visitor(PHONE)];
+      const account = { holder: 'Corn Exchange', iban: 'DE89370400440532013000', bic: 'COBADEFFXXX', currency: 'EUR' };
+      await call('PUT', '/bank-account', { offered: true, ...account, days: 7, grace_days: 3, share: 100 });
+      const [first] = [await hold(8), await hold(8), await hold(8), await hold(8)];
+      const buyer = { name: 'Wanda', email: 'wanda@example.org' };
+      const entry = await call('POST', `/showtimes/${showtime}/waitlist`, { quantity: 2, buyer });
+      await call('DELETE', `/holds/${first.id}`);
+      await page.goto(`${demo.url}/w/${entry.id}#${entry.token}`);
+      await page.getByRole('link', { name: 'Book for €40' }).tap();
+      await more(page, 'Programme').dblclick();
+      await button(page, '€5').tap();
+      await payButton(page, '€53.00').waitFor();
+      await page.locator('[data-ticket] button').last().tap();
+      await button(page.getByRole('dialog'), 'Remove').tap();
+      await page.getByRole('radio', { name: 'Bank transfer' }).check();
+      await button(page, 'Order and pay €29.00 by transfer').click();
+      await page.getByText('Please transfer €29.00').waitFor();
       assert.deepEqual(page.complaints, []);
     },
 });

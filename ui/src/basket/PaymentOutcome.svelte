@@ -11,7 +11,7 @@
   import Title from '../parts/Title.svelte';
   import { tell } from './words';
 
-  let { token, buying }: { token: string; buying: 'tickets' | 'gift' } = $props();
+  let { token, buying }: { token: string; buying: 'tickets' | 'gift' | 'lines' } = $props();
   const [ASK_FIRST_MS, ASK_LAST_MS] = [700, 8_000];
   const OUTCOMES: Record<string, 'pending' | 'paid' | 'failed' | 'refunded'> = {
     pending: 'pending',

@@ -91,6 +91,7 @@
         {#if refund.amount}
           {#if refund.amount < price.amount}{tell('withdraw.partly')}{/if}
           <Filled text={tell(`withdraw.effect.${way}`)} amount={money(refund)} />
+          {#if line}{tell('withdraw.only_gift')}{/if}
         {:else}{tell('withdraw.effect.unpaid')}{/if}
       </p>
       {#if work.problem}<ProblemBox problem={work.problem} />{/if}

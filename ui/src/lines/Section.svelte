@@ -11,6 +11,7 @@
 
   let { open, order }: { open: OpenOrder; order: Schemas['Order'] } = $props();
   const withdrawal = $derived(giftLineOf(order)?.gift?.withdrawal);
+  const isDonation = $derived(!order.items.length && linesOf(order).every(({ kind }) => kind === 'donation'));
   const hasOpenExtras = $derived(
     [{ lines: linesOf(order), state: order.state }, ...(order.additions ?? [])].some(({ lines, state }) =>
       lines.some((line) => statusOf(line, state) === 'to_collect'),
@@ -20,7 +21,7 @@
     open.hasSeveral || !order.items.length ? open.titleOf(open.showtimes[id]) : '';
 </script>
 
-<h2 class="rule">{headingOf(order)}</h2>
+<h2 class="rule" id="lines" tabindex="-1">{isDonation ? tell('lines.donation') : headingOf(order)}</h2>
 <List {order} {performanceOf} linkTo={(addition) => orderLink(addition.order, addition.token ?? '')} />
 {#if hasOpenExtras}<p class="small dim">{tell('lines.collect')}</p>{/if}
 {#if withdrawal}

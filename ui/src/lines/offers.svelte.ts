@@ -1,5 +1,6 @@
 // What a house offers beside tickets. Pages load the components in `buying/` only if there is anything.
 import { client, given, type Schemas } from '../api/client';
+import { brandOf } from '../parts/brand.svelte';
 
 export const readFunds = async (organization: string): Promise<Schemas['Fund'][]> =>
   (await given(client.GET('/api/v1/funds', { params: { query: { organization, limit: 100 } } }))).items;
@@ -17,7 +18,8 @@ export class Offers {
   }
 
   async loadFunds(organization: string): Promise<void> {
-    this.funds = await readFunds(organization).catch(() => this.funds);
+    const hasFunds = (await brandOf(organization))?.takes_donations;
+    this.funds = hasFunds ? await readFunds(organization).catch(() => this.funds) : [];
   }
 
   sellsExtras(showtime: string): boolean {

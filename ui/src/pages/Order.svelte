@@ -66,7 +66,10 @@
     await open.load(ticketTokenIn(here.hash) ?? '');
   }
   onMount(() => {
-    void load().then(() => (query.has('refunded') ? focusRefunds() : undefined));
+    void load().then(() => {
+      if (query.has('refunded')) void focusOn('refunds');
+      else if (query.has('added')) void focusOn('lines');
+    });
     const lookLast = () => (order?.state === 'pending' && order.transfer ? LOOK_TRANSFER_MS : LOOK_LAST_MS);
     return follow(load, () => open.isUnsettled, LOOK_FIRST_MS, lookLast);
   });
@@ -80,11 +83,11 @@
   }
   async function showRefunded(refunded: Schemas['Order']): Promise<void> {
     await open.show(refunded);
-    await focusRefunds();
+    await focusOn('refunds');
   }
-  async function focusRefunds(): Promise<void> {
+  async function focusOn(heading: string): Promise<void> {
     await tick();
-    document.getElementById('refunds')?.focus();
+    document.getElementById(heading)?.focus();
   }
 </script>
 
@@ -104,6 +107,10 @@
     {:else if isUnknown && query.has('exchange')}
       {#await import('./exchange/OtherBrowser.svelte') then { default: OtherBrowser }}<OtherBrowser />{/await}
       {@render toMyTickets()}
+    {:else if isUnknown && query.has('added')}
+      {#await import('../basket/PaymentOutcome.svelte') then { default: PaymentOutcome }}
+        <PaymentOutcome token={query.get('payment') ?? ''} buying="lines" />
+      {/await}
     {:else if isUnknown}
       <h1>{say('order.unknown')}</h1>
       <p class="say">{say('order.unknown.more')}</p>

@@ -17,9 +17,10 @@
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();
-  const kept = allKept().flatMap(({ order, token, gift, startsAt }) =>
-    order && gift ? [{ order, token, value: gift.value, reference: gift.reference, orderedAt: startsAt }] : [],
-  );
+  const kept = allKept().flatMap(({ order, token, gift, addedGift, startsAt }) => {
+    const bought = gift ? { value: gift.value, reference: gift.reference, orderedAt: startsAt } : addedGift;
+    return order && bought ? [{ order, token, ...bought }] : [];
+  });
   let email = $state('');
   let isSent = $state(false);
   /** The order whose link did not work. */

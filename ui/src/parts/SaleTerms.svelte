@@ -16,9 +16,12 @@
     sold?: SoldShowtime[];
     currency?: string;
     hasGift?: boolean;
+    /** The organization's profile, where the page may not wear it. */
+    house?: Schemas['Brand'] | undefined;
+
     children?: Snippet;
   };
-  let { organization, sold, currency, hasGift = !sold, children }: Props = $props();
+  let { organization, sold, currency, hasGift = !sold, house, children }: Props = $props();
 
   const lateForRefunds = $derived(pastDeadline(sold ?? [], 'refunds', now()));
   const lateForExchanges = $derived(pastDeadline(sold ?? [], 'exchanges', now()));
@@ -46,7 +49,7 @@
     const titles = (text: string) => new Set(events.filter((_, n) => texts[n] === text).map(({ title }) => title));
     return distinct.filter(Boolean).map((text) => (distinct.length > 1 ? `${list([...titles(text)])}: ${text}` : text));
   });
-  const profile = $derived(brand()?.id === organization ? brand() : undefined);
+  const profile = $derived(house ?? (brand()?.id === organization ? brand() : undefined));
   const seller = $derived(profile?.seller?.name ?? profile?.name);
 
   function refundText(rule: Schemas['RefundRule'] | undefined): string {

@@ -8,6 +8,7 @@
   import { posterFile } from '../pages/order/put-aside';
   import PassOn from '../pages/pass/PassOn.svelte';
   import TakeBack from '../pages/pass/TakeBack.svelte';
+  import { tell as tellTickets } from '../pages/tickets/words';
   import Exact from '../parts/Exact.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
@@ -17,7 +18,7 @@
   import { tell } from './words';
 
   type Order = Schemas['Order'];
-  type Form = 'pass' | 'give' | 'refund';
+  type Form = 'pass' | 'give' | 'refund' | 'extras';
   type Props = {
     open: OpenOrder;
     order: Order;
@@ -159,6 +160,7 @@
           {tell('season.change')}
         </a>
       {/if}
+      {#if open.allowsExtras(first.showtime)}{@render opens('extras', tellTickets('extras.add'))}{/if}
       {#if own.length}{@render opens('pass', tell('season.pass'))}{/if}
       {#if allows('resale')}{@render opens('give', tell('season.give'))}{/if}
       {#if refundable.length}{@render opens('refund', say('return'))}{/if}
@@ -206,6 +208,10 @@
         onchanged={() => open.load()}
         onclose={close}
       />
+    {:else if form === 'extras'}
+      {#await import('../lines/buying/AddExtras.svelte') then { default: AddExtras }}
+        <AddExtras {open} {order} showtime={first.showtime} onclose={close} />
+      {:catch}<ProblemBox problem={{ code: navigator.onLine ? 'unreachable' : 'offline', status: 0 }} />{/await}
     {:else if form === 'refund'}
       {#await import('../pages/order/RefundForm.svelte') then { default: RefundForm }}
         <RefundForm

@@ -18,8 +18,8 @@
 {#snippet about({ description, limit, few }: Row)}
   {#if description}<div class="small dim">{description}</div>{/if}
   <div class="small" role="status">
-    {#if limit}<span class="tag">{tell(`extras.${limit}`)}</span>
-    {:else if few}<span class="tag warn">{tell('extras.few', { n: few })}</span>{/if}
+    {#if limit}<strong class="dim">{tell(`extras.${limit}`)}</strong>
+    {:else if few}<strong class="few">{tell('extras.few', { n: few })}</strong>{/if}
   </div>
 {/snippet}
 
@@ -89,6 +89,9 @@
   .choice > div {
     flex: 1 1 6rem;
     overflow-wrap: anywhere;
+  }
+  .few {
+    color: var(--warn);
   }
   .note {
     margin: 0;

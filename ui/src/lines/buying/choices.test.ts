@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
-import { lacking, rowsOf, stepped, stillAvailable } from './choices';
+import { lacking, ownedAt, rowsOf, stepped, stillAvailable } from './choices';
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
 const offer = (id: string, more: Partial<Schemas['OfferedExtra']> = {}): Schemas['OfferedExtra'] => ({
@@ -52,6 +52,13 @@ test('each limit is named', () => {
 test('a held extra that is no longer offered keeps a row', () => {
   const rows = rowsOf([], { chosen: [], held: [line('map', null, 2)], tickets: 1 });
   expect(rows).toMatchObject([{ name: 'map', limit: 'closed', choices: [{ quantity: 2 }] }]);
+});
+
+test('later orders count as owned unless they have ended', () => {
+  const lines = [{ ...line('wine', 'red', 3), refunded: 1, showtime: 'here' }];
+  const additions = ['pending', 'cancelled'].map((state) => ({ state, lines }) as Schemas['OrderAddition']);
+  expect(ownedAt({ state: 'paid', lines, additions }, 'here')).toEqual([red(2), red(2)]);
+  expect(ownedAt({ state: 'paid', lines, additions }, 'there')).toEqual([]);
 });
 
 test('a choice is cut down to what is left', () => {

@@ -1,5 +1,6 @@
 // Which extras a buyer can choose for a performance, and how many.
 import type { Schemas } from '../../api/client';
+import { extrasOf } from '../../basket/tickets';
 
 type Offered = Schemas['OfferedExtra'];
 type Wanted = Schemas['WantedExtra'];
@@ -66,6 +67,12 @@ export function rowsOf(offers: Offered[], situation: Situation): Row[] {
   });
   return [...rows, ...withdrawn];
 }
+
+/** The extras that an order and those that add to it have for a performance, paid or not. */
+export const ownedAt = (order: Pick<Schemas['Order'], 'lines' | 'additions' | 'state'>, showtime: string): Wanted[] =>
+  [order, ...(order.additions ?? [])]
+    .filter(({ state }) => !['cancelled', 'failed', 'refunded'].includes(state))
+    .flatMap(({ lines }) => extrasOf(lines?.filter((line) => line.showtime === showtime)));
 
 /** The part of a choice without a hold that can still be bought. */
 export function stillAvailable(offers: Offered[], chosen: Wanted[], tickets: number): Wanted[] {

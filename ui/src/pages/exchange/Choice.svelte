@@ -1,10 +1,12 @@
-<!-- Another date, credit or a refund for a cancelled or postponed performance, and what happens without an answer. -->
+<!-- Another date, credit, a refund or a donation for a cancelled or postponed performance, and what happens without an answer. -->
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { dayAndTime } from '../../i18n/format';
+  import { brand } from '../../parts/brand.svelte';
   import Filled from '../../parts/Filled.svelte';
   import RefundForm from '../order/RefundForm.svelte';
+  import { mayDonate } from '../order/refunds';
   import { stepLink } from './links';
   import { tell } from './words';
 
@@ -17,11 +19,12 @@
     order.tickets.filter((one) => one.showtime === showtime.id && one.state === 'valid' && options[one.id]?.choice),
   );
   const choice = $derived(options[tickets[0]?.id ?? '']?.choice);
-  let wanted: 'credit' | 'refund' | undefined = $state();
+  type Kind = 'credit' | 'refund' | 'donation';
+  let wanted: Kind | undefined = $state();
   let opener: HTMLElement | undefined;
 </script>
 
-{#snippet button(kind: 'credit' | 'refund')}
+{#snippet button(kind: Kind)}
   <button
     class="button"
     type="button"
@@ -44,6 +47,7 @@
       {/if}
       {#if order.total.amount && !order.unpaid}{@render button('credit')}{/if}
       {@render button('refund')}
+      {#if brand()?.takes_donations && mayDonate(order)}{@render button('donation')}{/if}
     </p>
     {#if wanted}
       {#key wanted}

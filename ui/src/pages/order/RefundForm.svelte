@@ -6,12 +6,14 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { showsLines } from '../../lines/lines';
+  import { Offers } from '../../lines/offers.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import { seatNotes } from '../../show/rows';
   import { pricesOf } from './items';
+  import { mayDonate } from './refunds';
   import { tell } from './words';
 
   type Ticket = Schemas['Ticket'];
@@ -25,33 +27,52 @@
     /** The parts for invoices and gift vouchers, if the order has any. */
     paying: typeof import('../../paying/order') | undefined;
     /** What the buyer has already asked for. All tickets are then ticked. */
-    preset?: 'credit' | 'refund';
+    preset?: 'credit' | 'refund' | 'donation';
     onrefunded: (order: Schemas['Order']) => Promise<void>;
     oncancel: () => void;
   };
   let { order, tickets, headers, nameOf, typeOf, keepsFees, paying, preset, onrefunded, oncancel }: Props = $props();
   let chosenIds: string[] = $state(untrack(() => (preset ? tickets.map(({ id }) => id) : [])));
   let asGift = $state(untrack(() => preset === 'credit'));
+  let fund: string | undefined = $state();
+  const offers = new Offers();
   let heading: HTMLElement | undefined = $state();
   const work = new Work();
   const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
   const prices = $derived(pricesOf(order));
-  const body = $derived({ tickets: chosen.map(({ id }) => id) });
+  const body = $derived({ tickets: chosen.map(({ id }) => id), ...(fund ? { donate_to: fund } : {}) });
+  const isDonation = $derived(!!fund || preset === 'donation');
   const preview = new Preview(() => (chosen.length ? { order: order.id, body, headers } : undefined));
   const losesFees = $derived((chosen.length ? chosen : tickets).some(keepsFees));
   /** Tickets that have not been paid for are given back, not refunded. */
   const invoiced = $derived(order.unpaid ? paying : undefined);
   const action = $derived.by(() => {
     if (!chosen.length) return invoiced?.tell('unpaid.return') ?? tell('return.none');
+    if (isDonation) return tell('return.donation', { n: chosen.length });
     if (preset && asGift) return tell('return.credit', { n: chosen.length });
     return invoiced?.tell('unpaid.return.do', { n: chosen.length }) ?? tell('return.do', { n: chosen.length });
   });
   const problem = $derived.by(() => {
     const refused = work.problem ?? preview.problem;
+    if (refused?.reason === 'nothing-to-donate' || refused?.reason === 'fund-closed')
+      return { code: 'return.donation', status: refused.status };
     if (refused?.reason !== 'companion-without-space') return refused;
     return { code: invoiced || asGift ? 'return.companion' : 'refund.companion', status: refused.status };
   });
-  onMount(() => heading?.focus());
+  onMount(() => {
+    heading?.focus();
+    if (mayDonate(order) && (!preset || preset === 'donation')) void loadFunds();
+  });
+
+  async function loadFunds(): Promise<void> {
+    await offers.loadFunds(order.organization);
+    // A buyer who has asked to donate need not pick the only fund.
+    if (preset && offers.funds?.length === 1) fund = offers.funds[0]?.id;
+  }
+
+  function donateTo(id: string | undefined): void {
+    [fund, asGift, work.problem] = [id, false, undefined];
+  }
 
   async function refund(): Promise<void> {
     const wanted = { ...body, ...(asGift ? { to_gift_voucher: true } : {}) } as Schemas['RefundBody'];
@@ -62,7 +83,8 @@
 
 <fieldset class="note stack no-print" aria-labelledby="refund-title">
   <h2 id="refund-title" tabindex="-1" bind:this={heading}>
-    {invoiced?.tell('unpaid.return.which') ?? tell(preset === 'credit' ? 'return.credit.which' : 'return.which')}
+    {invoiced?.tell('unpaid.return.which') ??
+      tell(preset && preset !== 'refund' ? `return.${preset}.which` : 'return.which')}
   </h2>
   {#each tickets as ticket (ticket.id)}
     {@const price = prices.get(ticket.id)}
@@ -88,9 +110,12 @@
         {losesFees ? invoiced.tell('deducting.fees') : ''}
         {#if preview.amount}<invoiced.InvoiceEffect amount={preview.amount} unpaid={order.unpaid} />{/if}
       {:else}
-        {tell(losesFees ? 'return.fees' : 'return.all')}
+        {#if !isDonation}{tell(losesFees ? 'return.fees' : 'return.all')}{/if}
         {#if preview.amount}<strong data-preview>
-            <Filled text={tell(asGift ? 'return.credit.sum' : 'return.sum')} sum={money(preview.amount)} />
+            <Filled
+              text={tell(isDonation ? 'return.donation.sum' : asGift ? 'return.credit.sum' : 'return.sum')}
+              sum={money(preview.amount)}
+            />
           </strong>{/if}
       {/if}
     </p>
@@ -102,16 +127,31 @@
   </div>
   {#if order.total.amount && !order.unpaid}
     {#if !preset}
-      <label class="check"><input type="checkbox" bind:checked={asGift} /> {tell('return.gift')}</label>
+      <label class="check">
+        <input type="checkbox" bind:checked={asGift} onchange={() => (fund = undefined)} />
+        {tell('return.gift')}
+      </label>
     {/if}
-    {#if asGift}<p class="small">{tell('return.gift.more')}</p>
+    {#each offers.funds ?? [] as { id, name } (id)}
+      <label class="check">
+        <input type="checkbox" bind:checked={() => fund === id, (isTicked) => donateTo(isTicked ? id : undefined)} />
+        {tell('return.donate', { fund: name })}
+      </label>
+    {/each}
+    {#if fund}<p class="small">{tell('return.donate.more')}</p>
+    {:else if asGift}<p class="small">{tell('return.gift.more')}</p>
     {:else if paying && order.payments.some(({ kind }) => kind === 'gift')}<p class="small">
         {paying.tell('return.first')}
       </p>{/if}
   {/if}
   {#if problem}<ProblemBox {problem} />{/if}
   <p class="row">
-    <button class="button main" type="button" disabled={!chosen.length || work.busy} onclick={() => work.do(refund)}>
+    <button
+      class="button main"
+      type="button"
+      disabled={!chosen.length || work.busy || (isDonation && !fund)}
+      onclick={() => work.do(refund)}
+    >
       {action}
     </button>
     <button class="button quiet" type="button" onclick={oncancel}>{say('return.not')}</button>

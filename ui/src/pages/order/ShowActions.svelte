@@ -5,9 +5,11 @@
   import { save } from '../../parts/download';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { tell } from '../tickets/words';
   import type { OpenOrder } from './open-order.svelte';
 
   type Order = Schemas['Order'];
+  type Form = 'refund' | 'resale' | 'extras';
   type Props = {
     open: OpenOrder;
     order: Order;
@@ -16,7 +18,7 @@
   };
   let { open, order, showtime, onrefunded }: Props = $props();
   const work = new Work();
-  let form: 'refund' | 'resale' | undefined = $state();
+  let form: Form | undefined = $state();
   let opener: HTMLElement | undefined;
   const { changes, paying, options, headers, placeOf: nameOf } = $derived(open);
   const valid = $derived(open.valid.filter((ticket) => ticket.showtime === showtime.id && !open.isInSeason(ticket)));
@@ -48,7 +50,7 @@
   }
 </script>
 
-{#snippet opens(kind: 'refund' | 'resale', label: string)}
+{#snippet opens(kind: Form, label: string)}
   <button
     class="button small"
     type="button"
@@ -78,6 +80,7 @@
       {say('calendar')}
     </button>
   {/if}
+  {#if open.allowsExtras(showtime.id)}{@render opens('extras', tell('extras.add'))}{/if}
   {#if changes && open.allows('exchange', showtime, valid) && !open.allows('choice', showtime)}
     <a class="button small" href="/o/{order.id}?change={showtime.id}{open.token && `#${open.token}`}">
       {changes.tell(showtime.timed_entry ? 'change.open.slot' : 'change.open')}
@@ -99,6 +102,10 @@
     onchanged={() => open.load()}
     onclose={close}
   />
+{:else if form === 'extras'}
+  {#await import('../../lines/buying/AddExtras.svelte') then { default: AddExtras }}
+    <AddExtras {open} {order} showtime={showtime.id} onclose={close} />
+  {:catch}<ProblemBox problem={{ code: navigator.onLine ? 'unreachable' : 'offline', status: 0 }} />{/await}
 {:else if form === 'refund'}
   {#await import('./RefundForm.svelte') then { default: RefundForm }}
     <RefundForm

@@ -1,12 +1,13 @@
 // An order, or a single ticket, with all that a page needs to show it: performances, codes and what may be done with it.
 import { client, given, type Schemas } from '../../api/client';
-import { allKept, bearer, forget, holdToken, keep, noteCredit, ofHold } from '../../api/kept';
+import { allKept, bearer, forget, holdToken, keep, noteCredit, ofHold, ofOrder } from '../../api/kept';
 import { now } from '../../api/now.svelte';
 import { codeOf } from '../../api/pictures';
 import { lostReason, type Problem, problemOf, read } from '../../api/problem';
 import { wouldGoBack } from '../../api/refunds.svelte';
 import { dayShort, time } from '../../i18n/format';
-import { hasOnlyLines, linesOf, showsLines } from '../../lines/lines';
+import { giftLineOf, hasOnlyLines, linesOf, showsLines } from '../../lines/lines';
+import { Offers } from '../../lines/offers.svelte';
 import { brandOf, inLanguage } from '../../parts/brand.svelte';
 import { inWords } from '../../show/rows';
 import { dropTicket } from '../keep-offline';
@@ -55,6 +56,7 @@ export class OpenOrder {
   optionsProblem: Problem | undefined = $state.raw();
   /** For each performance that has moved or is postponed, what the buyer can have back instead. */
   instead: Record<string, Schemas['Money'] | undefined> = $state({});
+  readonly offers = new Offers();
   private holderToken = '';
 
   readonly items = $derived.by(() => (this.order ? currentItems(this.order) : []));
@@ -97,6 +99,7 @@ export class OpenOrder {
     return (
       order?.state === 'pending' ||
       this.isExchangePending ||
+      !!order?.additions?.some(({ state }) => state === 'pending') ||
       !!order?.tickets.some(({ resale }) => resale === 'wanted_back') ||
       !!order?.refunds.some(({ state, to_pay_out }) => (state === 'pending' && !to_pay_out) || state === 'sent') ||
       this.valid.some((one) => this.needsCode(one) && !this.codes[one.id] && (this.lone ?? !one.holder)) ||
@@ -124,6 +127,11 @@ export class OpenOrder {
 
   allows(what: 'exchange' | 'resale' | 'choice', { id }: Showtime, tickets = this.valid): boolean {
     return !this.isExchangePending && tickets.some((one) => one.showtime === id && this.options?.[one.id]?.[what]);
+  }
+
+  allowsExtras(showtime: string): boolean {
+    const hasTicket = this.usable.some((ticket) => ticket.showtime === showtime);
+    return hasTicket && !this.keptAt && !this.isExchangePending && this.offers.sellsExtras(showtime);
   }
 
   /** Whether the buyer may give a ticket back, by its event's rule or because its date has changed. */
@@ -250,6 +258,7 @@ export class OpenOrder {
       await Promise.all([this.loadCards(), ...shown.map((id) => this.loadPerformance(id))]);
     else for (const id of shown) await this.loadPerformance(id);
     await Promise.all([this.loadCodes(data.tickets), this.loadOptions(data), this.loadHouse(data.organization)]);
+    this.loadExtras();
     await this.loadInstead(data);
     if (!this.keptAt && data.tickets.length) void putAside(this, data.tickets);
   }
@@ -311,6 +320,12 @@ export class OpenOrder {
     await Promise.allSettled(missing.map(async ({ id }) => (this.codes[id] = await codeOf(id, this.headers))));
   }
 
+  private loadExtras(): void {
+    if (this.ticketId || this.keptAt || !this.usable.length) return;
+    for (const { id, starts_at, ends_at } of this.performances)
+      if (!this.offers.extras[id] && now() < Date.parse(ends_at ?? starts_at)) void this.offers.loadExtras(id);
+  }
+
   private async loadHouse(organization: string): Promise<void> {
     this.house = await brandOf(organization);
   }
@@ -339,6 +354,12 @@ export class OpenOrder {
       else if (!ofHold(hold)?.order) keep({ hold, token, showtime, title, startsAt, zone, order, organization });
     }
     noteCredit(order, !!credit?.length);
+    const [gift, kept] = [giftLineOf(whole), ofOrder(order)];
+    if (gift && kept && !allKept().some((one) => one.order === order && one.addedGift))
+      keep({
+        ...kept,
+        addedGift: { value: gift.total, reference: whole.booking_reference, orderedAt: whole.placed_at },
+      });
   }
 
   private async loadCodes(tickets: Ticket[]): Promise<void> {

@@ -26,3 +26,7 @@ export function groupRefunds(
       };
     });
 }
+
+/** Only money can be donated, so not what is still owed or was paid by gift voucher alone. */
+export const mayDonate = ({ total, unpaid, payments }: Schemas['Order']): boolean =>
+  total.amount > 0 && !unpaid && payments.some(({ kind }) => kind !== 'gift');
