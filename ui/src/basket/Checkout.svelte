@@ -25,7 +25,7 @@
   import { forgetCodes, isFinal, Quote, summaryRows } from './quote.svelte';
   import { markOrdered } from './store.svelte';
   import Summary from './Summary.svelte';
-  import { isEmpty, NO_LINES } from './wanted.svelte';
+  import { isEmpty } from './wanted.svelte';
   import { tell } from './words';
 
   type Props = {
@@ -164,7 +164,7 @@
       markOrdered(holds, placed);
       details.finish();
       forgetCodes();
-      more.wanted.change(NO_LINES);
+      more.wanted.forget();
       leaveFor(placed, token ?? '', shown);
     } catch (error) {
       await explain(problemOf(error));

@@ -45,10 +45,13 @@ export class Wanted {
 
   change(changed: Partial<WantedLines>): void {
     this.lines = { ...this.lines, ...changed };
-    const all = readAll();
-    if (isEmpty(this.lines)) delete all[this.seller];
-    else all[this.seller] = { holds: holdsOf(this.seller), lines: this.lines };
-    store(WANTED, all);
+    if (isEmpty(this.lines)) this.forget();
+    else store(WANTED, { ...readAll(), [this.seller]: { holds: holdsOf(this.seller), lines: this.lines } });
+  }
+
+  /** Clears only the storage, so that a checkout that is being left keeps its total. */
+  forget(): void {
+    store(WANTED, { ...readAll(), [this.seller]: undefined });
   }
 
   /** Call this when the holds have changed. `dates` are those of the subscriptions that are still in the basket. */
