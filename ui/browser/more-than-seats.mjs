@@ -120,6 +120,7 @@ export const moreThanSeats = (demo) => ({
       await button(page, 'Add to basket').tap();
       await receiptRow(page, 'Gift voucher', '€25.00');
       await page.getByRole('heading', { name: 'Gift voucher · €25.00' }).waitFor();
+      await page.getByText('can’t be paid with another voucher').waitFor();
 
       await page.goto(`${demo.url}/s/${showtime}`);
       await takeBest(page);

@@ -253,7 +253,7 @@
       />
     {/if}
     {#if wanted.gift}
-      {#if options?.takes_gifts}<p class="small dim">{more.parts?.tell('basket.gift.no_gifts')}</p>{/if}
+      <p class="small dim">{more.parts?.tell('basket.gift.no_gifts')}</p>
     {:else if paying && options?.takes_gifts && options.total.amount}<paying.Redeem
         bind:this={redeem}
         {quote}
