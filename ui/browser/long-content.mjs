@@ -121,9 +121,9 @@ async function addSales(call, showtime) {
 }
 
 async function addLines(call, { event, showtime }) {
-  const variant = 'Grüner Veltliner Federspiel aus der Wachau';
+  const variant = 'Grüner Veltliner Federspiel';
   const { id: extra } = await call('POST', '/extras', {
-    name: 'Pausengetränk am reservierten Stehtisch im Hauptfoyer',
+    name: 'Pausengetränk im Hauptfoyer',
     price: euros(6.5),
     variants: [{ name: variant }, { name: 'Winzersekt', price: euros(12) }],
     events: [event],

@@ -37,7 +37,7 @@
       <tbody>
         {#each extras as extra (extra.id)}
           <tr data-extra={extra.name}>
-            <th scope="row" class="whole">
+            <th scope="row" class="whole grow">
               <a href="/admin/extras/{extra.id}">{extra.name}</a>
               {#if !extra.offered}<span class="tag">{word('setup.extra.off')}</span>{/if}
               {#if extra.variants.length}

@@ -46,7 +46,7 @@
 </Head>
 {#if problem}<Refusal {problem} retry={load} />{/if}
 {#if one}
-  <div class="cols for-paper" class:even={may('door') && may('orders')} class:single={!may('door') || !may('orders')}>
+  <div class="cols for-paper" class:single={!may('door') || !may('orders')}>
     {#if may('door')}<div class="no-print"><Scanner showtime={id} zone={one.zone} onchange={load} /></div>{/if}
     {#if list?.items.length}
       <div class="stack"><List showtime={id} zone={one.zone} {list} onchange={load} /></div>
@@ -55,7 +55,12 @@
 {:else if !problem}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 
 <style>
-  .single {
+  @media (min-width: 62em) {
+    .cols {
+      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    }
+  }
+  .cols.single {
     grid-template-columns: minmax(0, 50rem);
   }
   @media print {

@@ -61,7 +61,7 @@
   <header>
     <h2>{word('interval.parties')}</h2>
     <input
-      class="input push no-print"
+      class="input no-print"
       type="search"
       aria-label={word('interval.search')}
       placeholder={word('interval.search')}
@@ -108,7 +108,9 @@
 
 <style>
   header input {
-    inline-size: min(100%, 16rem);
+    flex: 1 1 14rem;
+    inline-size: auto;
+    min-inline-size: 0;
   }
   ul {
     margin: 0;

@@ -33,13 +33,14 @@
   </header>
   <section>
     {#each receipt.lines as line, n (n)}
-      {@const name = line.fee ? word('receipts.fees') : line.title}
+      {@const isExtra = 'extra' in line && line.extra}
+      {@const name = line.fee ? word('receipts.fees') : isExtra ? line.kind : line.title}
       <div>
         {@render row(`${Math.abs(line.quantity)} × ${name}`, amount(line.gross))}
         <div class="detail">
           {[
             line.fee ? '' : dateTime(line.starts_at, line.zone),
-            line.kind,
+            isExtra ? line.title : line.kind,
             word('receipts.vat', { rate: taxRate(line.rate) }),
           ]
             .filter(Boolean)
