@@ -180,6 +180,9 @@ ids! {
     ExtraId = "xtr";
     /// What donations are for.
     FundId = "fnd";
+    /// A membership scheme.
+    SchemeId = "sch";
+    MembershipId = "mem";
 }
 
 impl OrderId {

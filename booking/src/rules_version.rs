@@ -148,3 +148,5 @@ pub const CREDIT_LOOKUPS: u32 = 11;
 pub const PACKAGES: u32 = 11;
 /// Orders have lines for extras, donations and gift vouchers.
 pub const ORDER_LINES: u32 = 11;
+/// Memberships and presales.
+pub const MEMBERSHIPS: u32 = 11;

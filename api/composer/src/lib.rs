@@ -61,6 +61,10 @@ pub trait LinkSigner: Send + Sync {
     fn consent_token(&self, customer: CustomerId, index: u64) -> String;
     /// The code with which a subscriber answers about their seats.
     fn right_code(&self, right: RightId) -> String;
+    /// The token that proves to the shop that its bearer reads this address of the customer.
+    fn member_token(&self, customer: CustomerId, email: &str) -> String;
+    /// The token that activates a gift membership.
+    fn gift_membership_token(&self, membership: booking::ids::MembershipId) -> String;
     /// The token that unsubscribes an address.
     fn subscription_token(&self, subscription: SubscriptionId) -> String;
     /// The pass with which the owner of an e-mail address joins a showtime's queue.

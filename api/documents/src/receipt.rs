@@ -5,7 +5,6 @@ use booking::catalogue::prices::calculation::Charge;
 use booking::catalogue::prices::calculation::included_tax;
 use booking::catalogue::prices::places::PricedPlaces;
 use booking::catalogue::prices::reductions::Reason;
-use booking::finance::books::items::ItemKind;
 use booking::finance::money::Currency;
 use booking::selling::exchanges::Exchange;
 use booking::selling::orders::lines::OrderLine;
@@ -19,7 +18,7 @@ pub const EXCHANGE_FEE: &str = "Exchange fee";
 /// The name of a lower price that the organization has kept in an exchange.
 pub const PRICE_DIFFERENCE: &str = "Price difference";
 
-/// The name of the VAT on an extra whose rate no ticket has.
+/// The name of the VAT on an order line whose rate no ticket has.
 pub const VAT: &str = "VAT";
 
 /// The part of the discount that has one reason.
@@ -104,7 +103,7 @@ impl Receipt {
         for line in lines.iter().filter(|line| line.instead_of().is_none()) {
             self.subtotal += line.total();
             self.total += line.total();
-            if line.kind() == ItemKind::Extra && line.vat_rate > 0 {
+            if line.vat_rate > 0 {
                 let same = self.taxes.iter().find(|tax| tax.included && tax.basis_points == line.vat_rate);
                 let name: Box<str> = same.map_or(VAT, |tax| &tax.name).into();
                 self.add_tax(

@@ -151,6 +151,9 @@ pub(crate) struct BrandJson {
     /// Whether the gift voucher shop is open. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     sells_gifts: Option<bool>,
+    /// Whether a membership is on sale. Read only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sells_memberships: Option<bool>,
     /// Whether a fund is open. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     takes_donations: Option<bool>,
@@ -225,6 +228,8 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
     let variant = sells_gifts.map(|_| format!("{}g", variant.as_deref().unwrap_or_default())).or(variant);
     let takes_donations = state.funds_of(id).any(|fund| fund.details.is_offered).then_some(true);
     let variant = takes_donations.map(|_| format!("{}d", variant.as_deref().unwrap_or_default())).or(variant);
+    let sells_memberships = state.schemes_of(id).any(|scheme| scheme.is_sold_online()).then_some(true);
+    let variant = sells_memberships.map(|_| format!("{}m", variant.as_deref().unwrap_or_default())).or(variant);
     let sells_packages = state.packages_of(id).any(|one| is_offered(state, one, app.now_ms())).then_some(true);
     let variant = sells_packages.map(|_| format!("{}p", variant.as_deref().unwrap_or_default())).or(variant);
     let is_continuing = |one: &Arc<Package>| one.details.is_continuing && one.details.state != PackageState::Draft;
@@ -238,7 +243,16 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
     let [logo, poster, icon] =
         [logo, poster, &**icon].map(|image| image.as_ref().map(|picture| EventImageBody::with_details(picture, state)));
     let body = BrandBody { logo, poster, icon, ..BrandBody::new(organization) };
-    let json = BrandJson { id, body, sells_gifts, takes_donations, sells_packages, sells_continuing, wallets };
+    let json = BrandJson {
+        id,
+        body,
+        sells_gifts,
+        sells_memberships,
+        takes_donations,
+        sells_packages,
+        sells_continuing,
+        wallets,
+    };
     Some(ApiResponse::ok(&json).map(|response| match variant {
         Some(variant) => response.variant(organization.version, &variant),
         None => response.version(organization.version),

@@ -3,7 +3,7 @@
 use booking::catalogue::Showtime;
 use booking::customers::Customer;
 use booking::customers::activity::Visit;
-use booking::ids::EventId;
+use booking::ids::{EventId, SchemeId};
 use booking::{State, limits};
 use search::names::key;
 use serde::Deserialize;
@@ -29,7 +29,8 @@ enum Balance {
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(super) struct Filter {
-    /// Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference
+    /// Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
+    /// membership number
     pub(super) q: Option<String>,
     /// Only with this tag
     tag: Option<String>,
@@ -48,6 +49,11 @@ pub(super) struct Filter {
     lapsed_months: Option<u16>,
     /// Only with a visit in this many days
     coming_days: Option<u16>,
+    /// Only members of this scheme
+    #[param(value_type = Option<String>)]
+    scheme: Option<SchemeId>,
+    /// Only those whose membership ends within this many days, and has not been renewed
+    lapsing_days: Option<u16>,
     /// Only with or without access needs
     access_needs: Option<bool>,
     /// Only institutions, or only people
@@ -98,7 +104,15 @@ impl Filter {
             };
             !amounts.is_empty()
         };
-        self.tag.as_ref().is_none_or(|wanted| details.profile.tags.iter().any(|tag| key(tag) == *wanted))
+        let is_member = || {
+            let mut own = state
+                .running_memberships(customer.id, now_ms)
+                .filter(|one| self.scheme.is_none_or(|id| id == one.scheme));
+            let end_ms = self.lapsing_days.map(|days| now_ms + u64::from(days) * limits::DAY_MS);
+            own.any(|one| end_ms.is_none_or(|end_ms| one.ends_at_ms <= end_ms && !state.is_renewed(one)))
+        };
+        (self.scheme.is_none() && self.lapsing_days.is_none() || is_member())
+            && self.tag.as_ref().is_none_or(|wanted| details.profile.tags.iter().any(|tag| key(tag) == *wanted))
             && self.institution.is_none_or(|wanted| wanted == details.is_institution)
             && self.access_needs.is_none_or(|wanted| wanted != details.profile.access_needs.is_empty())
             && self.consent.is_none_or(|channel| state.may_market(customer.id, channel.into()))

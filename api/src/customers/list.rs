@@ -21,10 +21,13 @@ use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
 use crate::json::people;
 
-/// A whole e-mail address or booking reference names one customer.
+/// A whole e-mail address, membership number or booking reference names one customer.
 fn exact_match(state: &State, organization: OrganizationId, text: &str) -> Option<CustomerId> {
     let by_email = state.customer_by_email(organization, &people::email_for_lookup(text)).map(|customer| customer.id);
-    by_email.or_else(|| *state.orders_by_reference(organization, text.parse().ok()?).next()?.customer)
+    let by_number = || state.memberships_numbered(organization, text).find_map(|one| one.customer);
+    by_email
+        .or_else(by_number)
+        .or_else(|| *state.orders_by_reference(organization, text.parse().ok()?).next()?.customer)
 }
 
 /// Gives `consume` the matching customers that follow `after`, off the async threads and without holding the state.

@@ -17,6 +17,7 @@ use super::separating::MergeStepJson;
 use crate::http::problem::Problem;
 use crate::json::people;
 use crate::json::time::Time;
+use crate::selling::memberships::view::BadgeJson;
 
 #[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
@@ -159,6 +160,9 @@ pub(super) struct CustomerJson {
     totals: TotalsJson,
     #[serde(skip_serializing_if = "Option::is_none")]
     next_visit: Option<VisitJson>,
+    /// The schemes that the customer is in now.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    memberships: Vec<BadgeJson>,
 }
 
 impl CustomerJson {
@@ -176,6 +180,7 @@ impl CustomerJson {
                 visits,
                 now_ms,
             ),
+            memberships: BadgeJson::of_customer(state, customer.id, now_ms),
             next_visit: visits.iter().find(|visit| visit.is_upcoming).and_then(|visit| VisitJson::new(state, visit)),
         }
     }

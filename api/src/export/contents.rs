@@ -175,6 +175,20 @@ pub(super) const PARTS: &[Part] = &[
         write: sales::funds,
     },
     Part {
+        name: "membership-schemes.json",
+        about: "What can be joined, with its price and its benefits.",
+        kinds: &["Scheme"],
+        steps: |_| 1,
+        write: sales::schemes,
+    },
+    Part {
+        name: "memberships.json",
+        about: "Who is or was a member, with the number on their card and their period.",
+        kinds: &["Membership"],
+        steps: |_| 1,
+        write: sales::memberships,
+    },
+    Part {
         name: "reservations.json",
         about: "Reservations that have not been collected.",
         kinds: &["Reservation"],

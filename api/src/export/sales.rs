@@ -3,7 +3,7 @@
 use booking::State;
 use booking::catalogue::ShowtimeState;
 use booking::finance::money::Money;
-use booking::ids::{HoldId, OrderId, SeasonTicketId};
+use booking::ids::{HoldId, MembershipId, OrderId, SeasonTicketId};
 use booking::selling::orders::{Order, OrderState, Ticket, TicketPlace};
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use documents::spreadsheet::{BOM, Cell};
@@ -17,6 +17,8 @@ use crate::finance::funds::FundJson;
 use crate::finance::lost_sales;
 use crate::selling::door::history::scan_json;
 use crate::selling::extras::ExtraJson;
+use crate::selling::memberships::schemes::SchemeJson;
+use crate::selling::memberships::view::MembershipJson;
 use crate::selling::orders::csv;
 use crate::selling::orders::view::{OrderViewer, view_in};
 use crate::selling::packages::season_tickets::Loaded;
@@ -193,6 +195,18 @@ pub(super) fn renewals(source: &Source, output: &mut Output, name: &str) -> Writ
 pub(super) fn extras(source: &Source, output: &mut Output, name: &str) -> Written {
     let own = source.state.extras_of(source.organization);
     output.list(name, |output| source.each(own, |_, extra| output.item(&ExtraJson::new(extra))))
+}
+
+pub(super) fn schemes(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.schemes_of(source.organization);
+    output.list(name, |output| source.each(own, |_, scheme| output.item(&SchemeJson::new(scheme))))
+}
+
+pub(super) fn memberships(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.memberships_of(source.organization, MembershipId(0));
+    output.list(name, |output| {
+        source.each(own, |state, one| output.item(&MembershipJson::new(state, one, source.now_ms)))
+    })
 }
 
 pub(super) fn funds(source: &Source, output: &mut Output, name: &str) -> Written {

@@ -87,13 +87,10 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     responses((status = 200, description = "A page of funds", body = Page<FundJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let query: ListQuery = request.query()?;
-    query.allow_only(&["organization"])?;
-    let named: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
-    let organization = named.or_else(|| request.caller.organization());
-    let organization = organization.ok_or_else(|| Problem::malformed("query", "organization", "it is missing"))?;
+    let (organization, is_own) = query.public_or_own(&request.caller)?;
     let (limit, after) = (query.limit()?, query.after::<FundId>()?);
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
-    let all = state.funds_of(organization).filter(|fund| named.is_none() || fund.details.is_offered);
+    let all = state.funds_of(organization).filter(|fund| is_own || fund.details.is_offered);
     let all = all.filter(|fund| after.is_none_or(|after| fund.id > after));
     Ok(state
         .ok(&pagination::page(all, limit, |fund| fund.id, |fund: &Arc<Fund>| FundJson::new(fund)))?

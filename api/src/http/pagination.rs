@@ -48,6 +48,8 @@ pub(crate) struct ListQuery {
     pub(crate) customer: Option<String>,
     /// Filters by package (season tickets).
     pub(crate) package: Option<String>,
+    /// Filters by scheme (memberships).
+    pub(crate) scheme: Option<String>,
     /// Filters by order (season tickets).
     pub(crate) order: Option<String>,
     /// Filters by venue (showtimes).
@@ -146,6 +148,17 @@ impl ListQuery {
         value.map(parse).transpose()
     }
 
+    /// For a list that anybody can ask for by `organization`: whose it is, and whether staff are asking for their own.
+    pub(crate) fn public_or_own(
+        &self,
+        caller: &super::caller::Caller,
+    ) -> Result<(booking::ids::OrganizationId, bool), Problem> {
+        self.allow_only(&["organization"])?;
+        let named = Self::filter("organization", self.organization.as_ref())?;
+        let organization = named.or_else(|| caller.organization());
+        Ok((organization.ok_or_else(|| Problem::malformed("query", "organization", "it is missing"))?, named.is_none()))
+    }
+
     /// Rejects any filter that is not in `filters`.
     pub(crate) fn allow_only(&self, filters: &[&str]) -> Result<(), Problem> {
         let given = [
@@ -159,6 +172,7 @@ impl ListQuery {
             ("event", self.event.is_some()),
             ("customer", self.customer.is_some()),
             ("package", self.package.is_some()),
+            ("scheme", self.scheme.is_some()),
             ("order", self.order.is_some()),
             ("venue", self.venue.is_some()),
             ("email", self.email.is_some()),

@@ -456,6 +456,8 @@ fn resource_name(resource: Resource) -> &'static str {
         Resource::SeatRight => "seat right",
         Resource::Extra => "extra",
         Resource::Fund => "fund",
+        Resource::Scheme => "membership scheme",
+        Resource::Membership => "membership",
         Resource::OrderLine => "order line",
         Resource::Venue => "venue",
         Resource::Plan => "seating plan",

@@ -183,6 +183,8 @@ from_path!(
     booking::ids::RightId,
     booking::ids::ExtraId,
     booking::ids::FundId,
+    booking::ids::MembershipId,
+    booking::ids::SchemeId,
     u32,
     u64,
     String

@@ -6,6 +6,7 @@ pub(crate) mod money;
 pub(crate) mod names;
 pub(crate) mod people;
 pub(crate) mod places;
+pub(crate) mod presales;
 pub(crate) mod prices;
 pub(crate) mod time;
 

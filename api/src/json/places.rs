@@ -4,7 +4,7 @@ use booking::State;
 use booking::catalogue::prices::TicketType;
 use booking::catalogue::prices::places::{Line, PricedPlaces, PricedSeat};
 use booking::catalogue::prices::reductions::Reason;
-use booking::catalogue::prices::terms::CapReason;
+use booking::catalogue::prices::terms::{Benefit, CapReason};
 use booking::finance::money::Currency;
 use booking::selling::inventory::{Cell, Inventory};
 use booking::selling::orders::{OrderPart, TicketPlace};
@@ -38,6 +38,9 @@ struct TicketCost<'a> {
     /// Taxes added to the price; absent if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     tax: Option<MoneyJson>,
+    /// What the ticket takes from a membership's allowance: `price` or `companion`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    member_benefit: Option<&'static str>,
     /// In an active hold, the ticket types that this place can have; absent if there is no choice.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     ticket_types: Vec<TypeChoice<'a>>,
@@ -96,6 +99,7 @@ impl<'a> TicketCost<'a> {
         choices_at_ms: Option<u64>,
     ) -> Self {
         let zero = Line { tier: u16::MAX, ticket_type: 0, quantity: 0, price: 0, discount: 0, fees: 0, tax: 0 };
+        let benefit = places.member_terms_of(line).and_then(|terms| terms.used());
         let line = places.line(line).copied().unwrap_or(zero);
         let money = |amount| MoneyJson::new(amount, places.currency);
         let unless_zero = |amount: i64| (amount != 0).then(|| money(amount));
@@ -106,6 +110,7 @@ impl<'a> TicketCost<'a> {
             discount: unless_zero(line.discount),
             fees: money(line.fees),
             tax: unless_zero(line.tax),
+            member_benefit: benefit.map(|one| if one == Benefit::Price { "price" } else { "companion" }),
             ticket_types: choices_at_ms
                 .map_or_else(Vec::new, |at_ms| type_choices(view, places, &line, is_space, at_ms)),
         }
@@ -182,8 +187,8 @@ pub(crate) fn total(places: &PricedPlaces) -> MoneyJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Reduction)]
 pub(crate) struct ReductionJson {
-    /// `voucher`, `package`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason
-    /// as `other`.
+    /// `voucher`, `package`, `membership`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any
+    /// further reason as `other`.
     reason: &'static str,
     /// The code of a voucher.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -247,6 +252,7 @@ const fn reason_name(reason: Reason) -> &'static str {
     match reason {
         Reason::Code(_) => "voucher",
         Reason::Package => "package",
+        Reason::Member(_) => "membership",
         Reason::FreePlace => "free_places",
         Reason::Cap(CapReason::WaivedDifference) => "waived_difference",
         Reason::Cap(CapReason::PricePromise) => "price_promise",

@@ -1,6 +1,6 @@
 //! Implements the `composer` crate's `LinkSigner`, through which that crate gets the tokens for the links in messages.
 
-use booking::ids::{CustomerId, EntryId, HoldId, LinkId, RightId, ShowtimeId, TicketId};
+use booking::ids::{CustomerId, EntryId, HoldId, LinkId, MembershipId, RightId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
 use booking::selling::orders::Order;
 use composer::LinkSigner;
@@ -37,6 +37,14 @@ impl LinkSigner for Tokens {
 
     fn right_code(&self, right: RightId) -> String {
         self.right(right).to_string()
+    }
+
+    fn member_token(&self, customer: CustomerId, email: &str) -> String {
+        self.member(customer, email)
+    }
+
+    fn gift_membership_token(&self, membership: MembershipId) -> String {
+        self.gift_membership(membership)
     }
 
     fn subscription_token(&self, subscription: SubscriptionId) -> String {

@@ -2,6 +2,7 @@
 //! `booking::selling::promo_codes` applies it.
 
 use axum::extract::State as AxumState;
+use booking::catalogue::prices::Per;
 use booking::catalogue::prices::calculation::Discount;
 use booking::command::reply::NewVouchers;
 use booking::command::{CreateVouchers, DeleteVoucher, UpdateVoucher};
@@ -48,6 +49,32 @@ pub(crate) struct DiscountJson {
     fixed_price: Option<MoneyJson>,
     #[serde(default)]
     per: PerJson,
+}
+
+impl DiscountJson {
+    pub(crate) fn new(discount: Discount, per: Per) -> Self {
+        let empty = Self { basis_points: None, amount: None, fixed_price: None, per: per.into() };
+        match discount {
+            Discount::Share(basis_points) => Self { basis_points: Some(basis_points), ..empty },
+            Discount::Amount(money) => Self { amount: Some(money.into()), ..empty },
+            Discount::Fixed(money) => Self { fixed_price: Some(money.into()), ..empty },
+        }
+    }
+
+    pub(crate) fn parse(self) -> Result<(Discount, Per), Problem> {
+        let money = |m: MoneyJson| Money { amount: m.amount, currency: m.currency };
+        let given = [
+            self.basis_points.map(Discount::Share),
+            self.amount.map(|m| Discount::Amount(money(m))),
+            self.fixed_price.map(|m| Discount::Fixed(money(m))),
+        ];
+        let mut given = given.into_iter().flatten();
+        let (Some(discount), None) = (given.next(), given.next()) else {
+            let detail = "a discount must have exactly one of basis_points, amount and fixed_price";
+            return Err(Kind::RuleViolated.detail(detail).with("pointer", "/discount"));
+        };
+        Ok((discount, self.per.into()))
+    }
 }
 
 /// A voucher's settings. An empty list means no restriction.
@@ -163,15 +190,7 @@ pub(crate) struct BulkJson {
 
 impl VoucherBody {
     fn from_details(d: &VoucherDetails) -> Self {
-        let discount = d.discount.as_ref().map(|(discount, per)| {
-            let mut json = DiscountJson { basis_points: None, amount: None, fixed_price: None, per: (*per).into() };
-            match discount {
-                Discount::Share(basis_points) => json.basis_points = Some(*basis_points),
-                Discount::Amount(money) => json.amount = Some((*money).into()),
-                Discount::Fixed(money) => json.fixed_price = Some((*money).into()),
-            }
-            json
-        });
+        let discount = d.discount.map(|(discount, per)| DiscountJson::new(discount, per));
         Self {
             code: None,
             note: d.note.clone(),
@@ -191,23 +210,7 @@ impl VoucherBody {
     }
 
     fn into_details(self) -> Result<Box<VoucherDetails>, Problem> {
-        let money = |m: MoneyJson| Money { amount: m.amount, currency: m.currency };
-        let discount = match self.discount {
-            None => None,
-            Some(d) => {
-                let given = [
-                    d.basis_points.map(Discount::Share),
-                    d.amount.map(|m| Discount::Amount(money(m))),
-                    d.fixed_price.map(|m| Discount::Fixed(money(m))),
-                ];
-                let mut given = given.into_iter().flatten();
-                let (Some(discount), None) = (given.next(), given.next()) else {
-                    let detail = "a discount must have exactly one of basis_points, amount and fixed_price";
-                    return Err(Kind::RuleViolated.detail(detail).with("pointer", "/discount"));
-                };
-                Some((discount, d.per.into()))
-            }
-        };
+        let discount = self.discount.map(DiscountJson::parse).transpose()?;
         let scope = VoucherScope {
             events: self.events,
             showtimes: self.showtimes,

@@ -29,6 +29,7 @@ use crate::finance::refunds::showtime::RefundProgress;
 use crate::ids::{EventId, OrganizationId, PlanId, ShowtimeId};
 use crate::messages::showtime::NotificationProgress;
 use crate::selling::exchanges::ExchangeRule;
+use crate::selling::presales::Presale;
 use crate::store::quota::QuotaCounter;
 use crate::store::table::{Table, owner};
 use crate::{Added, limits};
@@ -209,6 +210,14 @@ pub struct ShowtimeDetails {
     pub state: ShowtimeState,
     /// Why the showtime was cancelled, postponed or rescheduled. Shown to buyers.
     pub reason: Box<str>,
+    /// Never an empty list.
+    pub presales: Added<Arc<[Presale]>, 11>,
+}
+
+impl ShowtimeDetails {
+    pub fn presales(&self) -> &[Presale] {
+        self.presales.as_deref().unwrap_or_default()
+    }
 }
 
 /// One dated performance of an event that seats are sold for.

@@ -21,8 +21,8 @@ use crate::messages::showtime::NotificationProgress;
 use crate::messages::{self, sale_alerts};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::inventory::PlaceState;
-use crate::selling::reservations;
 use crate::selling::waitlist::joining;
+use crate::selling::{presales, reservations};
 use crate::state::{Context, State};
 use crate::{Added, limits};
 
@@ -144,6 +144,7 @@ impl ValidatedShowtime {
             }
         };
         check(details)?;
+        presales::check(state, owner, details.presales(), &[], details.on_sale_from_ms)?;
         let tier_of_category = check_prices(&details.prices, &plan)?;
         let details = ShowtimeDetails { plan: plan.id, ..details.clone() };
         Ok(Self { details, plan, new_plan, tier_of_category })
@@ -276,6 +277,13 @@ pub(super) fn check_update(
 ) -> Result<CheckedUpdate, Rejection> {
     let (was, plan) = (showtime.details.state, plan_of(state, details, showtime.organization)?);
     check(details)?;
+    presales::check(
+        state,
+        showtime.organization,
+        details.presales(),
+        showtime.details.presales(),
+        details.on_sale_from_ms,
+    )?;
     let tier_of_category = check_prices(&details.prices, &plan)?;
     if was == ShowtimeState::Cancelled && details.state != ShowtimeState::Cancelled {
         if !may_reinstate {

@@ -73,6 +73,10 @@ pub use payloads::issuer::{
 pub use payloads::lines::{CollectExtras, ExtraQuantity, LineQuantity, NewDonation, NewLines, SetExtra, SetFund};
 pub use payloads::mail_server::{ChangeMailServer, MailServerChange};
 pub use payloads::mailings::{SendAnnouncement, SetMessages, StopAnnouncement};
+pub use payloads::memberships::{
+    ActivateMembership, ChangeMembership, GrantMembership, ImportMembers, MembershipChange, NewMembership,
+    SendMemberLink, SetScheme,
+};
 pub use payloads::merchants::{ChangeMerchant, MerchantChange, ReportDispute, WriteOffChargeback};
 pub use payloads::messages::{
     AskAlert, FindOrders, ReportMessage, ReportPause, ReportTemplate, RetryMessage, SaveTemplate, SendTickets,
@@ -367,6 +371,8 @@ pub struct PlaceHold {
     pub replaces: Added<Box<Replaced>, 11>,
     /// In a change, `None` keeps the extras that the hold has.
     pub extras: Added<Box<[ExtraQuantity]>, 11>,
+    /// In a change, `None` keeps the one that the hold has.
+    pub beneficiary: Added<Box<crate::selling::memberships::benefits::Beneficiary>, 11>,
 }
 
 /// The tickets that a hold is to replace in an exchange. It may have their hidden types and their part of a quota.
@@ -383,6 +389,26 @@ pub enum Access {
     Staff { organization: OrganizationId, overrides: Overrides },
     /// The buyer has been admitted from the queue.
     Queue(QueuePosition),
+}
+
+/// Checks a command that creates a record or replaces the `expected` version of it. `stored` has the record's
+/// organization and version.
+pub(crate) fn is_new(
+    stored: Option<(OrganizationId, u64)>,
+    (organization, expected): (OrganizationId, Option<u64>),
+    resource: rejection::Resource,
+) -> Result<bool, rejection::Rejection> {
+    match (stored, expected) {
+        (None, None) => Ok(true),
+        (Some((owner, version)), Some(expected)) if owner == organization => {
+            if version == expected {
+                Ok(false)
+            } else {
+                Err(rejection::Rejection::VersionConflict { version })
+            }
+        }
+        _ => Err(rejection::Rejection::NotFound(resource)),
+    }
 }
 
 impl PlaceHold {

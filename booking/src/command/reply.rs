@@ -24,6 +24,7 @@ use crate::integrations::webhooks::Webhook;
 use crate::selling::door::Scanned;
 use crate::selling::extras::Extra;
 use crate::selling::holds::Hold;
+use crate::selling::memberships::schemes::Scheme;
 use crate::selling::orders::Order;
 use crate::selling::packages::Package;
 use crate::selling::promo_codes::Voucher;
@@ -122,6 +123,8 @@ pub enum Reply {
     Fund(Arc<Fund>),
     /// Order lines, as orders and positions.
     Lines(Box<[(OrderId, u16)]>),
+    Scheme(Arc<Scheme>),
+    Membership(crate::ids::MembershipId),
 }
 
 /// A type that a rule returns. It maps to one or more variants of [`Reply`].
@@ -180,7 +183,9 @@ reply_types! {
     CreditImportTotals: [value] = [Credits(value)];
     Arc<Package>: [value] = [Package(value)];
     Arc<Extra>: [value] = [Extra(value)];
+    crate::ids::MembershipId: [value] = [Membership(value)];
     Arc<Fund>: [value] = [Fund(value)];
+    Arc<Scheme>: [value] = [Scheme(value)];
     Box<[(OrderId, u16)]>: [value] = [Lines(value)];
     Arc<Venue>: [value] = [Venue(value)];
     Arc<Event>: [value] = [Event(value)];

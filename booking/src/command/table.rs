@@ -40,8 +40,8 @@ use crate::identity::audit::{self, Action as A, AuditLog};
 use crate::identity::openid::{self, Client};
 use crate::identity::{accounts, api_keys, organizations, privacy};
 use crate::ids::{
-    CustomerId, EntryId, KeyId, LinkId, MailingId, OrderId, OrganizationId, PlanId, SessionId, ShowtimeId,
-    SigningKeyId, UserId,
+    CustomerId, EntryId, KeyId, LinkId, MailingId, MembershipId, OrderId, OrganizationId, PlanId, SessionId,
+    ShowtimeId, SigningKeyId, UserId,
 };
 use crate::integrations::webhooks::{self, Webhook};
 use crate::messages::templates::TemplateId;
@@ -52,13 +52,14 @@ use crate::operations::{backups, certificates};
 use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS,
-    LOST_CHANGES, LOST_SALES, MAIL_SERVER, MERCHANTS, MESSAGES, NAMED_CREDIT, ORDER_LINES, PACKAGES, PRICE_DEFAULTS,
-    PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES,
-    UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
+    LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT, ORDER_LINES, PACKAGES,
+    PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME,
+    SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::extras::{self, Extra};
 use crate::selling::holds::{self, Hold};
+use crate::selling::memberships::{self, schemes::Scheme};
 use crate::selling::orders::{self, Order};
 use crate::selling::packages::renewal::Answer;
 use crate::selling::packages::{self, Package};
@@ -1405,5 +1406,42 @@ commands! {
         since: ORDER_LINES, priority: InProgress, weight: 4,
         audit: None,
         lost: Counted(T::Scans),
+    }
+    203 SetScheme(Box<SetScheme>) -> Arc<Scheme> {
+        rule: memberships::schemes::set(state, cx, c)?,
+        since: MEMBERSHIPS, priority: New, weight: 16,
+        audit: entry(c.organization, A::SchemeSaved, c.id).named(&c.details.name),
+        lost: Counted(T::Programme),
+    }
+    204 GrantMembership(Box<GrantMembership>) -> MembershipId {
+        rule: memberships::staff::grant(state, cx, c)?,
+        since: MEMBERSHIPS, priority: New, weight: 4,
+        audit: entry(c.organization, A::MembershipGranted, c.id).named(state.scheme_name(c.scheme)),
+        lost: Counted(T::Customers),
+    }
+    205 ChangeMembership(Box<ChangeMembership>) -> () {
+        rule: memberships::staff::change(state, cx, c)?,
+        since: MEMBERSHIPS, priority: New, weight: 4,
+        audit: entry(c.organization, memberships::staff::audit_action(c.change), c.id),
+        lost: if c.change == MembershipChange::SendCard { Harmless } else { Counted(T::Customers) },
+    }
+    /// Starts a membership that was bought as a gift.
+    206 ActivateMembership(Box<ActivateMembership>) -> () {
+        rule: memberships::buying::activate(state, cx, c)?,
+        since: MEMBERSHIPS, priority: New, weight: 4,
+        audit: None,
+        lost: Counted(T::Customers),
+    }
+    207 ImportMembers(Box<ImportMembers>) -> Box<[RowOutcome]> {
+        rule: memberships::staff::import(state, cx, c)?,
+        since: MEMBERSHIPS, priority: New, weight: ALONE,
+        audit: entry(c.organization, A::MembersImported, c.scheme).named(state.scheme_name(c.scheme)),
+        lost: Counted(T::Customers),
+    }
+    208 SendMemberLink(Box<SendMemberLink>) -> () {
+        rule: memberships::notices::send_link(state, cx, c)?,
+        since: MEMBERSHIPS, priority: New, weight: 4,
+        audit: None,
+        lost: Harmless,
     }
 }

@@ -10,6 +10,7 @@ use crate::ids::{CustomerId, OrganizationId};
 use crate::limits;
 use crate::operations::archive::ArchiveKey;
 use crate::selling::holds::{self, HoldState};
+use crate::selling::memberships;
 use crate::selling::orders::editing::{EraseHolders, erase_personal_data};
 use crate::selling::packages::renewal::rights;
 use crate::state::{Context, State};
@@ -24,8 +25,10 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
         if !state.customer_has_orders(id)
             && state.reservations_of_customer(id).next().is_none()
             && !state.rights_keep_customer(id)
+            && !state.memberships_keep_customer(id)
         {
             rights::forget_customer(state, cx, id);
+            memberships::forget_customer(state, cx, id);
             let refused = refusals::of_customer(state, id);
             for record in state.records_of_customer(id).into_iter().cloned().collect::<Vec<_>>() {
                 refusals::keep(state, cx, organization, record.details.keys(), &refused);
@@ -36,7 +39,7 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
     }
 }
 
-/// From now on, the customer lasts only as long as its orders, reservations and seat rights.
+/// From now on, the customer lasts only as long as its orders, reservations, seat rights and memberships.
 pub(crate) fn clear_maintenance(state: &mut State, cx: &mut Context, id: CustomerId) {
     update(state, cx, id, |customer| customer.maintenance.maintained_at_ms = None);
     cx.customers_left.push(id);
@@ -45,6 +48,10 @@ pub(crate) fn clear_maintenance(state: &mut State, cx: &mut Context, id: Custome
 /// Erases a bounded number of the customer's orders. `upto` is set if some are left.
 fn erase_orders(state: &mut State, cx: &mut Context, actor: Actor, id: CustomerId) -> Erased {
     rights::forget_customer(state, cx, id);
+    memberships::forget_customer(state, cx, id);
+    if state.season_tickets_of_customer(id).next().is_some() {
+        memberships::notices::remove_messages(state, cx, id);
+    }
     let batch: Vec<_> = state.orders_of_customer(id).take(limits::ORDERS_REWRITTEN_MAX).cloned().collect();
     for order in &batch {
         erase_personal_data(state, cx, actor, order, true, EraseHolders::Keep);

@@ -138,9 +138,15 @@ pub(crate) fn import(state: &mut State, cx: &mut Context, c: &ImportCustomers) -
 
 /// Runs an import of any size on a copy of the state, which is at this log index.
 pub fn preview(copy: &mut State, index: u64, c: &ImportCustomers) -> Vec<RowOutcome> {
-    let mut outcomes = Vec::with_capacity(c.rows.len());
-    for (index, rows) in (index + 1..).zip(c.rows.chunks(limits::IMPORTED_CUSTOMERS_MAX)) {
-        let command = Command::ImportCustomers(ImportCustomers { organization: c.organization, rows: rows.to_vec() });
+    let batch =
+        |rows: &[_]| Command::ImportCustomers(ImportCustomers { organization: c.organization, rows: rows.to_vec() });
+    preview_commands(copy, index, c.rows.chunks(limits::IMPORTED_CUSTOMERS_MAX).map(batch))
+}
+
+/// The same for any commands that reply with the outcomes of rows.
+pub fn preview_commands(copy: &mut State, index: u64, commands: impl Iterator<Item = Command>) -> Vec<RowOutcome> {
+    let mut outcomes = Vec::new();
+    for (index, command) in (index + 1..).zip(commands) {
         let proposal = Proposal { at_ms: 0, request: Request::from_node(command) };
         if let Ok(Reply::ImportedCustomers(batch)) = copy.apply(Position { index, offset: 0 }, &proposal).reply {
             outcomes.extend(batch);

@@ -24,7 +24,7 @@ pub(crate) type ByCustomer<Id> = ChunkMap<(CustomerId, Id), ()>;
 pub(crate) const UNLINKED: CustomerId = CustomerId(0);
 
 /// A sale at the desk with no more than a name stays anonymous.
-fn is_identifiable(buyer: &Buyer) -> bool {
+pub(crate) fn is_identifiable(buyer: &Buyer) -> bool {
     let has_phone = buyer.phone.as_ref().is_some_and(|phone| phone.contains(|c: char| c.is_ascii_digit()));
     !buyer.email.trim_ascii().is_empty() || (has_phone && !buyer.name.is_empty())
 }
@@ -41,6 +41,11 @@ pub(crate) fn check_named(
 ) -> Result<(), Rejection> {
     let is_own = |id| state.customer_record(id).is_some_and(|customer| Some(customer.organization) == staff);
     if id.is_none_or(is_own) { Ok(()) } else { Err(Rejection::NotFound(Resource::Customer)) }
+}
+
+/// The customer that [`link`] would find.
+pub(crate) fn known(state: &State, organization: OrganizationId, buyer: &Buyer) -> Option<CustomerId> {
+    state.recognise(organization, &CustomerDetails::of_buyer(buyer)).map(|customer| customer.id)
 }
 
 /// Finds or creates the buyer's customer.

@@ -66,14 +66,9 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetFund) -> Result<Ar
     text::at_most("description", description, limits::REASON_CHARS_MAX)?;
     text::count("amounts", amounts.len(), 0, limits::GIFT_AMOUNTS_MAX)?;
     amounts.iter().try_for_each(|amount| text::between("amounts", *amount, 1, limits::AMOUNT_MAX))?;
-    match (state.fund(c.id), c.expected) {
-        (Some(before), Some(expected)) if before.organization == c.organization => {
-            if before.version != expected {
-                return Err(Rejection::VersionConflict { version: before.version });
-            }
-        }
-        (None, None) => text::count("funds", state.funds_of(c.organization).count() + 1, 1, limits::FUNDS_MAX)?,
-        _ => return Err(Rejection::NotFound(Resource::Fund)),
+    let stored = state.fund(c.id).map(|fund| (fund.organization, fund.version));
+    if crate::command::is_new(stored, (c.organization, c.expected), Resource::Fund)? {
+        text::count("funds", state.funds_of(c.organization).count() + 1, 1, limits::FUNDS_MAX)?;
     }
     let fund = Fund { id: c.id, organization: c.organization, details: c.details.clone(), version: cx.at.index };
     let fund = Arc::new(fund);

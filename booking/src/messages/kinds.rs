@@ -14,6 +14,7 @@ use crate::identity::accounts::LinkPurpose;
 use crate::ids::{EntryId, LinkId, OrderId, OrganizationId, RefundId, SeasonTicketId, ShowtimeId, TicketId};
 use crate::messages::contacts::{Channel, ContactId};
 use crate::messages::mailings::MailingItem;
+use crate::selling::memberships::notices::{MemberMessage, MemberNews};
 use crate::selling::orders::Order;
 use crate::selling::packages::renewal::RightMessage;
 use crate::selling::reservations;
@@ -94,6 +95,7 @@ pub enum MessageKind {
     SubscriptionCancelled(OrderId, SeasonTicketId),
     /// The receipt for a paid order that has extras or donations, but no tickets.
     Confirmation(OrderId),
+    Member(Box<MemberMessage>),
 }
 
 #[derive(Clone, Copy)]
@@ -184,6 +186,10 @@ impl MessageKind {
             Self::SettingChanged(m) => row("account", Organization(m.organization), None, &[Staff]),
             Self::SubscriptionCancelled(order, _) => row("renewal", Buyer(*order), None, &[]),
             Self::SeatRight(m) => row("renewal", Organization(m.organization), None, &[Bulk]),
+            Self::Member(m) if m.news == MemberNews::Reminder => {
+                row("membership", Organization(m.organization), None, &[Bulk])
+            }
+            Self::Member(m) => row("membership", Organization(m.organization), None, &[]),
             Self::ConfirmConsent(m) => row("consent", Organization(m.organization), None, &[]),
             Self::Report(m) => row("report", Organization(m.organization), None, &[Staff]),
             Self::IbanChanged(m) => row("account", Organization(m.organization), None, &[Staff]),

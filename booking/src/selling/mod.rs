@@ -6,6 +6,7 @@
 //! - `exchanges/`: swapping tickets for others within an order
 //! - `packages/`: showtimes that are sold together, and the season tickets for them
 //! - `extras/`: drinks, programmes and parking that go with tickets
+//! - `memberships/`, `presales`: benefits for a period; opening a sale early for some
 //! - `promo_codes/`: codes that lower prices or unlock places; the API and the types call them vouchers
 //! - `queues/`, `waitlist/`: the waiting room of a busy on-sale; people who wait for returned seats
 //! - `door/`, `wallets`: scans and ticket transfers; passes in Apple Wallet and Google Wallet
@@ -27,9 +28,11 @@ pub mod extras;
 pub mod holds;
 pub mod imports;
 pub mod inventory;
+pub mod memberships;
 pub mod orders;
 pub(crate) mod orphans;
 pub mod packages;
+pub mod presales;
 pub mod promo_codes;
 pub mod queues;
 pub mod reservations;

@@ -16,6 +16,7 @@ use crate::ids::{CustomerId, HoldId, OrganizationId, ShowtimeId};
 use crate::messages::showtime::{ScheduleChange, schedule_change};
 use crate::messages::{self, MessageKind};
 use crate::selling::holds::{self, Hold, HoldState};
+use crate::selling::memberships::benefits;
 use crate::selling::orders::new_lines::Seller;
 use crate::selling::orders::{Buyer, OrderPart, Quote, Waiver, placing};
 use crate::selling::promo_codes::redemption;
@@ -149,7 +150,7 @@ impl Reserve {
 fn deadline_ms(state: &State, c: &Reserve, hold: &Hold, now_ms: u64) -> Result<u64, Rejection> {
     hold.check_usable_for(None)?;
     hold.check_single()?;
-    hold.check_without_extras()?;
+    hold.check_without_lines()?;
     let showtime = state.showtime(hold.showtime).ok_or(Rejection::NotFound(Resource::Showtime))?;
     if showtime.details.state == ShowtimeState::Cancelled {
         return Err(Rejection::NotOnSale { from_ms: None });
@@ -196,8 +197,9 @@ fn check(state: &State, c: &Reserve, now_ms: u64) -> Result<Checked, Rejection> 
     linking::check_named(state, Some(c.organization), *c.customer)?;
 
     let mut parts: Vec<OrderPart> = holds.iter().map(|hold| placing::part_from_hold(hold)).collect();
-    if let Some((old, first)) = old.zip(parts.get_mut(..1)) {
+    if let Some(((old, new), first)) = old.zip(holds.first()).zip(parts.get_mut(..1)) {
         redemption::carry_over(state, &old.places, first);
+        benefits::carry_over(state, &old, new, first)?;
     }
     let places = parts.iter().map(|part| part.places.count()).sum();
     let waiver = c.waiver.0.clone().or_else(|| Some(Waiver::of_reservations(state, *c.moves)?.for_at_most(places)));
@@ -212,9 +214,13 @@ pub(crate) fn reserve(state: &mut State, cx: &mut Context, actor: Actor, c: &Res
         holds::expire_due(state, cx, showtime);
     }
     let checked = check(state, c, cx.now_ms)?;
+    let moved_for = c.moves.and_then(|id| state.hold(id)).map(|old| old.beneficiary.clone()).unwrap_or_default();
     for ((hold, part), ends_at_ms) in checked.holds.iter().zip(&checked.parts).zip(&checked.deadlines_ms) {
         if part.places != hold.places {
-            holds::change::set_places(state, cx, hold, part.places.clone(), |_| {});
+            holds::change::set_places(state, cx, hold, part.places.clone(), |hold| {
+                hold.beneficiary =
+                    if hold.beneficiary.is_some() { hold.beneficiary.clone() } else { moved_for.clone() };
+            });
         }
         if store(state, cx, actor, c, &checked, hold) {
             set_deadline(state, cx, hold.id, *ends_at_ms);

@@ -124,6 +124,7 @@ pub struct State {
     pub(crate) renewals: packages::renewal::Renewals,
     pub(crate) extras: extras::Extras,
     pub(crate) funds: crate::finance::donations::Funds,
+    pub(crate) memberships: crate::selling::memberships::Memberships,
     pub(crate) customers: customers::Customers,
     pub(crate) vouchers: promo_codes::Vouchers,
     pub(crate) imports: imports::Imports,

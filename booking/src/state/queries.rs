@@ -9,7 +9,7 @@ use crate::identity::privacy;
 use crate::messages::sale_alerts;
 use crate::selling::orders::booking_reference;
 use crate::selling::packages::renewal;
-use crate::selling::{holds, queues, reservations, wallets};
+use crate::selling::{holds, memberships, queues, reservations, wallets};
 use crate::store::record::RecordKey;
 use crate::time;
 
@@ -51,7 +51,10 @@ impl State {
         let deadline = holds::next_due(self).map(|(deadline_ms, ..)| deadline_ms);
         let (alert, mailing) = (sale_alerts::next_ms(self), self.mailings_due_ms());
         let paused_until_ms = self.leap_on_trial(self.meta.now_ms).map_or(0, |leap| leap.on_trial_until_ms);
-        let erasure = privacy::next_due_ms(self).into_iter().chain(credits::next_ms(self));
+        let erasure = privacy::next_due_ms(self)
+            .into_iter()
+            .chain(credits::next_ms(self))
+            .chain(memberships::notices::next_ms(self));
         deadline
             .into_iter()
             .chain(list)

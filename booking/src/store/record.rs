@@ -16,8 +16,9 @@ use crate::finance::{bank_transfers, books, lost_sales, merchants, tasks};
 use crate::identity::{accounts, api_keys, audit, openid, organizations, privacy};
 use crate::ids::{
     BlockId, ChangeEventId, ClientId, CreditId, CustomerId, EntryId, EventId, ExtraId, FundId, GiftId, GrantId, HoldId,
-    ImageId, KeyId, LinkId, MailingId, MessageId, OrderId, OrganizationId, PackageId, PlanId, RightId, SeasonTicketId,
-    SessionId, ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId, WebhookId,
+    ImageId, KeyId, LinkId, MailingId, MembershipId, MessageId, OrderId, OrganizationId, PackageId, PlanId, RightId,
+    SchemeId, SeasonTicketId, SessionId, ShowtimeId, SigningKeyId, TaskId, TillId, UserId, VenueId, VoucherId,
+    WebhookId,
 };
 use crate::integrations::{change_feed, webhooks};
 use crate::messages::{self, contacts, mailings, sale_alerts};
@@ -315,4 +316,6 @@ records! {
     SeatRight(id: RightId) => renewals: packages::renewal::SeatRight,
     Extra(id: ExtraId) => extras: crate::selling::extras::Extra,
     Fund(id: FundId) => funds: crate::finance::donations::Fund,
+    Scheme(id: SchemeId) => memberships: crate::selling::memberships::schemes::Scheme,
+    Membership(id: MembershipId) => memberships: crate::selling::memberships::Membership,
 }

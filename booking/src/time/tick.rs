@@ -11,7 +11,7 @@ use crate::identity::privacy;
 use crate::messages::{self, mailings, sale_alerts};
 use crate::selling::orders::booking_reference;
 use crate::selling::waitlist::{inviting, joining};
-use crate::selling::{holds, packages, queues, reservations, wallets};
+use crate::selling::{holds, memberships, packages, queues, reservations, wallets};
 use crate::state::{Context, State};
 use crate::{customers, time};
 
@@ -32,6 +32,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
         inviting::tick(state, cx);
         if may_erase {
             privacy::tick(state, cx);
+            memberships::notices::tick(state, cx);
         }
         example::removal::tick(state, cx);
         reservations::tick(state, cx);

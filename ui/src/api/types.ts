@@ -2029,6 +2029,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/gift-membership-activations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Activate a gift membership
+         * @description Its period begins now, or when the member's present one ends. The card and the member's link are e-mailed.
+         */
+        post: operations["post_gift-membership-activations"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/gift-orders": {
         parameters: {
             query?: never;
@@ -2552,6 +2572,190 @@ export interface paths {
         put?: never;
         /** Answer the e-mail that asks to confirm a consent */
         post: operations["post_marketing-consent"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/member": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get your own memberships
+         * @description For somebody who is signed in or has a member's token. 404 if the organization does not know them.
+         */
+        get: operations["get_member"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/member-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask for a member's link
+         * @description E-mails it if the address is that of a member or a subscriber, at most three times an hour. The response is the same either way.
+         */
+        post: operations["post_member-links"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/membership-orders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Join, renew or give a membership
+         * @description As creating an order, but needs no token. The order's `token` gives access to it. The member is the customer with the buyer's e-mail address.
+         */
+        post: operations["post_membership-orders"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/membership-schemes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List membership schemes
+         * @description Those of an organization that customers can buy, oldest first. Staff who name no `organization` get all of their own.
+         */
+        get: operations["get_membership-schemes"];
+        put?: never;
+        /** Create a membership scheme */
+        post: operations["post_membership-schemes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/membership-schemes/{scheme}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a membership scheme */
+        get: operations["get_membership-schemes_scheme"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Update a membership scheme
+         * @description JSON merge patch. New benefits apply to all members at once; tickets that are held or sold keep their price. A scheme cannot be deleted.
+         */
+        patch: operations["patch_membership-schemes_scheme"];
+        trace?: never;
+    };
+    "/api/v1/membership-schemes/{scheme}/imports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import members
+         * @description Customers are recognised as in their own import. Nothing is booked and no e-mail is sent. A refused row does not stop the others, and a file can be imported twice.
+         */
+        post: operations["post_membership-schemes_scheme_imports"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/memberships": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List memberships
+         * @description Oldest first. Each renewal is a membership of its own.
+         */
+        get: operations["get_memberships"];
+        put?: never;
+        /**
+         * Grant a membership
+         * @description Without payment. It starts now, or when the customer's present one in the scheme ends. The card is e-mailed.
+         */
+        post: operations["post_memberships"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/memberships/{membership}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a membership */
+        get: operations["get_memberships_membership"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Change a membership
+         * @description To give its price back, refund its line of the order, which also ends it.
+         */
+        patch: operations["patch_memberships_membership"];
+        trace?: never;
+    };
+    "/api/v1/memberships/{membership}/emails": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** E-mail a member's card */
+        post: operations["post_memberships_membership_emails"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4036,7 +4240,7 @@ export interface paths {
         put?: never;
         /**
          * Ask how holds can be paid
-         * @description Changes nothing, and needs the token of each hold.
+         * @description Changes nothing, and needs the token of each hold, or that of `adds_to`.
          */
         post: operations["post_payment-options"];
         delete?: never;
@@ -4915,6 +5119,23 @@ export interface paths {
         };
         /** Count places by state */
         get: operations["get_showtimes_showtime_availability"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/benefits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** See what a member gets at a showtime */
+        get: operations["get_showtimes_showtime_benefits"];
         put?: never;
         post?: never;
         delete?: never;
@@ -7550,6 +7771,17 @@ export interface components {
             message: string;
             withdrawal?: components["schemas"]["Withdrawal"] | null;
         };
+        /** @description What an order's line says about its membership. */
+        BoughtMembership: {
+            gift: boolean;
+            /** @description Until a gift has been activated: the link that does it. */
+            gift_url?: string | null;
+            /** @description Only in an order. */
+            id?: string | null;
+            /** Format: int32 */
+            months: number;
+            scheme: string;
+        };
         /**
          * @description How a sale at the box office is paid.
          * @enum {string}
@@ -7575,6 +7807,8 @@ export interface components {
             sells_continuing?: boolean | null;
             /** @description Whether the gift voucher shop is open. Read only. */
             sells_gifts?: boolean | null;
+            /** @description Whether a membership is on sale. Read only. */
+            sells_memberships?: boolean | null;
             /** @description Whether a package is on sale or soon will be. Read only. */
             sells_packages?: boolean | null;
             /** @description Whether a fund is open. Read only. */
@@ -8164,6 +8398,8 @@ export interface components {
             till?: components["schemas"]["Till"] | null;
         };
         Customer: components["schemas"]["CustomerRecord"] & {
+            /** @description The schemes that the customer is in now. */
+            memberships?: components["schemas"]["MemberBadge"][];
             next_visit?: components["schemas"]["Visit"] | null;
             totals: components["schemas"]["CustomerTotals"];
         };
@@ -8397,7 +8633,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -8488,6 +8724,8 @@ export interface components {
         /** @enum {string} */
         DeskReceiptKind: "sale" | "invoice_payment" | "refund" | "gift_voucher_sale" | "gift_voucher_refund" | "exchange";
         DeskReceiptLine: {
+            /** @description Whether it is an extra or a membership, which `kind` names. */
+            extra: boolean;
             fee: boolean;
             /** Format: int64 */
             gross: number;
@@ -8587,6 +8825,8 @@ export interface components {
             inside: boolean;
             /** @description Section, row and number, or the name of the area. */
             label: string;
+            /** @description With `names`: the names of the buyer's membership schemes. */
+            memberships?: string[];
             /** @description With `names`: the ticket's holder, or else its buyer. */
             name?: string | null;
             /** @description The number printed on the ticket. */
@@ -9133,6 +9373,11 @@ export interface components {
              * @description How many of `tickets` cost nothing.
              */
             free: number;
+            /**
+             * Format: int64
+             * @description The memberships in `takings`; absent if 0.
+             */
+            memberships?: number | null;
             /** Format: int64 */
             net: number;
             /** Format: int64 */
@@ -9384,6 +9629,18 @@ export interface components {
             /** @description For the buyer: `code` is only its ending, because staff paid with credit that may be somebody else's. */
             hidden?: boolean | null;
         };
+        GiftMembership: {
+            /** Format: int32 */
+            months: number;
+            /** @description False once it has been activated or refunded. */
+            open: boolean;
+            scheme: components["schemas"]["MembershipScheme"];
+        };
+        GiftMembershipActivation: {
+            member?: components["schemas"]["Buyer"] | null;
+            /** @description What follows the `#` in the gift's link. */
+            token: string;
+        };
         GiftOrder: {
             hold: string;
             order: components["schemas"]["Order"];
@@ -9621,6 +9878,8 @@ export interface components {
             extensions_left: number;
             extras?: components["schemas"]["OrderLine"][];
             id: string;
+            /** @description The scheme whose membership has to be ordered with this hold. Its price is not in `total`. */
+            joining?: string | null;
             now?: components["schemas"]["Time"] | null;
             /** @description The order created from this hold. */
             order?: string | null;
@@ -9642,8 +9901,12 @@ export interface components {
         HoldBody: {
             areas?: components["schemas"]["AreaTicketsBody"][];
             best_available?: components["schemas"]["BestBody"] | null;
+            /** @description Staff only: whose memberships and presales the hold gets. It is kept and removed like `joining`. */
+            customer?: string | null;
             /** @description Held together with the places. When a hold is changed, it keeps its extras unless this is given. */
             extras?: components["schemas"]["WantedExtra"][] | null;
+            /** @description A membership scheme whose benefits and presales the hold gets. It can then only be ordered together with that membership. When a hold is changed, it keeps this unless it is given; `""` removes it. */
+            joining?: string | null;
             /** @description Staff with the scope `sell` only; recorded in the audit log. */
             overrides?: components["schemas"]["Override"][];
             /** @description Place IDs, or objects `{"id", "ticket_type"}`. Without a ticket type, the tier's default is used. */
@@ -9752,6 +10015,18 @@ export interface components {
             /** @description A consent does not lift a refusal that is known here. */
             consents?: components["schemas"]["MarketingAnswer"][];
             details: components["schemas"]["CustomerDetails"];
+        };
+        ImportedMember: {
+            details: components["schemas"]["CustomerDetails"];
+            /** @description A BCP 47 language tag. */
+            language?: string | null;
+            /** @description The number on the member's card. By default a new one. */
+            number?: string;
+            /**
+             * Format: date
+             * @description The last day of the membership. It may lie in the past.
+             */
+            valid_until: string;
         };
         ImportedSent: {
             /** Format: int32 */
@@ -9887,7 +10162,7 @@ export interface components {
             tax_rounding: components["schemas"]["TaxRounding"];
         };
         JoinQueue: {
-            /** @description The code that gives access to the members' line. */
+            /** @description The members' code, or that of a voucher with a presale. Either gives access to the members' line. */
             code?: string | null;
             /** @description The `pass` parameter of the link in the e-mail. */
             pass?: string | null;
@@ -10272,15 +10547,133 @@ export interface components {
             name: string;
             role: components["schemas"]["Role"];
         };
+        /** @description A scheme that a customer is in now. */
+        MemberBadge: {
+            name: string;
+            number: string;
+            scheme: string;
+            /**
+             * Format: date
+             * @description With any renewal.
+             */
+            valid_until: string;
+        };
+        MemberBenefits: {
+            memberships: components["schemas"]["MemberEntitlement"][];
+            presale_from?: components["schemas"]["Time"] | null;
+            /** @description The showtime's price tiers, including the hidden ticket types that the memberships unlock. */
+            price_tiers: components["schemas"]["PriceTier"][];
+            prices: components["schemas"]["TierPrices"][];
+        };
+        MemberEntitlement: {
+            discount?: components["schemas"]["Discount"] | null;
+            /** @description Whether the companion's free ticket is still to be had. */
+            free_companion: boolean;
+            name: string;
+            scheme: string;
+            /** @description The IDs of the hidden ticket types that it unlocks. */
+            ticket_types: string[];
+            /**
+             * Format: int32
+             * @description How many tickets can have the discount or a hidden type: in all, and beside those that are held or sold.
+             */
+            tickets: number;
+            /** Format: int32 */
+            tickets_left: number;
+            waives_fees: boolean;
+        };
+        MemberImport: {
+            /** @description Up to 500, or 20,000 for a preview. */
+            members: components["schemas"]["ImportedMember"][];
+            preview?: boolean;
+        };
+        MemberImportResult: {
+            /** @description In the order of the request. `completed` means that a member's period was extended. */
+            rows: components["schemas"]["CustomerImportRow"][];
+        };
+        MemberLinkRequest: {
+            email: string;
+            /** @description A BCP 47 language tag. */
+            language?: string | null;
+            organization: string;
+            /** @description Where the link is to lead on to. */
+            showtime?: string | null;
+        };
         MemberPatch: {
             role: components["schemas"]["Role"];
         };
         Membership: {
+            customer?: string | null;
+            id: string;
+            /** @description Of the customer. */
             name: string;
+            /** @description On the card; empty until it has been started. */
+            number: string;
+            order?: string | null;
+            /** @description `order`, `staff` or `import`. */
+            origin: string;
+            /** @description Whether the customer has a later one in the same scheme. */
+            renewed: boolean;
+            scheme: string;
+            scheme_name: string;
+            starts_at?: components["schemas"]["Time"] | null;
+            /** @description `pending` until its order is paid, `gift` until somebody activates it, and `upcoming` for a renewal that has not begun. */
+            state: components["schemas"]["MembershipState"];
+            /** @description The tickets that have its benefits, held ones too, until their orders are archived. */
+            uses: components["schemas"]["MembershipUse"][];
+            /**
+             * Format: date
+             * @description Its last day, which ends at midnight in UTC.
+             */
+            valid_until?: string | null;
+        };
+        /** @description Exactly one of these. */
+        MembershipChange: {
+            /** @description Activates a gift for this customer, or moves the membership to them. */
+            customer?: string | null;
+            /** @description True ends it without a refund, and false undoes that. */
+            ended?: boolean | null;
+            /**
+             * Format: date
+             * @description Another last day.
+             */
+            valid_until?: string | null;
+        };
+        MembershipScheme: {
+            description?: string;
+            discount?: components["schemas"]["Discount"] | null;
+            /** @description The events at which the discount does not count. */
+            excluded_events?: string[];
+            /** @description Whether the dearest of two or more tickets for a showtime is free. */
+            free_companion?: boolean;
+            id: string;
+            /** @description How long a membership lasts; by default 12. */
+            months?: number;
+            name: string;
+            /** @description False stops sales to customers. Members keep their benefits, and staff can still sell it. */
+            offered?: boolean;
             organization: string;
-            /** @description `true` if the organization takes payments on site at another cash register; otherwise absent. */
-            other_register?: boolean | null;
-            role: components["schemas"]["Role"];
+            price?: components["schemas"]["Money"] | null;
+            /** @description The IDs of hidden ticket types that members can have. */
+            ticket_types?: string[];
+            /** @description How many tickets for one showtime can have the discount or a hidden type; by default 2. */
+            tickets_per_performance?: number;
+            /** @description In basis points. */
+            vat_rate?: number;
+            /** Format: int64 */
+            version: number;
+            /** @description Whether a member's tickets and order have no fees. */
+            waives_fees?: boolean;
+        };
+        /** @enum {string} */
+        MembershipState: "pending" | "gift" | "upcoming" | "active" | "lapsed" | "ended" | "refunded";
+        MembershipUse: {
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            /** Format: int32 */
+            tickets: number;
+            title: string;
+            zone: string;
         };
         /** @enum {string} */
         MergeAction: "merged" | "separated";
@@ -10571,6 +10964,7 @@ export interface components {
              * @description Taxes other than VAT.
              */
             levies?: number | null;
+            memberships?: components["schemas"]["TaxSum"][];
             methods: components["schemas"]["Flow"][];
             /** Format: int64 */
             movements: number;
@@ -10710,6 +11104,45 @@ export interface components {
             /** @description False stops donations. A fund cannot be deleted. */
             offered?: boolean;
         };
+        NewMembership: {
+            customer: string;
+            /** @description Of its e-mails, as a BCP 47 language tag. */
+            language?: string | null;
+            scheme: string;
+            /**
+             * Format: date
+             * @description Its last day. By default it lasts for the scheme's `months`.
+             */
+            valid_until?: string | null;
+        };
+        NewMembershipOrder: {
+            buyer: components["schemas"]["Buyer"];
+            donations?: components["schemas"]["NewDonation"][];
+            memberships: components["schemas"]["WantedMembership"][];
+            payment: components["schemas"]["PaymentBody"];
+        };
+        NewMembershipScheme: {
+            description?: string;
+            discount?: components["schemas"]["Discount"] | null;
+            /** @description The events at which the discount does not count. */
+            excluded_events?: string[];
+            /** @description Whether the dearest of two or more tickets for a showtime is free. */
+            free_companion?: boolean;
+            /** @description How long a membership lasts; by default 12. */
+            months?: number;
+            name: string;
+            /** @description False stops sales to customers. Members keep their benefits, and staff can still sell it. */
+            offered?: boolean;
+            price?: components["schemas"]["Money"] | null;
+            /** @description The IDs of hidden ticket types that members can have. */
+            ticket_types?: string[];
+            /** @description How many tickets for one showtime can have the discount or a hidden type; by default 2. */
+            tickets_per_performance?: number;
+            /** @description In basis points. */
+            vat_rate?: number;
+            /** @description Whether a member's tickets and order have no fees. */
+            waives_fees?: boolean;
+        };
         NewPackage: {
             /** @description Whether it is renewed on invoice each season until the subscriber cancels. Invoices must be set up. */
             continuing?: boolean;
@@ -10718,6 +11151,8 @@ export interface components {
             name: string;
             on_sale_from?: components["schemas"]["Time"] | null;
             on_sale_until?: components["schemas"]["Time"] | null;
+            /** @description Who can buy before `on_sale_from`, and from when. */
+            presales?: components["schemas"]["Presale"][];
             prices: components["schemas"]["NewPackagePrice"][];
             /** @description Whether subscribers can return evenings for resale. By default they can. */
             resale?: boolean;
@@ -11070,10 +11505,11 @@ export interface components {
             /** @description Beside those of the holds. They are sold with the places, or the order is refused. */
             extras?: components["schemas"]["WantedExtra"][];
             gift?: components["schemas"]["WantedGift"] | null;
-            /** @description Holds for one or more showtimes of an organization. Empty for a donation alone, or with `adds_to`. */
+            /** @description Holds for one or more showtimes of an organization. Empty for a donation or a membership alone, or with `adds_to`. */
             holds: string[];
             /** @description If the buyer has ticked a box for marketing e-mails: its wording. */
             marketing_consent?: string | null;
+            memberships?: components["schemas"]["WantedMembership"][];
             payment: components["schemas"]["PaymentBody"];
             /** @description Also send text messages to the buyer's `phone`. If the number has no country code, the venue's country is assumed. */
             text_messages?: boolean;
@@ -11125,14 +11561,15 @@ export interface components {
             gift?: components["schemas"]["BoughtGift"] | null;
             /** @description The refund whose money was donated. Such a line is not part of the order's `total`. */
             instead_of?: string | null;
-            /** @description `extra`, `donation` or `gift_voucher`. More kinds may be added. */
+            /** @description `extra`, `donation`, `membership` or `gift_voucher`. More kinds may be added. */
             kind: string;
             /**
              * Format: int32
              * @description Its position, by which a refund names it.
              */
             line: number;
-            /** @description Of the extra with its variant, or of the fund. Empty for a gift voucher. */
+            membership?: components["schemas"]["BoughtMembership"] | null;
+            /** @description Of the extra with its variant, of the fund or of the scheme. Empty for a gift voucher. */
             name: string;
             /** @description Of one, including VAT. */
             price: components["schemas"]["Money"];
@@ -11149,7 +11586,7 @@ export interface components {
             variant?: string | null;
             /**
              * Format: int32
-             * @description In basis points; only for an extra.
+             * @description In basis points; only for an extra or a membership.
              */
             vat_rate?: number | null;
         };
@@ -11259,6 +11696,18 @@ export interface components {
         OwnCustomerRecords: {
             records: components["schemas"]["OwnCustomerRecord"][];
         };
+        OwnMemberships: {
+            /** @description The address that the caller has proved. */
+            email: string;
+            /** @description Those that have been started, oldest first. */
+            memberships: components["schemas"]["Membership"][];
+            name: string;
+            organization: string;
+            /** @description The packages in which the customer has a season ticket. */
+            packages: string[];
+            /** @description The schemes of those memberships, whether or not they are on sale. */
+            schemes: components["schemas"]["MembershipScheme"][];
+        };
         Package: {
             continuing: boolean;
             dates: components["schemas"]["PackageDate"][];
@@ -11272,6 +11721,7 @@ export interface components {
             on_sale_from?: components["schemas"]["Time"] | null;
             on_sale_until?: components["schemas"]["Time"] | null;
             organization: string;
+            presales?: components["schemas"]["Presale"][];
             prices: components["schemas"]["PackagePrice"][];
             /** @description Staff only: why it cannot be sold, even if its `state` is `on_sale`. */
             problem?: string | null;
@@ -11444,6 +11894,14 @@ export interface components {
         };
         Page_Member: {
             items: components["schemas"]["Member"][];
+            next_cursor?: string | null;
+        };
+        Page_Membership: {
+            items: components["schemas"]["Membership"][];
+            next_cursor?: string | null;
+        };
+        Page_MembershipScheme: {
+            items: components["schemas"]["MembershipScheme"][];
             next_cursor?: string | null;
         };
         Page_Message: {
@@ -11671,7 +12129,7 @@ export interface components {
             due: components["schemas"]["Money"];
             /** @description Only the gift vouchers that are needed. */
             gifts: components["schemas"]["GiftShare"][];
-            /** @description The extras, donations and gift voucher in the total. */
+            /** @description The extras, donations, memberships and gift voucher in the total. */
             lines?: components["schemas"]["OrderLine"][];
             receipt: components["schemas"]["Receipt"];
             /** @description Whether the organization has issued gift vouchers. */
@@ -11690,6 +12148,7 @@ export interface components {
             /** @description The codes of up to five gift vouchers. */
             gift_vouchers?: string[];
             holds?: string[];
+            memberships?: components["schemas"]["WantedMembership"][];
             /** @description A voucher's code, as when creating an order. */
             voucher?: string | null;
             waiver?: components["schemas"]["Waiver"] | null;
@@ -11891,6 +12350,18 @@ export interface components {
             kind: string;
             reason: string;
         };
+        /** @description Exactly one of `voucher`, `scheme` and `package`. */
+        Presale: {
+            from: components["schemas"]["Time"];
+            /** @description Of the scheme or the package. Read only. */
+            name?: string | null;
+            /** @description For those who have a season ticket in this package. */
+            package?: string | null;
+            /** @description For the members of this scheme, and for those who join it in the same order. */
+            scheme?: string | null;
+            /** @description For those who enter this voucher's code. */
+            voucher?: string | null;
+        };
         PriceDefaults: {
             fees: components["schemas"]["Fee"][];
             taxes: components["schemas"]["Tax"][];
@@ -11926,6 +12397,8 @@ export interface components {
         PricedTicket: {
             discount?: components["schemas"]["Money"] | null;
             fees: components["schemas"]["Money"];
+            /** @description What the ticket takes from a membership's allowance: `price` or `companion`. */
+            member_benefit?: string | null;
             /** @description The price before discounts. */
             price: components["schemas"]["Money"];
             tax?: components["schemas"]["Money"] | null;
@@ -12026,6 +12499,8 @@ export interface components {
         Queue: {
             draw: components["schemas"]["QueueDraw"];
             gathers_at?: components["schemas"]["Time"] | null;
+            members_open_at?: components["schemas"]["Time"] | null;
+            members_state?: components["schemas"]["QueueState"] | null;
             now: components["schemas"]["Time"];
             opens_at?: components["schemas"]["Time"] | null;
             /**
@@ -12034,7 +12509,7 @@ export interface components {
              */
             refresh_seconds: number;
             state: components["schemas"]["QueueState"];
-            /** @description Whether there is a members' line. */
+            /** @description Whether there is a members' code, or a presale for a voucher. */
             takes_code: boolean;
             ticket?: components["schemas"]["QueueTicket"] | null;
             tiers: components["schemas"]["QueueTier"][];
@@ -12256,7 +12731,7 @@ export interface components {
             amount: components["schemas"]["Money"];
             /** @description The code of a voucher. */
             code?: string | null;
-            /** @description `voucher`, `package`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason as `other`. */
+            /** @description `voucher`, `package`, `membership`, `free_places`, `waived_difference`, `price_promise` or `other`. Treat any further reason as `other`. */
             reason: string;
         };
         Refund: {
@@ -12704,6 +13179,8 @@ export interface components {
             card?: boolean | null;
             /** @description For `already_inside`: the gate at which the ticket was admitted. */
             gate?: string | null;
+            /** @description The names of the buyer's membership schemes. */
+            memberships?: string[];
             /** @description Whether to let the person through. */
             ok: boolean;
             /** @description For `wrong_showtime`: the showtime that the ticket is for. */
@@ -13025,6 +13502,8 @@ export interface components {
             payment_time_seconds?: number;
             /** @description ID of the seating plan version. When creating a showtime without numbered seats, you can give `venue` and `areas` instead. Showtimes with the same areas share a plan. */
             plan?: string | null;
+            /** @description Who can buy before `on_sale_from`, and from when. */
+            presales?: components["schemas"]["Presale"][];
             /** @description At least one, all in the same currency. */
             price_tiers: components["schemas"]["PriceTier"][];
             /** @description Current ticket prices by tier, including fees and taxes. */
@@ -13067,6 +13546,8 @@ export interface components {
             payment_time_seconds?: number;
             /** @description ID of the seating plan version. When creating a showtime without numbered seats, you can give `venue` and `areas` instead. Showtimes with the same areas share a plan. */
             plan?: string | null;
+            /** @description Who can buy before `on_sale_from`, and from when. */
+            presales?: components["schemas"]["Presale"][];
             /** @description At least one, all in the same currency. */
             price_tiers: components["schemas"]["PriceTier"][];
             /** @description Why the showtime was cancelled, postponed or moved; shown to buyers. */
@@ -13120,6 +13601,7 @@ export interface components {
             orphan_rule_until_percent?: number;
             payment_time_seconds?: number;
             plan?: string | null;
+            presales?: components["schemas"]["Presale"][];
             price_tiers?: components["schemas"]["PriceTier"][];
             reason?: string;
             starts_at?: components["schemas"]["Time"];
@@ -14144,6 +14626,7 @@ export interface components {
             areas: components["schemas"]["AreaBody"][];
             /** @description Blocked places that the voucher unlocks. */
             places: string[];
+            presale_from?: components["schemas"]["Time"] | null;
             /** @description The showtime's price tiers, including the hidden ticket types that the voucher unlocks. */
             price_tiers: components["schemas"]["PriceTier"][];
             prices: components["schemas"]["TierPrices"][];
@@ -14391,6 +14874,11 @@ export interface components {
              */
             amount: number;
             message?: string;
+        };
+        WantedMembership: {
+            /** @description A gift is not for the buyer, who gets a link to pass on. */
+            gift?: boolean;
+            scheme: string;
         };
         WantedPlace: string | components["schemas"]["PlaceAsType"];
         WantedSeats: {
@@ -15015,8 +15503,26 @@ export interface components {
                 "application/json": components["schemas"]["Image"];
             };
         };
-        /** @description The package */
+        /** @description The scheme */
         "201-12": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["MembershipScheme"];
+            };
+        };
+        /** @description The membership */
+        "201-13": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Membership"];
+            };
+        };
+        /** @description The package */
+        "201-14": {
             headers: {
                 [name: string]: unknown;
             };
@@ -15025,7 +15531,7 @@ export interface components {
             };
         };
         /** @description The seat right */
-        "201-13": {
+        "201-15": {
             headers: {
                 [name: string]: unknown;
             };
@@ -15034,7 +15540,7 @@ export interface components {
             };
         };
         /** @description The posting */
-        "201-14": {
+        "201-16": {
             headers: {
                 [name: string]: unknown;
             };
@@ -15043,7 +15549,7 @@ export interface components {
             };
         };
         /** @description The waitlist entry */
-        "201-15": {
+        "201-17": {
             headers: {
                 [name: string]: unknown;
             };
@@ -15052,7 +15558,7 @@ export interface components {
             };
         };
         /** @description The till */
-        "201-16": {
+        "201-18": {
             headers: {
                 [name: string]: unknown;
             };
@@ -15061,21 +15567,12 @@ export interface components {
             };
         };
         /** @description The venue */
-        "201-17": {
+        "201-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
                 "application/json": components["schemas"]["Venue"];
-            };
-        };
-        /** @description The voucher */
-        "201-18": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Voucher"];
             };
         };
         /** @description The API key with its secret */
@@ -15085,6 +15582,15 @@ export interface components {
             };
             content: {
                 "application/json": components["schemas"]["ApiKey"];
+            };
+        };
+        /** @description The voucher */
+        "201-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Voucher"];
             };
         };
         /** @description The node's ID */
@@ -15230,6 +15736,8 @@ export interface components {
         "X-Altcha": string;
         /** @description The cluster's secret */
         "X-Cluster-Secret": string;
+        /** @description The token from the link in a member's e-mail */
+        "X-Member-Token": string;
         /** @description Accepted by every operation under `/api/`: answer only once this node has applied that log index. 503 `node-behind` after 2 s. */
         "X-Min-Log-Index": number;
         /** @description The `token` of a queue ticket */
@@ -15302,8 +15810,12 @@ export interface components {
         "language-2": string;
         /** @description Only those who came, but not in this many months, and have booked nothing */
         lapsed_months: number;
+        /** @description Only those whose membership ends within this many days, and has not been renewed */
+        lapsing_days: number;
         /** @description Maximum number of items */
         limit: number;
+        /** @description ID of the membership */
+        membership: string;
         /** @description ID of the month */
         month: string;
         /** @description ID of the node */
@@ -15324,6 +15836,8 @@ export interface components {
         "organization-2": string;
         /** @description Only of this organization */
         "organization-3": string;
+        /** @description Needed unless you are staff */
+        "organization-4": string;
         /** @description ID of the other customer */
         other: string;
         /** @description ID of the package */
@@ -15346,10 +15860,17 @@ export interface components {
         posting: string;
         /** @description Check the plan without saving it */
         preview: boolean;
-        /** @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference */
+        /**
+         * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
+         *     membership number
+         */
         q: string;
         /** @description ID of the right */
         right: string;
+        /** @description Only members of this scheme */
+        scheme: string;
+        /** @description ID of the scheme */
+        "scheme-2": string;
         /** @description ID of the season_ticket */
         season_ticket: string;
         /** @description Serial number of the pass */
@@ -17362,7 +17883,10 @@ export interface operations {
     "get_customer-counts": {
         parameters: {
             query?: {
-                /** @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference */
+                /**
+                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
+                 *     membership number
+                 */
                 q?: components["parameters"]["q"];
                 /** @description Only with this tag */
                 tag?: components["parameters"]["tag"];
@@ -17378,6 +17902,10 @@ export interface operations {
                 lapsed_months?: components["parameters"]["lapsed_months"];
                 /** @description Only with a visit in this many days */
                 coming_days?: components["parameters"]["coming_days"];
+                /** @description Only members of this scheme */
+                scheme?: components["parameters"]["scheme"];
+                /** @description Only those whose membership ends within this many days, and has not been renewed */
+                lapsing_days?: components["parameters"]["lapsing_days"];
                 /** @description Only with or without access needs */
                 access_needs?: components["parameters"]["access_needs"];
                 /** @description Only institutions, or only people */
@@ -17438,7 +17966,10 @@ export interface operations {
     "get_customer-export": {
         parameters: {
             query?: {
-                /** @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference */
+                /**
+                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
+                 *     membership number
+                 */
                 q?: components["parameters"]["q"];
                 /** @description Only with this tag */
                 tag?: components["parameters"]["tag"];
@@ -17454,6 +17985,10 @@ export interface operations {
                 lapsed_months?: components["parameters"]["lapsed_months"];
                 /** @description Only with a visit in this many days */
                 coming_days?: components["parameters"]["coming_days"];
+                /** @description Only members of this scheme */
+                scheme?: components["parameters"]["scheme"];
+                /** @description Only those whose membership ends within this many days, and has not been renewed */
+                lapsing_days?: components["parameters"]["lapsing_days"];
                 /** @description Only with or without access needs */
                 access_needs?: components["parameters"]["access_needs"];
                 /** @description Only institutions, or only people */
@@ -17557,7 +18092,10 @@ export interface operations {
     get_customers: {
         parameters: {
             query?: {
-                /** @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference */
+                /**
+                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
+                 *     membership number
+                 */
                 q?: components["parameters"]["q"];
                 /** @description Only with this tag */
                 tag?: components["parameters"]["tag"];
@@ -17573,6 +18111,10 @@ export interface operations {
                 lapsed_months?: components["parameters"]["lapsed_months"];
                 /** @description Only with a visit in this many days */
                 coming_days?: components["parameters"]["coming_days"];
+                /** @description Only members of this scheme */
+                scheme?: components["parameters"]["scheme"];
+                /** @description Only those whose membership ends within this many days, and has not been renewed */
+                lapsing_days?: components["parameters"]["lapsing_days"];
                 /** @description Only with or without access needs */
                 access_needs?: components["parameters"]["access_needs"];
                 /** @description Only institutions, or only people */
@@ -18494,7 +19036,7 @@ export interface operations {
         parameters: {
             query?: {
                 /** @description Needed unless you are staff */
-                organization?: string;
+                organization?: components["parameters"]["organization-4"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
                 /** @description Maximum number of items */
@@ -18609,6 +19151,33 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["GiftBalance"];
+                };
+            };
+        };
+    };
+    "post_gift-membership-activations": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GiftMembershipActivation"];
+            };
+        };
+        responses: {
+            /** @description The gift */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GiftMembership"];
                 };
             };
         };
@@ -19490,6 +20059,324 @@ export interface operations {
         };
         responses: {
             204: components["responses"]["204"];
+        };
+    };
+    get_member: {
+        parameters: {
+            query?: {
+                /** @description Needed without `X-Member-Token` */
+                organization?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The token from the link in a member's e-mail */
+                "X-Member-Token"?: components["parameters"]["X-Member-Token"];
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The member */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnMemberships"];
+                };
+            };
+        };
+    };
+    "post_member-links": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MemberLinkRequest"];
+            };
+        };
+        responses: {
+            /** @description Accepted */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    "post_membership-orders": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMembershipOrder"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-5"];
+        };
+    };
+    "get_membership-schemes": {
+        parameters: {
+            query?: {
+                /** @description Needed unless you are staff */
+                organization?: components["parameters"]["organization-4"];
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of schemes */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_MembershipScheme"];
+                };
+            };
+        };
+    };
+    "post_membership-schemes": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMembershipScheme"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-12"];
+        };
+    };
+    "get_membership-schemes_scheme": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the scheme */
+                scheme: components["parameters"]["scheme-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-12"];
+        };
+    };
+    "patch_membership-schemes_scheme": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
+                "If-Match"?: components["parameters"]["If-Match"];
+            };
+            path: {
+                /** @description ID of the scheme */
+                scheme: components["parameters"]["scheme-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMembershipScheme"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-12"];
+        };
+    };
+    "post_membership-schemes_scheme_imports": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the scheme */
+                scheme: components["parameters"]["scheme-2"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MemberImport"];
+            };
+        };
+        responses: {
+            /** @description The result of each row */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MemberImportResult"];
+                };
+            };
+        };
+    };
+    get_memberships: {
+        parameters: {
+            query?: {
+                /** @description Only in this scheme */
+                scheme?: string;
+                /** @description Only of this customer */
+                customer?: components["parameters"]["customer-2"];
+                /** @description Only with this number on the card */
+                code?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of memberships */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_Membership"];
+                };
+            };
+        };
+    };
+    post_memberships: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMembership"];
+            };
+        };
+        responses: {
+            201: components["responses"]["201-13"];
+        };
+    };
+    get_memberships_membership: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the membership */
+                membership: components["parameters"]["membership"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-13"];
+        };
+    };
+    patch_memberships_membership: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
+                "If-Match"?: components["parameters"]["If-Match"];
+            };
+            path: {
+                /** @description ID of the membership */
+                membership: components["parameters"]["membership"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MembershipChange"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-13"];
+        };
+    };
+    post_memberships_membership_emails: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the membership */
+                membership: components["parameters"]["membership"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-13"];
         };
     };
     post_messages_message_stop: {
@@ -21605,7 +22492,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-12"];
+            201: components["responses"]["201-14"];
         };
     };
     post_packages_preview: {
@@ -21653,7 +22540,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-14"];
         };
     };
     delete_packages_package: {
@@ -21695,7 +22582,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-14"];
         };
     };
     post_packages_package_holds: {
@@ -21958,7 +22845,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-13"];
+            201: components["responses"]["201-15"];
         };
     };
     "get_payment-alerts": {
@@ -22260,7 +23147,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-14"];
+            201: components["responses"]["201-16"];
         };
     };
     post_postings_posting_reversal: {
@@ -22282,7 +23169,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-14"];
+            201: components["responses"]["201-16"];
         };
     };
     "get_price-defaults": {
@@ -22854,7 +23741,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-15"];
         };
     };
     "post_seat-rights_right_answer": {
@@ -22876,7 +23763,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-15"];
         };
     };
     "post_seat-rights_right_holds": {
@@ -22916,7 +23803,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-15"];
         };
     };
     "get_sending-pauses": {
@@ -23437,6 +24324,41 @@ export interface operations {
             };
         };
     };
+    get_showtimes_showtime_benefits: {
+        parameters: {
+            query?: {
+                /** @description As if the caller joined this scheme */
+                joining?: string;
+                /** @description Staff only: for this customer */
+                customer?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The token from the link in a member's e-mail */
+                "X-Member-Token"?: components["parameters"]["X-Member-Token"];
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The benefits */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MemberBenefits"];
+                };
+            };
+        };
+    };
     get_showtimes_showtime_blocks: {
         parameters: {
             query?: {
@@ -23761,6 +24683,8 @@ export interface operations {
                 "X-Queue-Ticket"?: components["parameters"]["X-Queue-Ticket"];
                 /** @description The solved challenge from a `proof-required` problem */
                 "X-Altcha"?: components["parameters"]["X-Altcha"];
+                /** @description The token from the link in a member's e-mail */
+                "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
@@ -24045,6 +24969,8 @@ export interface operations {
                 "X-Queue-Ticket"?: components["parameters"]["X-Queue-Ticket"];
                 /** @description The solved challenge from a `proof-required` problem */
                 "X-Altcha"?: components["parameters"]["X-Altcha"];
+                /** @description The token from the link in a member's e-mail */
+                "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
             };
@@ -24328,7 +25254,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-15"];
+            201: components["responses"]["201-17"];
         };
     };
     patch_showtimes_showtime_waitlist: {
@@ -24969,7 +25895,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-16"];
+            201: components["responses"]["201-18"];
         };
     };
     get_tills_current: {
@@ -25016,7 +25942,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-16"];
+            200: components["responses"]["201-18"];
         };
     };
     post_tills_till_close: {
@@ -25038,7 +25964,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-16"];
+            200: components["responses"]["201-18"];
         };
     };
     get_tills_till_movements: {
@@ -25081,7 +26007,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-16"];
+            201: components["responses"]["201-18"];
         };
     };
     get_tills_till_postings: {
@@ -25191,7 +26117,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-17"];
+            201: components["responses"]["201-19"];
         };
     };
     get_venues_venue: {
@@ -25212,7 +26138,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-17"];
+            200: components["responses"]["201-19"];
         };
     };
     delete_venues_venue: {
@@ -25254,7 +26180,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-17"];
+            200: components["responses"]["201-19"];
         };
     };
     get_venues_venue_notes: {
@@ -25484,7 +26410,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-18"];
+            201: components["responses"]["201-20"];
         };
     };
     post_vouchers_bulk: {
@@ -25532,7 +26458,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-18"];
+            200: components["responses"]["201-20"];
         };
     };
     delete_vouchers_voucher: {
@@ -25574,7 +26500,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-18"];
+            200: components["responses"]["201-20"];
         };
     };
     get_waitlist_entry: {
@@ -25595,7 +26521,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-17"];
         };
     };
     delete_waitlist_entry: {
@@ -25613,7 +26539,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-17"];
         };
     };
     patch_waitlist_entry: {
@@ -25637,7 +26563,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-17"];
         };
     };
     post_waitlist_entry_confirmation: {
@@ -25655,7 +26581,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-17"];
         };
     };
     patch_waitlist_entry_contact: {
@@ -25705,7 +26631,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-17"];
         };
     };
     get_wallets: {

@@ -12,6 +12,10 @@ impl OrderContext<'_> {
         match line.kind() {
             ItemKind::GiftVoucher => self.texts.gift_voucher.title.to_owned(),
             ItemKind::Donation => fill(self.texts.lines.donation, &[("fund", self.translated(&line.name))]),
+            ItemKind::Membership => {
+                let (texts, is_gift) = (&self.texts.membership, line.membership().is_some_and(|sold| sold.is_gift));
+                fill(if is_gift { texts.gift_line } else { texts.line }, &[("scheme", self.translated(&line.name))])
+            }
             ItemKind::Ticket | ItemKind::Fee | ItemKind::Extra => {
                 format!("{quantity} × {}", self.translated(&line.name))
             }
@@ -33,8 +37,8 @@ impl OrderContext<'_> {
         sold.map(|line| (self.line_name(line, line.quantity), line.total())).collect()
     }
 
-    /// One card for each showtime at which there is something to collect.
-    pub(super) fn extra_cards(&self) -> Vec<Card> {
+    /// One card for each showtime at which there is something to collect, and one for each gift membership.
+    pub(super) fn line_cards(&self) -> Vec<Card> {
         let card = |id| {
             let details = self.state.showtime(id).map(|showtime| (showtime.event, &showtime.details));
             let (event, details) = details?;
@@ -46,7 +50,7 @@ impl OrderContext<'_> {
             let lines = [vec![when], names, vec![self.texts.lines.collect.to_owned()]].concat();
             (lines.len() > 2).then(|| Card { title, lines, ..Card::default() })
         };
-        self.order.showtimes().into_iter().filter_map(card).collect()
+        self.order.showtimes().into_iter().filter_map(card).chain(self.gift_membership_cards()).collect()
     }
 
     /// The receipt for an order without tickets.
@@ -54,7 +58,7 @@ impl OrderContext<'_> {
         let is_donation = self.order.stored_lines().iter().all(|line| line.kind() == ItemKind::Donation);
         let texts = if is_donation { self.texts.lines.donated } else { self.texts.lines.confirmed };
         EmailContent {
-            cards: self.extra_cards(),
+            cards: self.line_cards(),
             totals: self.totals(),
             below_total: [self.included_taxes(), self.gift_rows(message), self.refunded_row(message)].concat(),
             skips_template: true,

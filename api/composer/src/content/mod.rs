@@ -6,7 +6,7 @@
 //! - `exchanges`: exchanges, resale, and the choice after a cancellation
 //! - `holders`: transferred tickets
 //! - `money`: bank transfers, gift vouchers and invoices
-//! - `lines`: extras and donations
+//! - `lines`, `memberships`: extras and donations; a member's card, reminder and link
 //! - `credit`: what is left on gift vouchers
 //! - `order_list`: the tickets and credit that somebody has asked for
 //! - `withdrawal`: withdrawing from the purchase of a gift voucher
@@ -29,6 +29,7 @@ mod frame;
 mod holders;
 mod lines;
 pub(crate) mod mailings;
+mod memberships;
 mod money;
 mod order_list;
 mod owners;
@@ -185,6 +186,7 @@ impl EmailContent {
             MessageKind::Reservation(reservation) => reservations::content(state, reservation),
             MessageKind::ConfirmConsent(request) => consent::content(composer, state, request, links),
             MessageKind::SeatRight(about) => renewal::content(composer, state, about, links, now_ms),
+            MessageKind::Member(about) => memberships::content(composer, state, (about, to), links),
             MessageKind::SubscriptionCancelled(_, id) => order(&|o| o.subscription_cancelled(*id, message)),
             MessageKind::Report(report) => report::content(composer, state, report),
             MessageKind::IbanChanged(change) => owners::iban(composer, state, change, to),

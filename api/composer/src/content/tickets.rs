@@ -51,7 +51,7 @@ impl OrderContext<'_> {
     pub(super) fn tickets(&self, message: &Message) -> Option<EmailContent> {
         self.selected_tickets(message, |_| true).map(|content| {
             let mut content = self.with_season_tickets(content);
-            content.cards.extend(self.extra_cards());
+            content.cards.extend(self.line_cards());
             content
         })
     }
@@ -151,6 +151,9 @@ impl OrderContext<'_> {
             let name = match (reduction.reason, &reduction.code) {
                 (_, Some(code)) => fill(texts.promo_code, &[("code", code)]),
                 (Reason::Package, _) => texts.package_saving.to_owned(),
+                (Reason::Member(scheme), _) => {
+                    fill(self.texts.membership.saving, &[("scheme", self.translated(self.state.scheme_name(scheme)))])
+                }
                 (Reason::FreePlace, _) => texts.free_places.to_owned(),
                 (Reason::Cap(CapReason::WaivedDifference), _) => texts.waived_difference.to_owned(),
                 (Reason::Cap(CapReason::PricePromise), _) => texts.price_promise.to_owned(),

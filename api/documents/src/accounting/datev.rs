@@ -101,7 +101,7 @@ fn write_line(out: &mut impl Write, line: &str) -> io::Result<()> {
 /// The accounts and amounts that a line is booked to.
 fn parts(line: &EntryLine<'_>) -> Vec<(&'static str, i64)> {
     let name = match line.account {
-        Account::Tickets | Account::Fees | Account::Extras => "revenue_other",
+        Account::Tickets | Account::Fees | Account::Extras | Account::Memberships => "revenue_other",
         Account::Donations => "donations",
         Account::Method(Method::Gift) => "gifts",
         Account::Method(Method::Invoice) => "receivables",

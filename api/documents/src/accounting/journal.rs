@@ -130,6 +130,7 @@ impl<'a> Journal<'a> {
             Account::Tickets => texts.tickets,
             Account::Fees => texts.fees,
             Account::Extras => texts.extras,
+            Account::Memberships => texts.memberships,
             Account::Donations => texts.donations,
             Account::Levies => self.locale.texts.month.levies,
             Account::Imported => self.locale.texts.month.imported,

@@ -65,6 +65,7 @@ fn summary_rows(figures: &MonthFigures, zone: &str, locale: Locale) -> Vec<(Stri
         (texts.tickets, &*figures.tickets),
         (texts.fees, &figures.fees),
         (texts.extras, figures.extras()),
+        (texts.memberships, figures.memberships()),
         (month.taxed_gifts, &figures.taxed_gifts),
     ] {
         for sum in sums {

@@ -182,6 +182,7 @@ impl ExampleBuilder<'_> {
             prices: Arc::new(prices),
             state: ShowtimeState::OnSale,
             reason: "".into(),
+            presales: Added(None),
         }
     }
 
@@ -251,6 +252,7 @@ impl ExampleBuilder<'_> {
             access: Added(None),
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         };
         let order = PlaceOrder {
             id: self.app.mint(OrderId::mint),

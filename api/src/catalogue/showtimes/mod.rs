@@ -24,6 +24,7 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
+use crate::json::presales::PresaleJson;
 use crate::json::prices::{FeeJson, TaxJson, TierJson, TierPricesJson};
 use crate::json::time::Time;
 use crate::json::{names, prices};
@@ -99,6 +100,10 @@ pub(crate) struct ShowtimeBody {
     /// Start of sales; by default immediately.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     on_sale_from: Option<Time>,
+    /// Who can buy before `on_sale_from`, and from when.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 20)]
+    presales: Vec<PresaleJson>,
     /// End of sales; by default when the showtime starts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     on_sale_until: Option<Time>,
@@ -217,6 +222,7 @@ impl ShowtimeBody {
             ends_at: d.ends_at_ms.map(Time),
             zone: Some(d.zone.clone()),
             on_sale_from: d.on_sale_from_ms.map(Time),
+            presales: PresaleJson::all(state, d.presales()),
             on_sale_until: d.on_sale_until_ms.map(Time),
             hold_ttl_seconds: (d.hold_ttl_ms / 1_000) as u32,
             max_extensions: d.max_extensions,
@@ -313,6 +319,9 @@ impl ShowtimeBody {
                 ShowtimeStateJson::Postponed => ShowtimeState::Postponed,
             },
             reason: self.reason,
+            presales: booking::Added(
+                Some(PresaleJson::parse(&self.presales)?).filter(|all| !all.is_empty()).map(Arc::from),
+            ),
         })
     }
 }

@@ -4,6 +4,7 @@
 use axum::extract::State as AxumState;
 use booking::catalogue::prices::{PriceTier, TicketType};
 use booking::ids::ShowtimeId;
+use booking::selling::presales;
 use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -16,6 +17,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::names;
 use crate::json::prices::{self, TierJson, TierPricesJson};
+use crate::json::time::Time;
 use crate::selling::holds::AreaBody;
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -35,6 +37,9 @@ pub(crate) struct VoucherUnlocksJson {
     /// Blocked places that the voucher unlocks.
     places: Vec<String>,
     areas: Vec<AreaBody>,
+    /// When the presale for this voucher opens.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    presale_from: Option<Time>,
 }
 
 #[utoipa::path(post, path = "/api/v1/showtimes/{showtime}/voucher", tag = "Availability",
@@ -62,6 +67,7 @@ pub(crate) async fn check(
     let blocked = block.iter().flat_map(|block| block.seats.iter());
     let areas = block.iter().flat_map(|block| block.areas.iter());
     let unlocks = VoucherUnlocksJson {
+        presale_from: presales::for_code(showtime.details.presales(), voucher.id).map(Time),
         price_tiers: prices::tiers(&showtime.details, &is_visible),
         prices: prices::current_prices(&state, showtime, &is_visible, now_ms),
         places: blocked.map(|seat| showtime_view.seat(*seat).to_owned()).collect(),

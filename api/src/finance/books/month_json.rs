@@ -226,6 +226,8 @@ struct MonthSection {
     fees: Vec<TaxJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     extras: Vec<TaxJson>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    memberships: Vec<TaxJson>,
     /// Less those refunded; absent if there were none.
     #[serde(skip_serializing_if = "Option::is_none")]
     donations: Option<i64>,
@@ -276,6 +278,7 @@ impl MonthSection {
             tickets: taxes(&figures.tickets),
             fees: taxes(&figures.fees),
             extras: taxes(figures.extras()),
+            memberships: taxes(figures.memberships()),
             donations: *figures.donations,
             taxed_gift_vouchers: taxes(&figures.taxed_gifts),
             deferred_revenue: figures.deferred.into(),

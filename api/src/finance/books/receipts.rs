@@ -3,6 +3,7 @@
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::finance::books::invoices::InvoiceLine;
+use booking::finance::books::items::ItemKind;
 use booking::finance::books::receipts::{Receipt, ReceiptKind};
 use booking::finance::books::tenders::{Method, Tender};
 use booking::finance::money::Currency;
@@ -54,6 +55,8 @@ struct LineJson<'a> {
     /// The names of the tier and the ticket type, or of an extra; empty for fees per order.
     kind: &'a str,
     fee: bool,
+    /// Whether it is an extra or a membership, which `kind` names.
+    extra: bool,
     starts_at: Time,
     zone: &'a str,
     quantity: i64,
@@ -62,11 +65,12 @@ struct LineJson<'a> {
     rate: u32,
 }
 
-impl<'a> From<&'a InvoiceLine> for LineJson<'a> {
-    fn from(line: &'a InvoiceLine) -> Self {
+impl<'a> From<&'a (ItemKind, InvoiceLine)> for LineJson<'a> {
+    fn from((item, line): &'a (ItemKind, InvoiceLine)) -> Self {
+        let extra = !matches!(item, ItemKind::Ticket | ItemKind::Fee);
         let InvoiceLine { is_fee: fee, quantity, gross, rate, .. } = *line;
         let starts_at = Time(line.starts_at_ms);
-        Self { title: &line.title, kind: &line.kind, fee, starts_at, zone: &line.zone, quantity, gross, rate }
+        Self { title: &line.title, kind: &line.kind, fee, extra, starts_at, zone: &line.zone, quantity, gross, rate }
     }
 }
 

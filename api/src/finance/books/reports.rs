@@ -120,6 +120,9 @@ pub(super) struct FiguresJson {
     /// The extras in `takings`; absent if 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) extras: Option<i64>,
+    /// The memberships in `takings`; absent if 0.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) memberships: Option<i64>,
     /// Less those refunded; absent if 0. They are in no other figure.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) donations: Option<i64>,
@@ -142,6 +145,7 @@ impl From<Figures> for FiguresJson {
             tax,
             gifts: taxed_gift_vouchers,
             extras,
+            memberships,
             donations,
         } = figures;
         let takings = figures.takings();
@@ -163,6 +167,7 @@ impl From<Figures> for FiguresJson {
             net,
             taxed_gift_vouchers,
             extras: (extras != 0).then_some(extras),
+            memberships: (memberships != 0).then_some(memberships),
             donations: (donations != 0).then_some(donations),
         }
     }

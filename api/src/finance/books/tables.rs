@@ -70,6 +70,7 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
     let exchange_columns = if has_exchanges { 3 } else { 0 };
     let figures = || report.sections.iter().flat_map(|section| &section.rows).map(|row| &row.figures);
     let line_columns = if figures().any(|sums| sums.extras.or(sums.donations).is_some()) { 2 } else { 0 };
+    let has_memberships = figures().any(|sums| sums.memberships.is_some());
     // Payments have a column of their own, so that they never end up in a sum of the takings.
     let has_payments = report.sections.iter().any(|section| section.payments.is_some());
     let columns: Vec<&str> = [labels::grouping_label(by, locale)]
@@ -81,6 +82,7 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
         .chain(has_payments.then_some(texts.amount))
         .chain([texts.exchanged_in, texts.exchanged_out, texts.exchanges].into_iter().take(exchange_columns))
         .chain([texts.extras, texts.donations].into_iter().take(line_columns))
+        .chain(has_memberships.then_some(texts.memberships))
         .collect();
     let context = || {
         let days = days.map(|day| day.map_or(Cell::Empty, |day| Cell::DateTime(day.to_string())));
@@ -99,7 +101,8 @@ pub(super) fn report(report: &ReportJson, days: [Option<Date>; 2], locale: Local
                 .into_iter()
                 .chain(has_payments.then_some(Cell::Empty))
                 .chain(exchanges.into_iter().take(exchange_columns))
-                .chain([sums.extras, sums.donations].map(|sum| money(sum.unwrap_or(0))).into_iter().take(line_columns));
+                .chain([sums.extras, sums.donations].map(|sum| money(sum.unwrap_or(0))).into_iter().take(line_columns))
+                .chain(has_memberships.then(|| money(sums.memberships.unwrap_or(0))));
             rows.push(cells.chain(figure_cells(sums, section.currency)).chain(context()).chain(optional).collect());
         }
     }

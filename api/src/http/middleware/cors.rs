@@ -98,7 +98,8 @@ impl CorsOrigin {
             Self::Trusted => (
                 "GET, POST, PATCH, PUT, DELETE",
                 "authorization, content-type, idempotency-key, if-match, if-none-match, x-altcha, x-hold-token, \
-                 x-confirmation, x-min-log-index, x-organization, x-queue-ticket, traceparent, tracestate",
+                 x-confirmation, x-member-token, x-min-log-index, x-organization, x-queue-ticket, traceparent, \
+                 tracestate",
             ),
             Self::WidgetSite => {
                 ("GET, POST, PATCH, DELETE", "content-type, idempotency-key, x-altcha, x-hold-token, x-min-log-index")

@@ -5,8 +5,8 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use booking::ids::{
-    ClientId, CustomerId, EntryId, EventId, GrantId, HoldId, KeyId, LinkId, OrderId, OrganizationId, RightId,
-    SessionId, TicketId, UserId,
+    ClientId, CustomerId, EntryId, EventId, GrantId, HoldId, KeyId, LinkId, MembershipId, OrderId, OrganizationId,
+    RightId, SessionId, TicketId, UserId,
 };
 use booking::messages::consent::SubscriptionId;
 use hmac::{Hmac, KeyInit, Mac};
@@ -48,6 +48,8 @@ pub struct DerivedKeys {
     promoter_links: HmacSha256,
     consents: HmacSha256,
     rights: HmacSha256,
+    members: HmacSha256,
+    gift_memberships: HmacSha256,
     /// Seals the signing keys.
     signing_key_seal: [u8; 32],
     /// Seals stored secrets, such as Stripe keys and webhook secrets.
@@ -97,6 +99,8 @@ impl DerivedKeys {
             confirmations: new_hmac(&derive(secret, "usher confirmations 1")),
             consents: new_hmac(&derive(secret, "usher consents 1")),
             rights: new_hmac(&derive(secret, "usher seat rights 1")),
+            members: new_hmac(&derive(secret, "usher members 1")),
+            gift_memberships: new_hmac(&derive(secret, "usher gift memberships 1")),
             promoter_links: new_hmac(&derive(secret, "usher promoter links 1")),
             signing_key_seal: derive(secret, "usher signing keys 1"),
             stored_secret_seal: derive(secret, "usher payment keys 1"),
@@ -211,6 +215,17 @@ impl DerivedKeys {
     pub(crate) fn consent(&self, customer: CustomerId, index: u64) -> String {
         let key = self.consents.clone().chain_update(index.to_be_bytes());
         format_token("umc_", &customer.to_string(), &tag(&key, customer.0))
+    }
+
+    /// A member's token: `umt_`, the customer's id and an HMAC, which covers the address that it is sent to.
+    pub(crate) fn member(&self, customer: CustomerId, email: &str) -> String {
+        let key = self.members.clone().chain_update(email.to_ascii_lowercase());
+        format_token("umt_", &customer.to_string(), &tag(&key, customer.0))
+    }
+
+    /// The token that activates a gift: `ugm_`, the membership's id and an HMAC.
+    pub(crate) fn gift_membership(&self, id: MembershipId) -> String {
+        format_token("ugm_", &id.to_string(), &tag(&self.gift_memberships, id.0))
     }
 
     pub(crate) fn right(&self, id: RightId) -> RightCode {

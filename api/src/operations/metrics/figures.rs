@@ -130,7 +130,10 @@ impl SeatFigures {
 impl QueueFigures {
     fn count(state: &State, now_ms: u64) -> Self {
         let mut queues = Self::default();
-        for (_, queue) in state.queues().filter(|(id, _)| state.queue_phase(*id, now_ms).is_joinable()) {
+        for (_, queue) in state
+            .queues()
+            .filter(|(id, _)| state.line_phase(*id, booking::selling::queues::Line::Members, now_ms).is_joinable())
+        {
             queues.open += 1;
             queues.waiting += u64::from(queue.waiting());
             queues.inside += u64::from(state.people_inside(queue, now_ms));

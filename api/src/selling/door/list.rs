@@ -22,6 +22,7 @@ use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::time::Time;
+use crate::selling::memberships::view::door_badges;
 use crate::selling::tickets::code;
 
 /// A page ends with the order that brings it to this many tickets. One page is enough for most venues.
@@ -68,6 +69,9 @@ struct DoorTicketJson {
     /// The card that stands for this ticket, and shares its admission.
     #[serde(skip_serializing_if = "Option::is_none")]
     card: Option<DoorCardJson>,
+    /// With `names`: the names of the buyer's membership schemes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    memberships: Vec<String>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -159,6 +163,7 @@ fn page(state: &State, door: ShowtimeId, query: &DoorListQuery, after: Option<Or
                     .map_or("", |(view, l)| view.ticket_type_name(l.tier, l.ticket_type))
                     .to_owned(),
                 name: (has_names && !name.is_empty()).then(|| name.clone()),
+                memberships: if has_names { door_badges(state, order, ticket) } else { Vec::new() },
                 transferred: (has_names && ticket.holder.is_some()).then_some(true),
                 showtime: query.slots.map(|_| part.showtime),
                 generation: ticket.generation,

@@ -122,6 +122,9 @@ struct ScannedJson<'a> {
     /// ticket.
     #[serde(skip_serializing_if = "Option::is_none")]
     buyer: Option<&'a str>,
+    /// The names of the buyer's membership schemes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    memberships: Vec<String>,
 }
 
 /// The ticket's new holder.
@@ -265,6 +268,7 @@ fn with_ticket(app: &App, id: Option<TicketId>, verdict: ScannedJson<'_>) -> Res
     json.ticket = tickets::view(order, &showtimes, ticket);
     json.ticket_type_name = priced.map(|(view, line)| view.ticket_type_name(line.tier, line.ticket_type));
     json.buyer = is_imported(order).then_some(&*order.buyer.name);
+    json.memberships = crate::selling::memberships::view::door_badges(&app.cluster.state(), order, ticket);
     ApiResponse::ok(&json)
 }
 

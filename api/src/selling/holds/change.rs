@@ -50,6 +50,13 @@ pub(crate) async fn change(
         let position = gate::admitted_position(&app, &request, showtime).await?;
         let permission = position.map_or(HoldPermission::Open, HoldPermission::Admitted);
         let wanted = PlaceHold { id, ..hold_command(&app, &request, &view, &body, inventory, permission)? };
+        // Another node may just have changed whom the hold is for.
+        if body.names_beneficiary() {
+            app.cluster.linearizable().await?;
+        }
+        let before = app.cluster.state().hold(id).map(|hold| hold.beneficiary());
+        let sale = (view.showtime.organization, view.showtime.details.presales());
+        let wanted = body.with_beneficiary(wanted, &app, &request, sale, before)?;
         let result = app.propose(&request, view.showtime.organization, ChangeHold { organization, wanted }).await?;
         if let Err(Rejection::PlanChanged) = &result.outcome {
             app.catch_up(result.index).await?;

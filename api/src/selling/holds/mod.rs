@@ -10,11 +10,13 @@ use booking::command::{
     SeatType, TypeQuantity,
 };
 use booking::identity::api_keys::Scope;
-use booking::ids::{HoldId, OrderId, OrganizationId, ShowtimeId, TicketId};
+use booking::ids::{HoldId, OrderId, OrganizationId, SchemeId, ShowtimeId, TicketId};
 use booking::selling::best_available;
 use booking::selling::holds::{Hold, HoldState};
 use booking::selling::inventory::Inventory;
+use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::orders::lines;
+use booking::selling::presales::Presale;
 use booking::{Added, Rejection, limits, rules_version};
 use documents::receipt::Receipt;
 use documents::showtime_view::ShowtimeView;
@@ -34,6 +36,7 @@ use crate::json::money::MoneyJson;
 use crate::json::names;
 use crate::json::places::{self, AreaJson, ReceiptJson, SeatJson};
 use crate::json::time::Time;
+use crate::selling::memberships::proof::{MemberHeader, Named};
 use crate::selling::orders::lines::LineJson;
 use crate::selling::orders::new_lines::ExtraBody;
 use crate::selling::packages::holds::{HeldPackage, HeldPackageJson};
@@ -172,9 +175,37 @@ pub(crate) struct HoldBody {
     /// Held together with the places. When a hold is changed, it keeps its extras unless this is given.
     #[schema(max_items = 200)]
     extras: Option<Vec<ExtraBody>>,
+    /// A membership scheme whose benefits and presales the hold gets. It can then only be ordered together with that
+    /// membership. When a hold is changed, it keeps this unless it is given; `""` removes it.
+    #[schema(value_type = Option<String>)]
+    joining: Option<Box<str>>,
+    /// Staff only: whose memberships and presales the hold gets. It is kept and removed like `joining`.
+    #[schema(value_type = Option<String>)]
+    customer: Option<Box<str>>,
 }
 
 impl HoldBody {
+    /// Adds whom the hold is for, unless that is nobody or, for a hold that is changed, the same as `before`.
+    pub(crate) fn with_beneficiary(
+        &self,
+        hold: PlaceHold,
+        app: &App,
+        request: &WriteRequest,
+        sale: (OrganizationId, &[Presale]),
+        before: Option<Beneficiary>,
+    ) -> Result<PlaceHold, Problem> {
+        let (named, before) = (
+            Named { customer: self.customer.as_deref(), joining: self.joining.as_deref() },
+            before.unwrap_or_default(),
+        );
+        let who = named.beneficiary(app, (&request.caller, request.headers()), sale, before)?;
+        Ok(PlaceHold { beneficiary: Added((who != before).then(|| who.into())), ..hold })
+    }
+
+    const fn names_beneficiary(&self) -> bool {
+        self.joining.is_some() || self.customer.is_some()
+    }
+
     pub(crate) const fn wants_best(&self) -> bool {
         self.best_available.is_some()
     }
@@ -237,6 +268,10 @@ pub(crate) struct HoldJson<'a> {
     voucher: Option<&'a str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     extras: Vec<LineJson>,
+    /// The scheme whose membership has to be ordered with this hold. Its price is not in `total`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    joining: Option<SchemeId>,
     receipt: ReceiptJson,
     /// Final price of an order from this hold, including all fees and taxes.
     total: MoneyJson,
@@ -315,6 +350,7 @@ pub(crate) fn hold_json<'a>(
         areas: places::areas(showtime_view, &hold.places, choices_at_ms),
         voucher: showtime_view.voucher(),
         extras: LineJson::all(hold.extras(), hold.places.currency),
+        joining: hold.beneficiary().joining,
         receipt: Receipt::for_places(showtime_view, &hold.places).with_lines(hold.extras()).into(),
         total: MoneyJson::new(hold.places.total() + lines::total(hold.extras()), hold.places.currency),
         expires_at: Time(hold.expires_at_ms),
@@ -439,8 +475,20 @@ pub(crate) fn hold_command(
     let extras =
         body.extras.as_deref().filter(|all| !all.is_empty() || app.cluster.state().follows(rules_version::ORDER_LINES));
     let extras = Added(extras.map(|all| ExtraBody::for_hold(all, showtime)).transpose()?);
-    let hold =
-        PlaceHold { id, showtime, plan, seats, best, areas, types, voucher, access: Added(None), replaces, extras };
+    let hold = PlaceHold {
+        id,
+        showtime,
+        plan,
+        seats,
+        best,
+        areas,
+        types,
+        voucher,
+        access: Added(None),
+        replaces,
+        extras,
+        beneficiary: Added(None),
+    };
     let blocked = Added(body.overrides.contains(&Override::Blocked).then_some(()));
     let overrides = Overrides { before_sale, after_sale, group, blocked };
     Ok(match (staff, permission) {
@@ -454,7 +502,7 @@ pub(crate) fn hold_command(
     description = "All or nothing. Needs no authentication: the `token` in the response gives access to the hold. 404 \
         while the event or the showtime is a draft; 409 `not-on-sale` if tickets are not on sale now. `detail` says \
         which. 429 `queue-required` without an admitted `X-Queue-Ticket` if there is a queue.",
-    params(TicketHeader, ProofHeader), request_body = HoldBody,
+    params(TicketHeader, ProofHeader, MemberHeader), request_body = HoldBody,
     responses((status = 201, description = "The hold", body = HoldJson)))]
 pub(crate) async fn place(
     AxumState(app): AxumState<App>,
@@ -477,6 +525,8 @@ pub(crate) async fn place(
         }
         let permission = gate::check(&app, &request, &showtime_view.showtime).await?;
         let command = hold_command(&app, &request, &showtime_view, &body, inventory, permission)?;
+        let sale = (organization, showtime_view.showtime.details.presales());
+        let command = body.with_beneficiary(command, &app, &request, sale, None)?;
         let result = app.propose(&request, organization, command).await?;
         if let Err(Rejection::PlanChanged) = &result.outcome {
             app.catch_up(result.index).await?;

@@ -13,8 +13,11 @@ use utoipa::ToSchema;
 use super::remote::{self, BoughtGiftJson};
 use super::view::{OrderViewer, state_name};
 use crate::app::App;
+use crate::catalogue::programme::base_url;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
+use crate::selling::memberships::view::BoughtMembershipJson;
+use booking::selling::memberships::MembershipState;
 
 pub(crate) const fn kind_name(kind: ItemKind) -> &'static str {
     match kind {
@@ -23,6 +26,7 @@ pub(crate) const fn kind_name(kind: ItemKind) -> &'static str {
         ItemKind::Extra => "extra",
         ItemKind::Donation => "donation",
         ItemKind::GiftVoucher => "gift_voucher",
+        ItemKind::Membership => "membership",
     }
 }
 
@@ -31,15 +35,15 @@ pub(crate) const fn kind_name(kind: ItemKind) -> &'static str {
 pub(crate) struct LineJson {
     /// Its position, by which a refund names it.
     line: u16,
-    /// `extra`, `donation` or `gift_voucher`. More kinds may be added.
+    /// `extra`, `donation`, `membership` or `gift_voucher`. More kinds may be added.
     kind: &'static str,
-    /// Of the extra with its variant, or of the fund. Empty for a gift voucher.
+    /// Of the extra with its variant, of the fund or of the scheme. Empty for a gift voucher.
     name: String,
     quantity: u32,
     /// Of one, including VAT.
     price: MoneyJson,
     total: MoneyJson,
-    /// In basis points; only for an extra.
+    /// In basis points; only for an extra or a membership.
     #[serde(skip_serializing_if = "Option::is_none")]
     vat_rate: Option<u32>,
     /// How many have been refunded.
@@ -64,6 +68,8 @@ pub(crate) struct LineJson {
     instead_of: Option<RefundId>,
     #[serde(skip_serializing_if = "Option::is_none")]
     gift: Option<BoughtGiftJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    membership: Option<BoughtMembershipJson>,
 }
 
 impl LineJson {
@@ -76,7 +82,7 @@ impl LineJson {
             quantity: line.quantity,
             price: MoneyJson::new(line.price, currency),
             total: MoneyJson::new(line.total(), currency),
-            vat_rate: extra.map(|_| line.vat_rate),
+            vat_rate: line.kind().booking().is_takings.then_some(line.vat_rate),
             refunded: 0,
             extra: extra.map(|extra| extra.id),
             variant: extra.and_then(|extra| Some(extra.variant.as_ref()?.to_string())),
@@ -85,6 +91,13 @@ impl LineJson {
             fund: if let Product::Donation { fund, .. } = line.product { Some(fund) } else { None },
             instead_of: line.instead_of(),
             gift: None,
+            membership: line.membership().map(|sold| BoughtMembershipJson {
+                scheme: sold.scheme,
+                months: sold.months,
+                gift: sold.is_gift,
+                id: None,
+                gift_url: None,
+            }),
         }
     }
 
@@ -92,13 +105,19 @@ impl LineJson {
         (0..).zip(lines).map(|(position, line)| Self::new(position, line, currency)).collect()
     }
 
-    pub(super) fn of_order(state: &State, order: &Order, viewer: OrderViewer) -> Vec<Self> {
+    pub(super) fn of_order(app: &App, state: &State, order: &Order, viewer: OrderViewer) -> Vec<Self> {
         let mut all = Self::all(order.stored_lines(), order.total.currency);
         for one in order.refunds.iter().flat_map(|refund| refund.lines.iter().flatten()) {
             all.iter_mut().filter(|json| json.line == one.line).for_each(|json| json.refunded += one.quantity);
         }
         if let Some(json) = order.gift_line().and_then(|(nth, _)| all.get_mut(usize::from(nth))) {
             json.gift = remote::bought_gift(state, order, viewer);
+        }
+        for (nth, sold) in order.memberships() {
+            let Some(json) = all.get_mut(usize::from(nth)).and_then(|json| json.membership.as_mut()) else { continue };
+            let is_open = state.membership(sold.id).is_some_and(|one| one.state == MembershipState::Gift);
+            let url = || format!("{}/member#{}", base_url(app), app.tokens.gift_membership(sold.id));
+            (json.id, json.gift_url) = (Some(sold.id), is_open.then(url));
         }
         all
     }
@@ -148,7 +167,7 @@ impl AdditionJson {
             booking_reference: addition.booking_reference(),
             state: state_name(addition.state),
             total: addition.total.into(),
-            lines: LineJson::of_order(state, addition, viewer),
+            lines: LineJson::of_order(app, state, addition, viewer),
             token: own_token(app, addition).filter(|_| viewer == OrderViewer::Buyer),
         };
         state.additions_of(order.id).map(json).collect()

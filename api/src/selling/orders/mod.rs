@@ -4,6 +4,7 @@
 //! - `costs`: rejects amounts that cannot be paid online
 //! - `csv`, `spreadsheet`: exports for API clients and for people
 //! - `editing`: changes by staff and buyers
+//! - `without_tickets`: donations and memberships by themselves
 //! - `lines`, `new_lines`: extras, donations and gift vouchers, in responses and in requests
 //! - `reissuing`, `reseating`: giving tickets new codes, and moving them to other seats
 //! - `sales`: totals by day
@@ -39,6 +40,7 @@ mod search;
 pub(crate) mod spreadsheet;
 pub(crate) mod view;
 pub(crate) mod waiver;
+pub(crate) mod without_tickets;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -69,7 +71,7 @@ use crate::json::time::Time;
 use crate::messages::contacts;
 use crate::selling::holds::voucher_code;
 use answers::AnswerBody;
-use new_lines::{DonationBody, ExtraBody, GiftBody, LinesBody};
+use new_lines::{DonationBody, ExtraBody, GiftBody, LinesBody, MembershipBody};
 use paying::{PaymentBody, Seller, parse_payment};
 use search::{OrderFilter, OrderPage};
 use view::{OrderJson, OrderViewer, view};
@@ -83,7 +85,7 @@ const POLL_INTERVAL_MAX: Duration = Duration::from_millis(64);
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct OrderBody {
-    /// Holds for one or more showtimes of an organization. Empty for a donation alone, or with `adds_to`.
+    /// Holds for one or more showtimes of an organization. Empty for a donation or a membership alone, or with `adds_to`.
     #[serde(default)]
     // Generated clients take the required fields by position, so programs rely on this one being among them.
     #[schema(value_type = Vec<String>, max_items = 20, required = true)]
@@ -93,6 +95,8 @@ pub(crate) struct OrderBody {
     extras: Vec<ExtraBody>,
     #[serde(default)]
     donations: Vec<DonationBody>,
+    #[serde(default)]
+    memberships: Vec<MembershipBody>,
     /// A gift voucher to buy.
     gift: Option<GiftBody>,
     /// The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used.
@@ -141,49 +145,17 @@ pub(crate) async fn place(AxumState(app): AxumState<App>, request: WriteRequest)
     place_order(app, request, body).await
 }
 
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = NewDonationOrder)]
-pub(crate) struct DonationOrderBody {
-    #[schema(min_items = 1)]
-    donations: Vec<DonationBody>,
-    buyer: BuyerJson,
-    payment: PaymentBody,
-}
-
-#[utoipa::path(post, path = "/api/v1/donation-orders", tag = "Holds and orders", summary = "Donate without tickets",
-    description = "As creating an order, but needs no token. The order's `token` gives access to it.",
-    request_body = DonationOrderBody, responses((status = 201, description = "The order", body = OrderJson)))]
-pub(crate) async fn donate(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let DonationOrderBody { donations, buyer, payment } = request.json()?;
-    if donations.is_empty() {
-        return Err(Problem::malformed("body", "/donations", "expected at least one donation"));
-    }
-    let (holds, extras, gift, adds_to, voucher, answers, waiver, customer, marketing_consent) = Default::default();
-    let body = OrderBody {
-        holds,
-        extras,
-        donations,
-        gift,
-        adds_to,
-        buyer,
-        payment,
-        voucher,
-        answers,
-        text_messages: false,
-        beyond_limit: false,
-        waiver,
-        customer,
-        marketing_consent,
-    };
-    place_order(app, request, body).await
-}
-
 async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result<ApiResponse, Problem> {
     let is_free = *body.payment.method == *paying::FREE;
     let first = body.holds.first().copied();
     let id = app.mint(OrderId::mint);
-    let lines = LinesBody { extras: body.extras, donations: body.donations, gift: body.gift, adds_to: body.adds_to };
+    let lines = LinesBody {
+        extras: body.extras,
+        donations: body.donations,
+        memberships: body.memberships,
+        gift: body.gift,
+        adds_to: body.adds_to,
+    };
     let (lines, seller) = lines.parse(&app, &request, &body.holds).await?;
     let (pay, organization) = parse_payment(&app, &request, body.payment, seller, id).await?;
     if organization.is_none() && !body.holds.iter().all(|hold| request.caller.has_hold_token(&app, *hold)) {

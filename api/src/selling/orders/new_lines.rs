@@ -1,11 +1,11 @@
-//! The extras, donations and gift voucher that a request for an order or for its price asks for.
+//! The extras, donations, memberships and gift voucher that a request for an order or for its price asks for.
 
 use booking::State;
-use booking::command::{ExtraQuantity, NewDonation, NewLines};
+use booking::command::{ExtraQuantity, NewDonation, NewLines, NewMembership};
 use booking::finance::money::Currency;
 use booking::finance::payments::remote::GiftPurchase;
 use booking::identity::api_keys::Scope;
-use booking::ids::{ExtraId, FundId, HoldId, OrderId, OrganizationId, ShowtimeId};
+use booking::ids::{ExtraId, FundId, HoldId, MembershipId, OrderId, OrganizationId, SchemeId, ShowtimeId};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -70,7 +70,19 @@ pub(super) struct GiftBody {
     message: String,
 }
 
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = WantedMembership)]
+pub(super) struct MembershipBody {
+    #[schema(value_type = String)]
+    scheme: SchemeId,
+    /// A gift is not for the buyer, who gets a link to pass on.
+    #[serde(default)]
+    gift: bool,
+}
+
 pub(super) struct LinesBody {
+    pub(super) memberships: Vec<MembershipBody>,
     pub(super) extras: Vec<ExtraBody>,
     pub(super) donations: Vec<DonationBody>,
     pub(super) gift: Option<GiftBody>,
@@ -92,8 +104,8 @@ impl LinesBody {
         request: &WriteRequest,
         holds: &[HoldId],
     ) -> Result<(Option<NewLines>, Seller), Problem> {
-        let Self { extras, donations, gift, adds_to } = self;
-        if extras.is_empty() && donations.is_empty() && gift.is_none() && adds_to.is_none() {
+        let Self { extras, donations, memberships, gift, adds_to } = self;
+        if extras.is_empty() && donations.is_empty() && memberships.is_empty() && gift.is_none() && adds_to.is_none() {
             return Ok((None, Seller::OfHold(holds.first().copied())));
         }
         // The holds, the order or the fund may just have been created through another node.
@@ -115,13 +127,20 @@ impl LinesBody {
             (Some(hold), _) => (Seller::OfHold(Some(*hold)), None),
             (None, Some(id)) => (Seller::OfOrder(id), None),
             (None, None) => {
+                let scheme = memberships.first().and_then(|wanted| state.scheme(wanted.scheme));
                 let of_fund = || Some(state.fund(donations.first()?.fund)?.organization);
-                let organization = request.caller.organization_with(&[Scope::Sell]).or_else(of_fund);
-                let unknown = || Kind::NotFound.detail("an order without holds needs a donation to a fund that exists");
+                let organization = request
+                    .caller
+                    .organization_with(&[Scope::Sell])
+                    .or_else(of_fund)
+                    .or(scheme.map(|one| one.organization));
+                let unknown =
+                    || Kind::NotFound.detail("an order without holds needs a fund or a membership scheme that exists");
                 let organization = organization.ok_or_else(unknown)?;
                 let no_currency =
                     || Kind::RuleViolated.detail("the organization has no showtime, and so no currency yet");
-                let currency = usual_currency(&state, organization).ok_or_else(no_currency)?;
+                let of_scheme = scheme.and_then(|one| Some(one.details.price?.currency));
+                let currency = of_scheme.or_else(|| usual_currency(&state, organization)).ok_or_else(no_currency)?;
                 (Seller::Known(organization, currency), Some(currency))
             }
         };
@@ -132,6 +151,12 @@ impl LinesBody {
         };
         let gift = gift.map(|body| (purchase(&body), body.amount));
         let donations = donations.iter().map(|one| NewDonation { fund: one.fund, amount: one.amount }).collect();
-        Ok((Some(NewLines { extras, donations, gift, adds_to, currency }), seller))
+        let new = |one: &MembershipBody| NewMembership {
+            id: app.mint(MembershipId::mint),
+            scheme: one.scheme,
+            is_gift: one.gift,
+        };
+        let memberships = memberships.iter().map(new).collect();
+        Ok((Some(NewLines { extras, donations, gift, adds_to, currency, memberships }), seller))
     }
 }

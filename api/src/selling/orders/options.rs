@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::lines::LineJson;
-use super::new_lines::{DonationBody, ExtraBody, GiftBody, LinesBody};
+use super::new_lines::{DonationBody, ExtraBody, GiftBody, LinesBody, MembershipBody};
 use super::paying::OfferedTransfer;
 use super::waiver::WaiverJson;
 use crate::app::App;
@@ -36,6 +36,8 @@ pub(crate) struct PaymentOptionsBody {
     extras: Vec<ExtraBody>,
     #[serde(default)]
     donations: Vec<DonationBody>,
+    #[serde(default)]
+    memberships: Vec<MembershipBody>,
     /// A gift voucher to buy.
     gift: Option<GiftBody>,
     /// The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used.
@@ -66,7 +68,7 @@ struct ShareJson<'a> {
 pub(crate) struct OptionsJson<'a> {
     total: MoneyJson,
     receipt: ReceiptJson,
-    /// The extras, donations and gift voucher in the total.
+    /// The extras, donations, memberships and gift voucher in the total.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lines: Vec<LineJson>,
     /// For staff: the waiver in the total, which is that of the reservations unless the request has one.
@@ -91,11 +93,14 @@ pub(crate) struct OptionsJson<'a> {
 }
 
 #[utoipa::path(post, path = "/api/v1/payment-options", tag = "Holds and orders", summary = "Ask how holds can be paid",
-    description = "Changes nothing, and needs the token of each hold.", request_body = PaymentOptionsBody,
+    description = "Changes nothing, and needs the token of each hold, or that of `adds_to`.", request_body = PaymentOptionsBody,
     responses((status = 200, description = "What is due, and how it can be paid", body = OptionsJson)))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let PaymentOptionsBody { holds, voucher, gift_vouchers, waiver, extras, donations, gift, adds_to } =
+    let PaymentOptionsBody { holds, voucher, gift_vouchers, waiver, extras, donations, memberships, gift, adds_to } =
         request.json()?;
+    if !holds.is_empty() || adds_to.is_some() {
+        request.caller.must_be_authenticated()?;
+    }
     if waiver.is_some() {
         request.caller.staff(Scope::Sell)?;
     }
@@ -107,7 +112,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
     let to_problem = |rejection| Problem::rejected(&rejection, None);
     let voucher = voucher_code(voucher)?;
     let buys_gift = gift.is_some();
-    let (wanted, _) = LinesBody { extras, donations, gift, adds_to }.parse(&app, &request, &holds).await?;
+    let (wanted, _) = LinesBody { extras, donations, memberships, gift, adds_to }.parse(&app, &request, &holds).await?;
     if buys_gift && !gift_vouchers.is_empty() {
         return Err(to_problem(Violation::GiftBoughtWithGift.into()));
     }

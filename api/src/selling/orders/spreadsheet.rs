@@ -210,6 +210,7 @@ impl OrderSpreadsheet {
         push_buyer(&mut line, order);
         line.text(match sold.kind() {
             ItemKind::Ticket | ItemKind::Fee | ItemKind::Extra => labels.extras,
+            ItemKind::Membership => labels.memberships,
             ItemKind::Donation => labels.donations,
             ItemKind::GiftVoucher => labels.gift_voucher,
         });

@@ -391,7 +391,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
             phone.map(str::to_owned),
             is_stopped,
             exchanges::payment(app, &state, order),
-            (LineJson::of_order(&state, order, viewer), AdditionJson::all(app, &state, order, viewer)),
+            (LineJson::of_order(app, &state, order, viewer), AdditionJson::all(app, &state, order, viewer)),
         )
     };
     let state = (staff || !is_plain(order)).then(read_state);

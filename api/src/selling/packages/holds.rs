@@ -200,6 +200,8 @@ pub(crate) async fn place(
         };
         let (home, inventory) = found.map_err(|rejection| Problem::rejected(&rejection, None))?;
         let wanted = holds::hold_command(&app, &request, &home, &body, inventory, HoldPermission::Open)?;
+        let presales = app.cluster.state().package(package).map(|one| one.details.presales.clone()).unwrap_or_default();
+        let wanted = body.with_beneficiary(wanted, &app, &request, (organization, &presales), None)?;
         let result = app.propose(&request, organization, HoldPackage { package, wanted }).await?;
         if let Err(Rejection::PlanChanged) = &result.outcome {
             app.catch_up(result.index).await?;

@@ -33,6 +33,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
 use crate::json::money::MoneyJson;
+use crate::json::presales::PresaleJson;
 use crate::json::time::Time;
 use crate::json::yes;
 use crate::selling::exchanges::rule::ExchangeRuleJson;
@@ -97,6 +98,10 @@ pub(crate) struct PackageBody {
     state: StateJson,
     on_sale_from: Option<Time>,
     on_sale_until: Option<Time>,
+    /// Who can buy before `on_sale_from`, and from when.
+    #[serde(default)]
+    #[schema(max_items = 20)]
+    presales: Vec<PresaleJson>,
     /// Counted for each season ticket. By default, the rule of each evening's event applies.
     exchanges: Option<ExchangeRuleJson>,
     /// Whether subscribers can return evenings for resale. By default they can.
@@ -108,7 +113,7 @@ pub(crate) struct PackageBody {
 }
 
 impl PackageBody {
-    fn new(details: &PackageDetails) -> Self {
+    fn new(state: &State, details: &PackageDetails) -> Self {
         let price = |one: &PackagePrice| PriceBody {
             tier: one.tier.clone(),
             ticket_type: one.ticket_type.clone(),
@@ -124,6 +129,7 @@ impl PackageBody {
             state: details.state.into(),
             on_sale_from: details.on_sale_from_ms.map(Time),
             on_sale_until: details.on_sale_until_ms.map(Time),
+            presales: PresaleJson::all(state, &details.presales),
             exchanges: details.exchanges.map(Into::into),
             resale: details.allows_resale,
             continuing: details.is_continuing,
@@ -159,6 +165,7 @@ impl PackageBody {
             exchanges: self.exchanges.map(Into::into),
             allows_resale: self.resale,
             is_continuing: self.continuing,
+            presales: PresaleJson::parse(&self.presales)?,
         })
     }
 }
@@ -250,7 +257,8 @@ pub(crate) async fn update(
     app.cluster.linearizable().await?;
     let package =
         app.must_find(|state| state.package(id).filter(|one| one.organization == organization).cloned()).await?;
-    let details = patch::merge(&request, &PackageBody::new(&package.details))?.into_details()?;
+    let current = PackageBody::new(&app.cluster.state(), &package.details);
+    let details = patch::merge(&request, &current)?.into_details()?;
     let if_match = conditional::expected_version(request.headers())?;
     let command = UpdatePackage { id, organization, expected: if_match.unwrap_or(package.version), details };
     let written = app.write(&request, organization, command).await;

@@ -16,6 +16,7 @@ use crate::catalogue::visibility;
 use crate::http::caller::Caller;
 use crate::http::problem::Problem;
 use crate::json::money::MoneyJson;
+use crate::json::presales::PresaleJson;
 use crate::json::time::Time;
 use crate::selling::exchanges::rule::ExchangeRuleJson;
 use crate::selling::renewal::summary::PhaseJson;
@@ -122,6 +123,8 @@ pub(crate) struct PackageJson {
     on_sale_until: Option<Time>,
     /// Whether buyers can hold it now.
     sale: SaleJson,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    presales: Vec<PresaleJson>,
     /// Staff only: why it cannot be sold, even if its `state` is `on_sale`.
     #[serde(skip_serializing_if = "Option::is_none")]
     problem: Option<String>,
@@ -245,6 +248,7 @@ pub(crate) fn view(state: &State, package: &Package, is_staff: bool, now_ms: u64
         on_sale_from: details.on_sale_from_ms.map(Time),
         on_sale_until: details.on_sale_until_ms.map(Time),
         sale: sale(&dates, now_ms),
+        presales: PresaleJson::all(state, &details.presales),
         problem: is_staff.then(problem).flatten().map(|why| Problem::rejected(&why, None).message().to_owned()),
         showtimes: dates.all.iter().map(|showtime| showtime.id).collect(),
         weights: Some(details.weights.clone()).filter(|weights| !weights.is_empty()),

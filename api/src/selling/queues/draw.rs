@@ -91,8 +91,8 @@ pub(super) fn cached_position(
     now_ms: u64,
 ) -> Result<Option<u32>, PositionsCell> {
     let Number { line, nth } = number;
-    if queue.drawn_at_ms.is_none() || nth > queue.line(line).drawn {
-        return Ok(queue.drawn_at_ms.map(|_| nth));
+    if !queue.is_drawn(line) || nth > queue.line(line).drawn {
+        return Ok(queue.is_drawn(line).then_some(nth));
     }
     let draw = app.selling.waiting_room.draws.cell(queue.seed, line, now_ms);
     draw.get().map(|by_number| position_among(by_number, nth)).ok_or(draw)

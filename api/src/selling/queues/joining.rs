@@ -8,8 +8,10 @@ use booking::Rejection;
 use booking::catalogue::Showtime;
 use booking::command::Joiner;
 use booking::command::rejection::Conflict;
-use booking::ids::ShowtimeId;
+use booking::ids::{CustomerId, ShowtimeId};
 use booking::limits::DAY_MS;
+use booking::selling::memberships::benefits::Beneficiary;
+use booking::selling::presales;
 use booking::selling::queues::{JoinOutcome, Line, Number, PositionStatus, Proof, Queue};
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -25,6 +27,7 @@ use crate::http::response::ApiResponse;
 use crate::http::tokens::constant_time_eq;
 use crate::http::write_request::WriteRequest;
 use crate::json::names;
+use crate::selling::memberships::proof::{MemberHeader, Named};
 
 const VISITOR_CHARS: std::ops::RangeInclusive<usize> = 16..=64;
 
@@ -37,7 +40,7 @@ pub(crate) struct JoinBody {
     pub(super) visitor: Option<String>,
     /// The `pass` parameter of the link in the e-mail.
     pub(super) pass: Option<String>,
-    /// The code that gives access to the members' line.
+    /// The members' code, or that of a voucher with a presale. Either gives access to the members' line.
     pub(super) code: Option<String>,
 }
 
@@ -72,16 +75,51 @@ fn identify_person(
     Ok(Person { pseudonym, has_verified_email: Some(pseudonym) == account })
 }
 
-/// Chooses the public line or, given the right code, the members' line. Wrong codes are rate-limited.
-fn choose_line(app: &App, request: &WriteRequest, queue: &Queue, code: Option<&str>) -> Result<Line, Problem> {
-    let Some(code) = code.map(names::normalize_code).filter(|code| !code.is_empty()) else { return Ok(Line::Public) };
+/// When the presale of a code opens; `None` for the members' code. Wrong codes are rate-limited.
+fn check_code(
+    app: &App,
+    request: &WriteRequest,
+    showtime: &Showtime,
+    queue: &Queue,
+    code: &str,
+) -> Result<Option<u64>, Problem> {
     let attempt_key = queue.serial.to_string();
     app.selling.waiting_room.code_attempts.admit(&attempt_key, request.client_ip())?;
-    if !constant_time_eq(code.as_bytes(), queue.settings.members_code.as_bytes()) {
+    let voucher = app.cluster.state().voucher_at(showtime, code, app.now_ms()).ok().map(|(voucher, _)| voucher.id);
+    let presale_ms = voucher.and_then(|id| presales::for_code(showtime.details.presales(), id));
+    if presale_ms.is_none() && !constant_time_eq(code.as_bytes(), queue.settings.members_code.as_bytes()) {
         return Err(Kind::RuleViolated.detail("that is not the members' code").with("pointer", "/code"));
     }
     app.selling.waiting_room.code_attempts.record_success(&attempt_key, request.client_ip());
-    Ok(Line::Members)
+    Ok(presale_ms)
+}
+
+/// The members' line is for those with the members' code or a presale. While it moves, it takes only those who could
+/// buy now. Also returns the customer who has a place in it as a member or a subscriber.
+fn choose_line(
+    app: &App,
+    request: &WriteRequest,
+    (showtime, queue): (&Showtime, &Queue),
+    code: Option<&str>,
+) -> Result<(Line, Option<CustomerId>), Problem> {
+    let (details, now_ms) = (&showtime.details, app.now_ms());
+    let code = code.map(names::normalize_code).filter(|code| !code.is_empty());
+    let by_code = code.map(|code| check_code(app, request, showtime, queue, &code)).transpose()?;
+    let general_ms = details.on_sale_from_ms.unwrap_or(0);
+    let Some(first_ms) = details.presales().iter().map(|presale| presale.from_ms.min(general_ms)).min() else {
+        return Ok((by_code.map_or(Line::Public, |_| Line::Members), None));
+    };
+    let (named, sale) = (Named { customer: None, joining: None }, (showtime.organization, details.presales()));
+    let who = named.beneficiary(app, (&request.caller, request.headers()), sale, Beneficiary::default())?;
+    let is_due = |from_ms: u64| from_ms.min(general_ms) <= now_ms.max(first_ms);
+    if presales::for_beneficiary(&app.cluster.state(), details.presales(), who, now_ms).is_some_and(is_due) {
+        return Ok((Line::Members, who.customer));
+    }
+    match by_code.map(|presale_ms| presale_ms.unwrap_or(general_ms)) {
+        None => Ok((Line::Public, None)),
+        Some(from_ms) if is_due(from_ms) => Ok((Line::Members, None)),
+        Some(from_ms) => Err(Problem::rejected(&Rejection::NotOnSale { from_ms: Some(from_ms) }, None)),
+    }
 }
 
 /// The pseudonym under which the per-IP limit is counted. People with a verified e-mail address are counted separately,
@@ -120,12 +158,16 @@ pub(super) async fn enter(
     }
     let ticket = ticket_token.and_then(|text| Ticket::decode(app, queue, text));
     let Person { pseudonym, has_verified_email } = identify_person(app, request, id, body, ticket)?;
-    let line = choose_line(app, request, queue, body.code.as_deref())?;
+    let (line, member) = choose_line(app, request, (showtime, queue), body.code.as_deref())?;
+    // A member has one position, whatever the number of their browsers.
+    let pseudonym =
+        member.map_or(pseudonym, |customer| tickets::pseudonym(&app.tokens, id, &format!("customer {customer}")));
+    let has_verified_email = has_verified_email || member.is_some();
     let site = site_pseudonym(app, request, id, queue, has_verified_email);
     let (current_number, joins_from_site, phase) = {
         let state = app.cluster.state();
         let joins_from_site = if site == 0 { 0 } else { state.joined_from(queue, site) };
-        (state.number_of(queue, pseudonym), joins_from_site, state.queue_phase(id, app.now_ms()))
+        (state.number_of(queue, pseudonym), joins_from_site, state.line_phase(id, line, app.now_ms()))
     };
     let encode_ticket = |number: Number| Ticket { pseudonym, number }.encode(app, queue);
     if let Some(number) = current_number
@@ -168,7 +210,7 @@ pub(super) async fn enter(
 #[utoipa::path(post, path = "/api/v1/showtimes/{showtime}/queue/tickets", tag = "Queue", summary = "Join the queue",
     description = "The same person gets the same number until their turn is over. May be refused with \
         `proof-required` or `address-limit`.", request_body = JoinBody,
-    params(super::TicketHeader, super::ProofHeader),
+    params(super::TicketHeader, super::ProofHeader, MemberHeader),
     responses((status = 200, description = "The queue, with the ticket", body = super::QueueJson)))]
 pub(crate) async fn join(
     AxumState(app): AxumState<App>,

@@ -39,6 +39,7 @@ use booking::State;
 use booking::catalogue::Showtime;
 use booking::ids::ShowtimeId;
 use booking::selling::inventory::PlaceState;
+use booking::selling::presales::PresaleGroup;
 use booking::selling::queues::{Line, Phase, PositionStatus, Queue};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -148,8 +149,13 @@ pub(crate) struct QueueJson {
     gathers_at: Option<Time>,
     #[serde(skip_serializing_if = "Option::is_none")]
     opens_at: Option<Time>,
+    /// Only with presales: `state` and `opens_at` for the members' line, which opens with the first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    members_state: Option<StateJson>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    members_open_at: Option<Time>,
     waiting: u32,
-    /// Whether there is a members' line.
+    /// Whether there is a members' code, or a presale for a voucher.
     takes_code: bool,
     tiers: Vec<TierJson>,
     draw: DrawJson,
@@ -209,6 +215,7 @@ fn public_queue(state: &State, id: ShowtimeId) -> Option<(Arc<Showtime>, Arc<Que
 struct QueueSnapshot {
     now_ms: u64,
     phase: Phase,
+    members_phase: Phase,
     /// How many more people are likely to get seats.
     enough_for: u32,
 }
@@ -216,7 +223,8 @@ struct QueueSnapshot {
 impl QueueSnapshot {
     fn new(app: &App, state: &State, id: ShowtimeId, queue: &Queue) -> Self {
         let now_ms = app.now_ms();
-        Self { now_ms, phase: state.queue_phase(id, now_ms), enough_for: state.people_servable(id, queue) }
+        let [phase, members_phase] = Line::ALL.map(|line| state.line_phase(id, line, now_ms));
+        Self { now_ms, phase, members_phase, enough_for: state.people_servable(id, queue) }
     }
 }
 
@@ -227,8 +235,9 @@ fn ticket_view(
     holder: &TicketHolder,
     token: String,
 ) -> TicketJson {
-    let QueueSnapshot { now_ms, phase, enough_for } = snapshot;
+    let QueueSnapshot { now_ms, phase, members_phase, enough_for } = snapshot;
     let number = holder.ticket.number;
+    let phase = if number.line == Line::Members { members_phase } else { phase };
     let (ticket_state, ahead, until) = match holder.status(state, queue, now_ms) {
         None => (TicketStateJson::Gathering, None, None),
         Some(PositionStatus::Waiting { ahead }) => (TicketStateJson::Waiting, Some(ahead), None),
@@ -256,6 +265,21 @@ fn is_near_front(queue: &Queue, ticket: &TicketJson) -> bool {
     ticket.ahead.is_some_and(|ahead| ahead <= queue.admission_rate() * REFRESH_S / 60)
 }
 
+impl From<Phase> for StateJson {
+    fn from(phase: Phase) -> Self {
+        match phase {
+            Phase::Off => Self::Off,
+            Phase::Early => Self::Early,
+            Phase::Gathering => Self::Gathering,
+            Phase::Moving => Self::Moving,
+            Phase::Paused => Self::Paused,
+            Phase::AllHeld => Self::AllHeld,
+            Phase::SoldOut => Self::SoldOut,
+            Phase::Closed => Self::Closed,
+        }
+    }
+}
+
 fn queue_view(
     state: &State,
     showtime: &Showtime,
@@ -272,22 +296,18 @@ fn queue_view(
     });
     let near_front = ticket.as_ref().is_some_and(|ticket| is_near_front(queue, ticket));
     let opens_ms = showtime.details.on_sale_from_ms;
+    let presales = showtime.details.presales();
+    let presale_ms = presales.iter().map(|presale| presale.from_ms).min().filter(|ms| Some(*ms) < opens_ms);
     QueueJson {
-        state: match snapshot.phase {
-            Phase::Off => StateJson::Off,
-            Phase::Early => StateJson::Early,
-            Phase::Gathering => StateJson::Gathering,
-            Phase::Moving => StateJson::Moving,
-            Phase::Paused => StateJson::Paused,
-            Phase::AllHeld => StateJson::AllHeld,
-            Phase::SoldOut => StateJson::SoldOut,
-            Phase::Closed => StateJson::Closed,
-        },
+        state: snapshot.phase.into(),
+        members_state: presale_ms.map(|_| snapshot.members_phase.into()),
+        members_open_at: presale_ms.map(Time),
         now: Time(snapshot.now_ms),
         gathers_at: opens_ms.map(|opens_ms| Time(opens_ms.saturating_sub(queue.settings.gather_ms))),
         opens_at: opens_ms.map(Time),
         waiting: queue.waiting(),
-        takes_code: !queue.settings.members_code.is_empty(),
+        takes_code: !queue.settings.members_code.is_empty()
+            || presales.iter().any(|presale| matches!(presale.group, PresaleGroup::Voucher(_))),
         tiers: tiers.collect(),
         draw: DrawJson {
             seed_hash: draw::seed_hash(&hex::encode(queue.seed)),

@@ -20,7 +20,9 @@ use crate::http::problem::{Kind, Problem};
 use crate::selling::queues::plain;
 
 /// Pages whose path is a single fixed segment.
-const STATIC_PAGES: [&str; 14] = [
+const STATIC_PAGES: [&str; 16] = [
+    "join",
+    "member",
     "donate",
     "subscriptions",
     "account",

@@ -65,6 +65,15 @@ pub enum Discount {
 }
 
 impl Discount {
+    pub(crate) fn check(&self) -> Result<(), crate::Rejection> {
+        use crate::command::text::between;
+        match self {
+            Self::Share(basis_points) => between("discount.basis_points", *basis_points, 1, BASIS_POINTS_WHOLE),
+            Self::Amount(money) => between("discount.amount", money.amount, 1, crate::limits::AMOUNT_MAX),
+            Self::Fixed(money) => between("discount.fixed_price", money.amount, 0, crate::limits::AMOUNT_MAX),
+        }
+    }
+
     /// The discount's currency; `None` for a percentage, which works with any currency.
     pub fn currency(&self) -> Option<crate::finance::money::Currency> {
         match self {

@@ -1,10 +1,12 @@
 //! Ticket types for the companion of a wheelchair user. A buyer can have one such ticket for each wheelchair space that
-//! they have at the same showtime. Staff can sell more, and a buyer who was sold more can keep them.
+//! they have at the same showtime. A member's free companion likewise needs another ticket. Staff can sell more, and a
+//! buyer who was sold more can keep them.
 
 use std::collections::BTreeMap;
 
 use crate::catalogue::ShowtimeState;
 use crate::catalogue::prices::places::{Line, PricedPlaces};
+use crate::catalogue::prices::terms::Benefit;
 use crate::catalogue::prices::{PriceTier, Prices};
 use crate::command::rejection::{Rejection, Violation};
 use crate::ids::{ShowtimeId, TicketId};
@@ -23,9 +25,16 @@ impl Prices {
     }
 }
 
-/// For each showtime, the tickets for companions less the wheelchair spaces.
+/// What a companion's ticket goes with.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Company {
+    WheelchairSpace,
+    Member,
+}
+
+/// For each showtime, the tickets for companions less those that they go with.
 #[derive(Clone, Default)]
-pub(crate) struct Companions(BTreeMap<ShowtimeId, i32>);
+pub(crate) struct Companions(BTreeMap<(ShowtimeId, Company), i32>);
 
 /// 1 for a companion's ticket, -1 for any other ticket on a wheelchair space, and otherwise 0.
 fn weight(state: &State, showtime: ShowtimeId, places: &PricedPlaces, place: TicketPlace, line: (u16, u16)) -> i32 {
@@ -42,10 +51,22 @@ impl Companions {
         Self::default().with_tickets(state, order, order.tickets.iter().filter(|ticket| ticket.is_valid()), 1)
     }
 
+    fn count(
+        &mut self,
+        state: &State,
+        (showtime, places): (ShowtimeId, &PricedPlaces),
+        (place, line): (TicketPlace, u16),
+        sign: i32,
+    ) {
+        let Some(&Line { tier, ticket_type, .. }) = places.line(line) else { return };
+        let is_free = places.member_terms_of(line).and_then(|terms| terms.used()) == Some(Benefit::Companion);
+        *self.0.entry((showtime, Company::Member)).or_default() += if is_free { sign } else { -sign };
+        *self.0.entry((showtime, Company::WheelchairSpace)).or_default() +=
+            sign * weight(state, showtime, places, place, (tier, ticket_type));
+    }
+
     pub(crate) fn with_places(mut self, state: &State, showtime: ShowtimeId, places: &PricedPlaces) -> Self {
-        let weights =
-            places.units().map(|unit| weight(state, showtime, places, unit.place, (unit.tier, unit.ticket_type)));
-        *self.0.entry(showtime).or_default() += weights.sum::<i32>();
+        places.units().for_each(|unit| self.count(state, (showtime, places), (unit.place, unit.line), 1));
         self
     }
 
@@ -60,12 +81,8 @@ impl Companions {
         tickets: impl Iterator<Item = &'a Ticket>,
         sign: i32,
     ) -> Self {
-        for ticket in tickets {
-            let Some((part, Line { tier, ticket_type, .. })) = order.part_of(ticket).zip(ticket.line(order)) else {
-                continue;
-            };
-            let weight = weight(state, part.showtime, &part.places, ticket.place, (*tier, *ticket_type));
-            *self.0.entry(part.showtime).or_default() += sign * weight;
+        for (ticket, part) in tickets.filter_map(|ticket| Some((ticket, order.part_of(ticket)?))) {
+            self.count(state, (part.showtime, &part.places), (ticket.place, ticket.line), sign);
         }
         self
     }
@@ -75,14 +92,15 @@ impl Companions {
         self.with_tickets(state, order, tickets.filter(|ticket| ticket.is_valid()), -1)
     }
 
-    /// Refuses a change that leaves more companions without a wheelchair space than there were `before`.
+    /// Refuses a change that leaves more companions alone than there were `before`.
     pub(crate) fn check(&self, state: &State, before: &Self) -> Result<(), Rejection> {
         let is_cancelled = |id| state.showtime(id).is_some_and(|one| one.details.state == ShowtimeState::Cancelled);
-        let allowed = |id| before.0.get(&id).copied().unwrap_or(0).max(0);
-        if self.0.iter().any(|(id, count)| *count > allowed(*id) && !is_cancelled(*id)) {
-            return Err(Violation::CompanionWithoutSpace.into());
+        let allowed = |key| before.0.get(key).copied().unwrap_or(0).max(0);
+        match self.0.iter().find(|(key, count)| **count > allowed(*key) && !is_cancelled(key.0)) {
+            Some(((_, Company::WheelchairSpace), _)) => Err(Violation::CompanionWithoutSpace.into()),
+            Some(((_, Company::Member), _)) => Err(Violation::CompanionAlone.into()),
+            None => Ok(()),
         }
-        Ok(())
     }
 }
 

@@ -174,7 +174,7 @@ impl PricedPlaces {
 
     /// Recalculates the per-order fees, and takes the other fields from `per_order`.
     pub(crate) fn set_per_order(&mut self, prices: &Prices, per_order: PerOrder) {
-        let is_waived = *per_order.without_fees == Some(WithoutFees::AllPlaces) || self.has_shares();
+        let is_waived = *per_order.without_fees == Some(WithoutFees::AllPlaces) || self.is_without_order_fees();
         let Surcharges { fees, tax } = if is_waived {
             Surcharges::default()
         } else {
@@ -287,7 +287,11 @@ impl PricedPlaces {
     }
 
     fn has_order_fees(&self) -> bool {
-        self.without_fees() != Some(WithoutFees::AllPlaces) && !self.has_shares()
+        self.without_fees() != Some(WithoutFees::AllPlaces) && !self.is_without_order_fees()
+    }
+
+    fn is_without_order_fees(&self) -> bool {
+        self.has_shares() || self.member_terms().any(|(terms, _)| terms.waives_fees)
     }
 
     pub(crate) fn stored_terms(&self, line: u16) -> Option<&Terms> {

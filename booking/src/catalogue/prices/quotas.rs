@@ -8,7 +8,6 @@ use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::prices::{Prices, TicketType};
 use crate::command::rejection::{Conflict, Rejection, Violation};
 use crate::ids::ShowtimeId;
-use crate::selling::inventory::PlaceState;
 use crate::selling::orders::{Order, Ticket};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
@@ -31,11 +30,9 @@ fn of_ticket(order: &Order, ticket: &Ticket) -> Option<(TypeKey, u32)> {
 /// The places of an order that awaits payment, or else its tickets. A returned ticket may be taken back, so it counts.
 pub(crate) fn of_order(order: Option<&Order>) -> impl Iterator<Item = (TypeKey, u32)> {
     order.into_iter().flat_map(|order| {
-        let retyped = order.exchange_order.iter().flat_map(|exchange_order| &exchange_order.retyped);
-        let held = order.parts.iter().chain(retyped).filter(|_| order.place_state() == Some(PlaceState::Held));
         let sold =
             order.tickets.iter().filter(|ticket| ticket.is_paid_for()).filter_map(|ticket| of_ticket(order, ticket));
-        held.flat_map(|part| of_places(part.showtime, &part.places)).chain(sold)
+        order.held_parts().flat_map(|part| of_places(part.showtime, &part.places)).chain(sold)
     })
 }
 

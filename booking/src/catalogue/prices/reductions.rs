@@ -2,12 +2,13 @@
 
 use super::places::{Line, PricedPlaces, WithoutFees};
 use super::terms::CapReason;
-use crate::ids::VoucherId;
+use crate::ids::{SchemeId, VoucherId};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reason {
     Code(VoucherId),
     Package,
+    Member(SchemeId),
     FreePlace,
     Cap(CapReason),
     /// An exchange under rules 10 has left a discount without its reason, or a restore has lost the code.
@@ -30,9 +31,10 @@ impl PricedPlaces {
                 Some(cap) => Reason::Cap(cap.reason),
                 None => Reason::Unknown,
             };
-            let (first, amount) = match terms.share {
-                Some(share) => (Reason::Package, share.amount_off(line.price)),
-                None => (terms.voucher().map_or(Reason::Unknown, Reason::Code), terms.code_amount()),
+            let (first, amount) = match (terms.share, terms.member.filter(|member| member.amount > 0)) {
+                (Some(share), _) => (Reason::Package, share.amount_off(line.price)),
+                (None, Some(member)) => (Reason::Member(member.scheme), member.amount),
+                (None, None) => (terms.voucher().map_or(Reason::Unknown, Reason::Code), terms.code_amount()),
             };
             [(first, amount), (rest, line.discount - amount)]
                 .map(|(why, each)| (why, each * i64::from(quantity_of_line(index))))

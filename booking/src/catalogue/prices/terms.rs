@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::calculation::{BASIS_POINTS_WHOLE, Discount, split_discount};
 use super::places::{Line, Unit};
 use super::{Per, Prices};
-use crate::ids::{HoldId, SeasonTicketId, VoucherId};
+use crate::ids::{HoldId, MembershipId, SchemeId, SeasonTicketId, VoucherId};
 use crate::limits;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -22,6 +22,56 @@ pub struct Terms {
     pub cap: Option<PriceCap>,
     /// A ticket with a share has no fees and no code.
     pub share: Option<PackageShare>,
+    pub member: Option<MemberTerms>,
+}
+
+/// What a ticket can take from a membership's allowance. Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Benefit {
+    /// The discount, or a hidden ticket type, which then gets no discount.
+    Price,
+    /// The ticket is free, and has no fees.
+    Companion,
+}
+
+/// A scheme's rule as it was when the ticket was held.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct MemberTerms {
+    pub scheme: SchemeId,
+    /// `None` in the hold of somebody who is joining.
+    pub membership: Option<MembershipId>,
+    pub discount: Option<Discount>,
+    pub waives_fees: bool,
+    /// It stays with the ticket at a showtime where it cannot be used, and counts again where it can.
+    pub benefit: Option<Benefit>,
+    /// Whether the benefit counts at the ticket's showtime. [`price`] clears it if a promo code saves as much.
+    pub is_used: bool,
+    /// What [`price`] last took off for it, in minor units.
+    pub amount: i64,
+}
+
+impl MemberTerms {
+    pub fn used(&self) -> Option<Benefit> {
+        self.benefit.filter(|_| self.is_used)
+    }
+
+    pub(crate) fn saving(&self, benefit: Benefit, price: i64) -> i64 {
+        match benefit {
+            Benefit::Price => self.discount.map_or(0, |discount| discount.amount_off(price)),
+            Benefit::Companion => price,
+        }
+    }
+
+    fn settle(&mut self, price: i64, is_hidden_type: bool, by_code: i64) {
+        self.amount = match self.used() {
+            Some(Benefit::Price) if is_hidden_type => 0,
+            Some(Benefit::Price) if self.saving(Benefit::Price, price) <= by_code => {
+                self.is_used = false;
+                0
+            }
+            used => used.map_or(0, |benefit| self.saving(benefit, price)),
+        };
+    }
 }
 
 /// One date's part of a package's price. Amounts are in minor units.
@@ -81,7 +131,16 @@ pub enum CapReason {
 
 impl Terms {
     pub(crate) fn has_fees(&self) -> bool {
-        !self.is_free && !self.waives_fees && self.share.is_none() && !self.cap.is_some_and(|cap| cap.drops_fees)
+        !self.is_free
+            && !self.waives_fees
+            && self.share.is_none()
+            && !self.cap.is_some_and(|cap| cap.drops_fees)
+            && !self.member.is_some_and(|member| member.waives_fees || member.used() == Some(Benefit::Companion))
+    }
+
+    /// A ticket gets only the better of a promo code and a member's discount.
+    pub(crate) fn best_amount(&self) -> i64 {
+        self.code_amount().max(self.member.map_or(0, |member| member.amount))
     }
 
     /// The promo code, if it is valid for the ticket.
@@ -99,12 +158,15 @@ impl Terms {
 
     /// Whether [`price`] could have given this line.
     pub(super) fn fits(&self, line: &Line) -> bool {
-        let is_sound = |(discount, _)| match discount {
+        let is_sound = |discount| match discount {
             Discount::Share(basis_points) => basis_points <= BASIS_POINTS_WHOLE,
             Discount::Amount(money) | Discount::Fixed(money) => (0..=limits::AMOUNT_MAX).contains(&money.amount),
         };
         let fits = |share: CodeShare| share.price == line.price && (0..=line.discount).contains(&share.amount);
-        self.code.is_none_or(|code| code.discount.is_none_or(is_sound) && code.share.is_none_or(fits))
+        self.code.is_none_or(|code| code.discount.is_none_or(|(rule, _)| is_sound(rule)) && code.share.is_none_or(fits))
+            && self
+                .member
+                .is_none_or(|one| one.discount.is_none_or(is_sound) && (0..=line.discount).contains(&one.amount))
             && (0..=limits::AMOUNT_MAX).contains(&self.kept())
             && self
                 .share
@@ -162,7 +224,12 @@ pub(crate) fn price(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeTerms]) 
     }
     for (unit, prices) in tickets {
         unit.price = unit.price.max(unit.terms.share.map_or(0, |share| share.amount));
-        let off = unit.terms.share.map_or(unit.terms.code_amount(), |share| share.amount_off(unit.price));
+        let by_code = unit.terms.code_amount();
+        if let Some(member) = &mut unit.terms.member {
+            let is_hidden = prices.ticket_type(unit.tier, unit.ticket_type).is_some_and(|found| found.hidden);
+            member.settle(unit.price, is_hidden, by_code);
+        }
+        let off = unit.terms.share.map_or(unit.terms.best_amount(), |share| share.amount_off(unit.price));
         unit.discount = if unit.terms.is_free { unit.price } else { off };
         apply_cap(unit, prices);
     }

@@ -63,6 +63,7 @@ pub struct NewLines {
     pub adds_to: Option<OrderId>,
     /// Needed if there are neither holds nor `adds_to`.
     pub currency: Option<Currency>,
+    pub memberships: Vec<super::memberships::NewMembership>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

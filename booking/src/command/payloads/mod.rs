@@ -20,6 +20,7 @@ pub(super) mod issuer;
 pub(super) mod lines;
 pub(super) mod mail_server;
 pub(super) mod mailings;
+pub(super) mod memberships;
 pub(super) mod merchants;
 pub(super) mod messages;
 pub(super) mod months;

@@ -298,4 +298,11 @@ reasons! {
     TicketCannotCollect => "this ticket is no longer valid",
     NothingToCollect => "nothing has been ordered with this ticket",
     AlreadyCollected => "this has already been handed out",
+    SchemeNotSold => "this membership is not on sale",
+    AllowanceUsed => "the membership's tickets for this performance have been used",
+    MembershipIdTaken => "a membership with this id exists already",
+    GiftMembershipUsed => "this gift has already been activated, or is no longer valid",
+    MembershipNotActive => "that cannot be done to a membership that is unpaid, over or without a member",
+    MemberNumberTaken => "another member has this number",
+    OtherMemberNumber { number: Box<str> } => "this customer is a member already, with the number {number}",
 }

@@ -69,6 +69,8 @@ pub enum Resource {
     Extra,
     Fund,
     OrderLine,
+    Scheme,
+    Membership,
 }
 
 /// Why a rule rejected a command. Append-only.

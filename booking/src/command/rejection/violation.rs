@@ -173,6 +173,13 @@ reasons! {
     LineNeedsPayment => "donations and gift vouchers cannot be on invoice or complimentary",
     DonationAndCredit => "a refund can be donated or become credit, but not both",
     LineNotConvertible => "a donation or a gift voucher can only be refunded as money",
+    PresaleTwice => "a promo code, a scheme or a package has two presales",
+    PresaleNotEarlier => "a presale must open before the general sale, which needs a time of its own",
+    MembershipTwice => "an order can join each scheme only once",
+    JoiningWithoutMembership => "these places were held for a new member, so they can only be ordered together with the membership",
+    MemberWithoutContact => "a member needs an e-mail address, or a name and a phone number",
+    MembershipEnd => "a membership must end after it starts, and within 100 years",
+    CompanionAlone => "a companion's free ticket needs another ticket for the same performance",
 }
 
 reasons! {

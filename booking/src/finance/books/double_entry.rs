@@ -15,6 +15,7 @@ pub enum Account {
     Fees,
     Extras,
     Donations,
+    Memberships,
     Rounding,
     /// Refunds still to be paid, and transfers that have not paid for anything yet.
     RefundsDue,

@@ -264,11 +264,13 @@ pub(crate) fn line(state: &State, order: &Order, item: &Item) -> InvoiceLine {
     });
     let names: Vec<&str> = names.into_iter().flatten().filter(|name| !name.is_empty()).collect();
     let event = showtime.and_then(|showtime| state.event(showtime.event));
+    // A membership has no showtime, so it is supplied when it is sold.
+    let sold_at_ms = if item.kind == ItemKind::Membership { order.placed_at_ms } else { 0 };
     InvoiceLine {
         title: event.map(|event| event.details.title.clone()).unwrap_or_default(),
         kind: item.order_line(order).map_or_else(|| names.join(", ").into(), |line| line.name.clone()),
         is_fee: item.kind == ItemKind::Fee,
-        starts_at_ms: showtime.map_or(0, |showtime| showtime.details.starts_at_ms),
+        starts_at_ms: showtime.map_or(sold_at_ms, |showtime| showtime.details.starts_at_ms),
         zone: showtime.map_or_else(|| "UTC".into(), |showtime| showtime.details.zone.clone()),
         quantity: item.quantity,
         gross: item.gross,

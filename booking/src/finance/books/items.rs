@@ -25,6 +25,7 @@ pub enum ItemKind {
     Extra,
     Donation,
     GiftVoucher,
+    Membership,
 }
 
 /// How the books treat a kind of item.
@@ -38,13 +39,15 @@ pub struct Booking {
 }
 
 impl ItemKind {
-    pub const ALL: [Self; 5] = [Self::Ticket, Self::Fee, Self::Extra, Self::Donation, Self::GiftVoucher];
+    pub const ALL: [Self; 6] =
+        [Self::Ticket, Self::Fee, Self::Extra, Self::Donation, Self::GiftVoucher, Self::Membership];
 
     pub const fn booking(self) -> Booking {
         let (account, is_deferred, is_takings) = match self {
             Self::Ticket => (Account::Tickets, true, true),
             Self::Fee => (Account::Fees, false, true),
             Self::Extra => (Account::Extras, true, true),
+            Self::Membership => (Account::Memberships, false, true),
             Self::Donation => (Account::Donations, false, false),
             // It is a debt, and earns nothing until it pays for something else.
             Self::GiftVoucher => (Account::Method(Method::Gift), false, false),

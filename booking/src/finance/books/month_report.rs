@@ -1,7 +1,7 @@
 //! The figures of a month end. Amounts are in minor units.
 //!
-//! Tickets and extras count as revenue when their performance begins, and until then as deferred revenue. Fees count
-//! at once, and donations apart.
+//! Tickets and extras count as revenue when their performance begins, and until then as deferred revenue. Fees and
+//! memberships count at once, and donations apart.
 //! Tickets for a performance that is postponed or cancelled stay deferred until it is played or they are refunded.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -100,6 +100,8 @@ pub struct MonthFigures {
     pub extras: Added<Vec<TaxSum>, 11>,
     /// Less those refunded.
     pub donations: Added<i64, 11>,
+    /// Like `extras`.
+    pub memberships: Added<Vec<TaxSum>, 11>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -131,6 +133,10 @@ impl MonthFigures {
         self.extras.as_deref().unwrap_or_default()
     }
 
+    pub fn memberships(&self) -> &[TaxSum] {
+        self.memberships.as_deref().unwrap_or_default()
+    }
+
     /// Money received less money paid back or charged back, apart from donations. Months without `details` did not
     /// deduct chargebacks.
     pub fn takings(&self) -> i64 {
@@ -147,11 +153,18 @@ impl MonthFigures {
 
     /// Without tax.
     pub fn earned(&self) -> i64 {
-        self.deferred.released + net(&self.fees)
+        self.deferred.released + net(&self.fees) + net(self.memberships())
     }
 
     pub fn tax(&self) -> i64 {
-        self.tickets.iter().chain(&self.fees).chain(self.extras()).chain(&self.taxed_gifts).map(|sum| sum.tax).sum()
+        self.tickets
+            .iter()
+            .chain(&self.fees)
+            .chain(self.extras())
+            .chain(self.memberships())
+            .chain(&self.taxed_gifts)
+            .map(|sum| sum.tax)
+            .sum()
     }
 
     pub fn provider_closing(&self) -> i64 {
@@ -206,6 +219,7 @@ impl MonthFigures {
             Some(ItemKind::Ticket) => &mut self.tickets,
             Some(ItemKind::Fee) => &mut self.fees,
             Some(ItemKind::Extra) => self.extras.get_or_insert_default(),
+            Some(ItemKind::Membership) => self.memberships.get_or_insert_default(),
             Some(ItemKind::Donation) => return,
         };
         TaxSum::add(sums, rate, gross, tax);

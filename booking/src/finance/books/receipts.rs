@@ -44,7 +44,7 @@ pub struct Receipt {
     pub till: Option<TillId>,
     pub currency: Currency,
     /// The takings. Receipts for gift vouchers alone and for invoice payments have none.
-    pub lines: Vec<InvoiceLine>,
+    pub lines: Vec<(ItemKind, InvoiceLine)>,
     /// Donations, and the gift voucher of an order that has more.
     pub others: Vec<OtherLine>,
     /// The indexes of the order's parts that were sold.
@@ -159,7 +159,7 @@ impl State {
         }
         for item in self.all_items(kind) {
             if item.kind.booking().is_takings {
-                receipt.lines.push(invoices::line(self, order, &item));
+                receipt.lines.push((item.kind, invoices::line(self, order, &item)));
                 TaxSum::add(&mut receipt.taxes, item.rate, item.gross, item.tax);
             } else if let Some(line) = item.order_line(order).filter(|_| receipt.kind != ReceiptKind::GiftRefund) {
                 receipt.others.push(OtherLine { kind: item.kind, name: line.name.clone(), amount: item.gross });

@@ -105,6 +105,8 @@ pub struct Figures {
     pub gifts: i64,
     /// The extras included in the takings, net of refunds.
     pub extras: i64,
+    /// Like `extras`.
+    pub memberships: i64,
     /// Net of refunds. They are not part of the takings.
     pub donations: i64,
 }
@@ -134,6 +136,7 @@ impl Figures {
         self.discounts += share(whole.discounts);
         self.tax += share(whole.tax);
         self.extras += share(whole.extras);
+        self.memberships += share(whole.memberships);
         self.donations += share(whole.donations);
     }
 
@@ -142,6 +145,7 @@ impl Figures {
             ItemKind::Ticket | ItemKind::GiftVoucher => {}
             ItemKind::Fee => self.fees += item.gross,
             ItemKind::Extra => self.extras += item.gross,
+            ItemKind::Membership => self.memberships += item.gross,
             ItemKind::Donation => self.donations += item.gross,
         }
         if !item.kind.booking().is_takings {

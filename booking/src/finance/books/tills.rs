@@ -335,7 +335,7 @@ impl Goods {
         for item in state.all_items(kind) {
             goods.tickets += item.tickets();
             match item.kind {
-                ItemKind::Ticket | ItemKind::Fee | ItemKind::Extra => {
+                ItemKind::Ticket | ItemKind::Fee | ItemKind::Extra | ItemKind::Membership => {
                     TaxSum::add(&mut goods.taxes, item.rate, item.gross, item.tax);
                 }
                 ItemKind::Donation => goods.donations += item.gross,

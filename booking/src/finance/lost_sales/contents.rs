@@ -152,7 +152,10 @@ impl OrderContents {
     /// A shorter form, for a provider that cannot store all. A promo code's terms then follow from the amounts.
     #[must_use]
     pub fn without_terms(mut self) -> Self {
-        self.parts.iter_mut().filter(|part| !part.places.has_shares()).for_each(|part| *part.places.terms = None);
+        self.parts
+            .iter_mut()
+            .filter(|part| !part.places.has_shares() && !part.places.has_member_terms())
+            .for_each(|part| *part.places.terms = None);
         self
     }
 

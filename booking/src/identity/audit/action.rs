@@ -268,4 +268,9 @@ actions! {
     PackageWaitlistJoined = "package_waitlist_joined",
     ExtraSaved = "extra_saved",
     FundSaved = "fund_saved",
+    SchemeSaved = "membership_scheme_saved",
+    MembershipGranted = "membership_granted",
+    MembershipChanged = "membership_changed",
+    MembershipEnded = "membership_ended",
+    MembersImported = "members_imported",
 }

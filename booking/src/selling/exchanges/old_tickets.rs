@@ -44,6 +44,11 @@ pub(super) fn valid_voucher<'a>(state: &'a State, code: Option<CodeTerms>, place
 }
 
 impl OldTicket<'_> {
+    /// As [`Self::keeps_type`], or as a member, for whom the exchange then checks the allowance.
+    pub(super) fn may_have_type(&self, state: &State, new: &PlaceIds) -> bool {
+        self.keeps_type(state, new) || self.terms.member.is_some_and(|member| member.unlocks(state, &new.ticket_type))
+    }
+
     /// Whether its buyer may have this place although the ticket type is hidden.
     pub(super) fn keeps_type(&self, state: &State, new: &PlaceIds) -> bool {
         valid_voucher(state, self.terms.code, new).is_some_and(|voucher| voucher.details.unlocks)
@@ -74,6 +79,6 @@ impl<'a> OldTickets<'a> {
     /// Whether any of the tickets may become this hidden type. The exchange checks it for each.
     pub(crate) fn keep_type(&self, showtime: &Showtime, tier: &PriceTier, ticket_type: &TicketType) -> bool {
         let new = PlaceIds::of_type(showtime, tier, ticket_type);
-        self.by_id.values().any(|old| old.keeps_type(self.state, &new))
+        self.by_id.values().any(|old| old.may_have_type(self.state, &new))
     }
 }

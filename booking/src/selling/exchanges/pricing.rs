@@ -7,10 +7,12 @@ use super::pairing::{self, PlaceIds};
 use super::{ExchangeAmounts, ExchangeTerms, LowerPrice, without_terms};
 use crate::catalogue::prices::Prices;
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
-use crate::catalogue::prices::terms::{self, CapReason, CodeTerms, PriceCap, Terms};
+use crate::catalogue::prices::terms::{self, Benefit, CapReason, CodeTerms, PriceCap, Terms};
 use crate::command::rejection::{Rejection, Resource, Violation};
-use crate::ids::{TicketId, VoucherId};
+use crate::ids::{ShowtimeId, TicketId, VoucherId};
 use crate::rules_version;
+use crate::selling::memberships::benefits;
+use crate::selling::memberships::uses::Allowances;
 use crate::selling::orders::OrderPart;
 use crate::selling::orders::terms::PartDraft;
 
@@ -103,10 +105,15 @@ impl Pricing<'_> {
         let (state, mut codes) = (self.old.state, UsedCodes::new(self.old));
         // Further places join the group, whose fees may have been waived.
         let group_has_no_fees = self.old.by_id.values().all(|old| old.terms.waives_fees);
-        for PartDraft { part, prices, units, per_order } in drafts {
-            // Only staff can have held a hidden type without a code or an old ticket.
+        let mut allowances = self.allowances(drafts);
+        for draft in drafts {
+            let PartDraft { part, prices, units, per_order } = &mut *draft;
+            // Only staff can have held a hidden type without a code, a membership or an old ticket.
             let needs_right_to_type = !self.by_staff
-                && (per_order.voucher.is_some() || state.hold(part.hold).is_some_and(|hold| hold.replaces.is_some()));
+                && (per_order.voucher.is_some()
+                    || part.places.has_member_terms()
+                    || state.hold(part.hold).is_some_and(|hold| hold.replaces.is_some()));
+            let mut are_open = Vec::with_capacity(units.len());
             for (unit, (new, old)) in units.iter_mut().zip(&mut pairs) {
                 let share = old.and_then(|old| old.terms.share);
                 if share.is_some() && unit.terms.code.is_some() {
@@ -123,20 +130,49 @@ impl Pricing<'_> {
                     waives_fees: unit.terms.waives_fees || old.map_or(group_has_no_fees, |old| old.terms.waives_fees),
                     cap: with_same_code.and_then(|old| self.promised_price(old, new)),
                     share,
+                    member: old
+                        .and_then(|old| old.terms.member)
+                        .filter(|one| one.is_kept(state))
+                        .or(unit.terms.member)
+                        .filter(|_| share.is_none()),
                 };
                 let voucher = valid_voucher(state, code, new);
                 unit.covered = voucher.is_some();
                 let may_have_type = prices.ticket_type(unit.tier, unit.ticket_type).is_some_and(|found| !found.hidden)
                     || voucher.is_some_and(|voucher| voucher.details.unlocks)
                     || with_same_code.is_some_and(|old| old.keeps_type(state, new));
-                if needs_right_to_type && !may_have_type {
-                    return Err(Rejection::NotFound(Resource::TicketType));
-                }
+                are_open.push(may_have_type || !needs_right_to_type);
             }
             // Opening a block again is a further use.
             per_order.voucher.take_if(|id| codes.0.contains_key(id) && part.from_block.is_none());
+            if draft.units.iter().any(|unit| unit.terms.member.is_some()) {
+                benefits::use_in_exchange(state, &mut allowances, draft, self.keeps_company(draft.part.showtime));
+            }
+            let as_member = |unit: &Unit| unit.terms.member.is_some_and(|one| one.used() == Some(Benefit::Price));
+            if !draft.units.iter().zip(are_open).all(|(unit, is_open)| is_open || as_member(unit)) {
+                return Err(Rejection::NotFound(Resource::TicketType));
+            }
         }
         Ok(())
+    }
+
+    /// The old tickets, the holds and an unpaid exchange that this one replaces give their uses back.
+    fn allowances(&self, drafts: &[PartDraft]) -> Allowances<'_> {
+        let OldTickets { state, order, .. } = *self.old;
+        let mut allowances = Allowances::new(state, None);
+        for old in self.old.by_id.values() {
+            old.terms.member.inspect(|terms| allowances.add(terms, old.ids.showtime, -1));
+        }
+        let unpaid = state.pending_exchange_order(order.id).into_iter().flat_map(|unpaid| unpaid.held_parts());
+        for part in drafts.iter().map(|draft| &draft.part).chain(unpaid) {
+            allowances.give_back(part.showtime, &part.places);
+        }
+        allowances
+    }
+
+    /// Whether a ticket for the showtime stays in the order.
+    fn keeps_company(&self, showtime: ShowtimeId) -> bool {
+        self.old.order.valid_tickets_at(showtime).any(|ticket| !self.old.by_id.contains_key(&ticket.id))
     }
 
     /// The same tier and type never cost more at the same showtime, or in a choice.

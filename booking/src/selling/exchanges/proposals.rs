@@ -174,7 +174,7 @@ impl<'a> ExchangeSearch<'a> {
             let (_, tier) = showtime.tier_of(inventory.plan().category_of((*place)?)?)?;
             let old = self.old.by_id.get(&ticket.id).filter(|_| replaced.is_some());
             let is_kept =
-                |found| old.is_some_and(|old| old.keeps_type(self.state, &PlaceIds::of_type(showtime, tier, found)));
+                |found| old.is_some_and(|old| old.may_have_type(self.state, &PlaceIds::of_type(showtime, tier, found)));
             let same_type =
                 tier.type_by_id(&ids.ticket_type).filter(|(_, found)| self.by_staff || !found.hidden || is_kept(found));
             let same_type = same_type.filter(|(_, found)| keeps_companions || found.companion.is_none());
@@ -201,6 +201,7 @@ impl<'a> ExchangeSearch<'a> {
             replaces: Added(replaced.map(Box::new)),
             access: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         };
         holds::price_as_hold(self.state, showtime, &wanted, self.by_staff, self.now_ms).ok()
     }

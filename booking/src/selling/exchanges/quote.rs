@@ -136,7 +136,7 @@ fn held_parts(state: &State, order: &Order, c: &ExchangeTickets, is_needed: bool
     }
     let holds = placing::check_holds(state, &c.holds, Some(order.organization))?;
     holds.iter().try_for_each(|hold| hold.check_usable_for(Some(order.id)).and_then(|()| hold.check_single()))?;
-    holds.iter().try_for_each(|hold| hold.check_without_extras())?;
+    holds.iter().try_for_each(|hold| hold.check_without_lines())?;
     placing::check_showtimes(state, &holds, c.staff.is_some_and(|staff| staff.beyond_limit))?;
     // No real money was taken for example data, so it must not buy real tickets.
     let is_example = order.parts.iter().any(|part| state.is_example(part.showtime));

@@ -129,15 +129,9 @@ impl ExtraDetails {
 pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetExtra) -> Result<Arc<Extra>, Rejection> {
     require_organization(state, c.organization)?;
     c.details.check()?;
-    let before = state.extra(c.id);
-    match (before, c.expected) {
-        (Some(before), Some(expected)) if before.organization == c.organization => {
-            if before.version != expected {
-                return Err(Rejection::VersionConflict { version: before.version });
-            }
-        }
-        (None, None) => text::count("extras", state.extras_of(c.organization).count() + 1, 1, limits::EXTRAS_MAX)?,
-        _ => return Err(Rejection::NotFound(Resource::Extra)),
+    let stored = state.extra(c.id).map(|extra| (extra.organization, extra.version));
+    if crate::command::is_new(stored, (c.organization, c.expected), Resource::Extra)? {
+        text::count("extras", state.extras_of(c.organization).count() + 1, 1, limits::EXTRAS_MAX)?;
     }
     // An event that the extra already names may have been deleted since.
     let is_known = |id: &EventId| {

@@ -13,13 +13,15 @@ use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource, Violation};
-use crate::command::{Actor, AreaQuantity, ChangeHold, PlaceHold};
+use crate::command::{Actor, AreaQuantity, ChangeHold, Overrides, PlaceHold};
 use crate::identity::api_keys::Scope;
 use crate::selling::extras;
 use crate::selling::holds::choice::{Choice, Chooser, PreviousPlaces};
-use crate::selling::holds::{self, FromBlock, Hold};
+use crate::selling::holds::{self, FromBlock, Hold, on_sale};
 use crate::selling::inventory::{Cell, Inventory, PlaceSet, PlaceState, Transition};
+use crate::selling::memberships::benefits::Beneficiary;
 use crate::selling::orders::{OrderPart, TicketPlace, Waiver, lines, placing};
+use crate::selling::presales::Basis;
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::queues::allowances;
 use crate::selling::waitlist::joining;
@@ -81,9 +83,17 @@ pub(crate) fn change(
     }
     // Giving places back and changing ticket types stay possible after sales have ended, as ordering does.
     let adds_places = adds_places(&hold.places, wanted);
-    if adds_places {
-        holds::check_on_sale_with(state, &showtime, cx.now_ms, overrides)?;
+    let who = wanted.beneficiary.as_deref().copied().unwrap_or_else(|| hold.beneficiary());
+    let basis = sale_basis(state, (&showtime, overrides), &hold, (wanted, who), cx.now_ms)?;
+    let is_seller = state.may(actor, showtime.organization, Scope::Sell);
+    if who != hold.beneficiary() {
+        who.check(state, (showtime.organization, hold.places.currency), is_seller)?;
     }
+    if who.joining.is_some() && state.reservation(hold.id).is_some() {
+        return Err(Violation::JoiningWithoutMembership.into());
+    }
+    let entitled = if wanted.replaces.is_some() || hold.replaces.is_some() { Beneficiary::default() } else { who };
+    let entitlements = state.entitlements(&showtime, entitled, &[&hold], cx.now_ms);
 
     // Places from a block that has been removed since are like any others.
     let from_block = hold.from_block.as_deref();
@@ -92,6 +102,7 @@ pub(crate) fn change(
     let inventory = with_hold_returned(inventory, &hold.places, from_block);
     let code = wanted.voucher.as_deref();
     let redemption = Redemption::for_change(state, &showtime, &hold.places, from_block, code, cx.now_ms)?;
+    let redemption = redemption.map(|found| found.on_basis(basis));
     let held_prices = state.prices_of(showtime.id, hold.places.prices);
     let held_prices = held_prices.ok_or(Rejection::NotFound(Resource::Showtime))?;
     let priced_as = if adds_places {
@@ -114,13 +125,14 @@ pub(crate) fn change(
         now_ms: if adds_places { cx.now_ms } else { hold.placed_at_ms },
         // The waitlist chose an offer's seats without the orphan rule.
         is_staff: state.works_for(actor, showtime.organization) || (offer.is_some() && !adds_places),
-        is_seller: state.may(actor, showtime.organization, Scope::Sell),
+        is_seller,
         is_group: overrides.group || (!adds_places && held_count > showtime.details.max_places_per_order),
         redemption: redemption.as_ref(),
         staff_block: staff_block.as_deref(),
         previous: Some(PreviousPlaces { places: &hold.places, prices: &held_prices }),
         rules: state.meta().rules_version,
         old: None,
+        entitlements: &entitlements,
     };
     let mut choice = chooser.choose_within_quotas(state, &showtime, wanted, Some(&hold))?;
     let count = choice.places.count();
@@ -149,8 +161,29 @@ pub(crate) fn change(
     let Choice { places, from_block, replaces } = choice;
     set_places(state, cx, &hold, places.into(), |hold| {
         (hold.from_block, *hold.replaces, hold.extras) = (from_block, replaces, lines::stored(extras));
+        hold.beneficiary = who.stored();
     });
     holds::reply(state, hold.id)
+}
+
+/// Checks that places are added only while they are on sale to this buyer, and that places from a presale stay only
+/// together with what opened it.
+fn sale_basis(
+    state: &State,
+    sale: (&Showtime, Overrides),
+    hold: &Hold,
+    (wanted, who): (&PlaceHold, Beneficiary),
+    now_ms: u64,
+) -> Result<Basis, Rejection> {
+    let voucher = || {
+        let redemption = Redemption::for_change(state, sale.0, &hold.places, None, wanted.voucher.as_deref(), now_ms)?;
+        Ok(redemption.map(|found| found.voucher.id))
+    };
+    let before = || on_sale::check_buyer_sale(state, sale, hold.beneficiary(), || Ok(hold.places.voucher()), now_ms);
+    match on_sale::check_buyer_sale(state, sale, who, voucher, now_ms) {
+        Err(_) if !adds_places(&hold.places, wanted) && before().is_err() => Ok(Basis::GeneralSale),
+        result => result,
+    }
 }
 
 /// A scratch copy of the block, as it would be if the hold had ended.

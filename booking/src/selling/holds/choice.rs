@@ -8,6 +8,7 @@ use crate::catalogue::blocks::Block;
 use crate::catalogue::plans::attribute;
 use crate::catalogue::prices::companions::Companions;
 use crate::catalogue::prices::places::{PerOrder, PricedPlaces, PricedPlacesBuilder, Unit};
+use crate::catalogue::prices::terms::price;
 use crate::catalogue::prices::{PriceTier, Prices, TicketType, quotas};
 use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::{AreaQuantity, AreaTickets, BestAvailable, PlaceHold, Replaced};
@@ -15,6 +16,7 @@ use crate::finance::refunds::resale;
 use crate::selling::exchanges::OldTickets;
 use crate::selling::holds::{FromBlock, Hold, check_seats};
 use crate::selling::inventory::Inventory;
+use crate::selling::memberships::benefits::{Entitlement, Granting};
 use crate::selling::orders::{Ticket, TicketPlace, terms};
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::{best_available, orphans};
@@ -40,6 +42,7 @@ pub(super) struct Chooser<'a> {
     pub(super) rules: u32,
     /// The tickets whose hidden types the hold may have.
     pub(super) old: Option<&'a OldTickets<'a>>,
+    pub(super) entitlements: &'a [Entitlement],
 }
 
 /// The places of a hold that is being changed, with the version of the prices that they were held at.
@@ -94,6 +97,7 @@ pub(crate) fn price_as_hold(
         previous: None,
         rules: state.meta().rules_version,
         old: None,
+        entitlements: &[],
     };
     Ok(chooser.choose_within_quotas(state, showtime, wanted, None)?.places)
 }
@@ -121,6 +125,7 @@ pub(crate) fn choose_places(
         previous,
         rules,
         old,
+        entitlements: &[],
     };
     Ok(chooser.choose(wanted)?.places)
 }
@@ -204,23 +209,16 @@ impl Chooser<'_> {
         }
         let details = &self.showtime.details;
         let (version, prices) = (self.showtime.prices_version, &*details.prices);
-        let places = match self.redemption {
-            None => {
-                let mut basket = PricedPlacesBuilder::with_capacity(seats.len());
-                self.units(c, &seats, &mut |unit| _ = basket.push(&unit, prices))?;
-                basket.build(version, prices, details.currency, details.plan)
-            }
-            Some(redemption) => {
-                let mut units = Vec::with_capacity(seats.len());
-                self.units(c, &seats, &mut |unit| units.push(unit))?;
-                redemption.apply_discount(c.id, &mut units, prices, details.currency)?;
-                if self.rules < rules_version::TERMS {
-                    terms::forget(&mut units);
-                }
-                let mut places = PricedPlaces::from_units(&units, version, prices, details.currency, details.plan);
-                places.set_per_order(prices, PerOrder { voucher: Some(redemption.voucher.id), ..PerOrder::default() });
-                places
-            }
+        let places = if self.redemption.is_none() && self.entitlements.is_empty() {
+            let mut basket = PricedPlacesBuilder::with_capacity(seats.len());
+            self.units(c, &seats, &mut |unit| _ = basket.push(&unit, prices))?;
+            basket.build(version, prices, details.currency, details.plan)
+        } else {
+            let units = self.units_with_terms(c, &seats)?;
+            let mut places = PricedPlaces::from_units(&units, version, prices, details.currency, details.plan);
+            let voucher = self.redemption.map(|redemption| redemption.voucher.id);
+            places.set_per_order(prices, PerOrder { voucher, ..PerOrder::default() });
+            places
         };
         if !self.is_group {
             self.check_types(&places)?;
@@ -230,6 +228,27 @@ impl Chooser<'_> {
             orphans::check(self.inventory, self.showtime, &c.seats)?;
         }
         Ok(Choice { places, from_block: self.places_from_block(&seats, &areas), replaces: None })
+    }
+
+    fn units_with_terms(&self, c: &PlaceHold, seats: &[u32]) -> Result<Vec<Unit>, Rejection> {
+        let (showtime, prices) = (self.showtime, &*self.showtime.details.prices);
+        let mut units = Vec::with_capacity(seats.len());
+        self.units(c, seats, &mut |unit| units.push(unit))?;
+        if let Some(redemption) = self.redemption {
+            redemption.apply_discount(c.id, &mut units, prices, showtime.details.currency)?;
+        }
+        if !self.entitlements.is_empty() {
+            let is_open = |unit: &Unit| {
+                let found = prices.tier(unit.tier).zip(prices.ticket_type(unit.tier, unit.ticket_type));
+                self.is_seller || found.is_some_and(|(tier, definition)| self.unlocks(tier, definition))
+            };
+            Granting { showtime, prices, entitlements: self.entitlements, is_open: &is_open }.apply(&mut units)?;
+            price(&mut units.iter_mut().map(|unit| (unit, prices)).collect::<Vec<_>>(), &[]);
+        }
+        if self.rules < rules_version::TERMS {
+            terms::forget(&mut units);
+        }
+        Ok(units)
     }
 
     fn check_quantity(&self, c: &PlaceHold) -> Result<(), Rejection> {
@@ -328,7 +347,12 @@ impl Chooser<'_> {
                 || self.is_seller
                 || self.old.is_some_and(|old| old.keep_type(self.showtime, price_tier, definition))
         };
-        let is_allowed = |definition: &TicketType| is_open(definition) || self.unlocks(price_tier, definition);
+        let needs_code = |definition: &TicketType| !is_open(definition) && self.unlocks(price_tier, definition);
+        let is_allowed = |definition: &TicketType| {
+            is_open(definition)
+                || needs_code(definition)
+                || self.entitlements.iter().any(|one| one.scheme.unlocks(&definition.id))
+        };
         let (ticket_type, definition) = if let Some(id) = type_id {
             // A hidden type gets the same error as one that does not exist.
             price_tier
@@ -341,7 +365,7 @@ impl Chooser<'_> {
             price_tier.default_type().or_else(any).ok_or_else(not_sold)?
         };
         let price = definition.price_at(self.now_ms);
-        Ok(Unit { covered: !is_open(definition), ..Unit::new(place, tier, ticket_type, price) })
+        Ok(Unit { covered: needs_code(definition), ..Unit::new(place, tier, ticket_type, price) })
     }
 
     fn unlocks(&self, tier: &PriceTier, definition: &TicketType) -> bool {

@@ -1,5 +1,6 @@
 //! Holds: places kept for a buyer until a deadline. This file places, extends and releases them. `choice` validates and
-//! prices the requested places, `change` replaces those of an active hold, and `expiry` ends those that are due.
+//! prices the requested places, `change` replaces those of an active hold, `expiry` ends those that are due, and
+//! `on_sale` says who may hold any.
 
 use std::sync::Arc;
 
@@ -8,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::catalogue::plan_migration::Renumbering;
 use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::prices::quotas::TypeCounts;
-use crate::catalogue::{EventState, Showtime, ShowtimeState, blocks};
+use crate::catalogue::{Showtime, ShowtimeState, blocks};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Access, Actor, AreaQuantity, ExtendHold, Overrides, PlaceHold, ReleaseHold, Replaced};
@@ -18,6 +19,8 @@ use crate::selling::extras;
 use crate::selling::extras::stock::ExtraCounts;
 use crate::selling::holds::choice::{Choice, Chooser};
 use crate::selling::inventory::{Inventory, PlaceSet, PlaceState, Transition};
+use crate::selling::memberships::benefits::Beneficiary;
+use crate::selling::memberships::uses::UseCounts;
 use crate::selling::orders::lines::{self, OrderLine};
 use crate::selling::packages::PackageHold;
 use crate::selling::promo_codes::redemption::Redemption;
@@ -34,9 +37,11 @@ use crate::{Added, FIRST_RULES_VERSION, limits, time};
 pub(crate) mod change;
 mod choice;
 mod expiry;
+mod on_sale;
 
 pub(crate) use choice::{choose_places, price_as_hold};
 pub(crate) use expiry::{expire_due, expire_earliest, next_due, purge_ended};
+pub(crate) use on_sale::{check_earliest_sale, check_on_sale};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum HoldState {
@@ -87,6 +92,7 @@ pub struct Hold {
     /// Present if the hold is one date of a package.
     pub package: Added<Box<PackageHold>, 11>,
     pub extras: Added<Shared<[OrderLine]>, 11>,
+    pub beneficiary: Added<Box<Beneficiary>, 11>,
 }
 
 impl Hold {
@@ -111,14 +117,23 @@ impl Hold {
             counts_for_quota: Added(details.prices.has_quotas().then_some(())),
             package: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         }
+    }
+
+    pub fn beneficiary(&self) -> Beneficiary {
+        self.beneficiary.as_deref().copied().unwrap_or_default()
     }
 
     pub fn extras(&self) -> &[OrderLine] {
         self.extras.as_deref().unwrap_or_default()
     }
 
-    pub(crate) fn check_without_extras(&self) -> Result<(), Rejection> {
+    /// Rejects a hold that needs lines in its order, for a reservation or an exchange.
+    pub(crate) fn check_without_lines(&self) -> Result<(), Rejection> {
+        if self.beneficiary().joining.is_some() {
+            return Err(Violation::JoiningWithoutMembership.into());
+        }
         if self.extras.is_some() { Err(Violation::HoldWithExtras.into()) } else { Ok(()) }
     }
 
@@ -164,13 +179,14 @@ pub(crate) struct HoldIndex {
     ended: ChunkMap<(u64, HoldId), ()>,
     by_type: TypeCounts,
     extras: ExtraCounts,
+    uses: UseCounts,
 }
 
 /// The fields of a hold that the index depends on.
 #[derive(PartialEq)]
 pub(crate) enum HoldEntry {
-    /// Has the places if they count for a quota, and the extras.
-    Active(Due<HoldId>, Option<Shared<PricedPlaces>>, Option<Shared<[OrderLine]>>),
+    /// Has the places if they count for a quota, again if they have a member's terms, and the extras.
+    Active(Due<HoldId>, [Option<Shared<PricedPlaces>>; 2], Option<Shared<[OrderLine]>>),
     Ended(u64, HoldId),
 }
 
@@ -179,7 +195,8 @@ impl Index<Hold> for HoldIndex {
 
     fn entry(id: HoldId, hold: &Arc<Hold>) -> HoldEntry {
         if hold.state == HoldState::Active {
-            let counted = hold.counts_for_quota.map(|()| hold.places.clone());
+            let counted = [hold.counts_for_quota.is_some(), hold.places.has_member_terms()];
+            let counted = counted.map(|is_counted| is_counted.then(|| hold.places.clone()));
             return HoldEntry::Active((hold.expires_at_ms, hold.showtime, id), counted, hold.extras.0.clone());
         }
         let ended_at_ms = hold.ended_at_ms.unwrap_or(hold.expires_at_ms);
@@ -188,11 +205,14 @@ impl Index<Hold> for HoldIndex {
 
     fn set(&mut self, hold: &HoldEntry, is_present: bool) {
         match *hold {
-            HoldEntry::Active(due, ref counted, ref extras) => {
+            HoldEntry::Active(due, [ref counted, ref of_member], ref extras) => {
                 self.deadlines.set(due, is_present);
                 self.extras.count_lines(extras.as_deref().unwrap_or_default(), is_present);
                 if let Some(places) = counted {
                     self.by_type.count_places(due.1, places, is_present);
+                }
+                if let Some(places) = of_member {
+                    self.uses.count_places(due.1, places, is_present);
                 }
             }
             HoldEntry::Ended(until_ms, id) => self.ended.set((until_ms, id), (), is_present),
@@ -214,6 +234,10 @@ impl State {
 
     pub(crate) fn held_by_type(&self) -> &TypeCounts {
         &self.holds.all.index().by_type
+    }
+
+    pub(crate) fn held_uses(&self) -> &UseCounts {
+        &self.holds.all.index().uses
     }
 
     pub(crate) fn held_extras(&self) -> &ExtraCounts {
@@ -262,7 +286,10 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     let (overrides, entrance) = overrides_and_entrance(state, c.showtime, c)?;
     expire_due(state, cx, c.showtime);
     let showtime = state.showtime(c.showtime).cloned().ok_or(Rejection::NotFound(Resource::Showtime))?;
-    check_on_sale_with(state, &showtime, cx.now_ms, overrides)?;
+    let who = c.beneficiary.as_deref().copied().unwrap_or_default();
+    let redemption = || Redemption::for_hold(state, &showtime, c.voucher.as_deref(), cx.now_ms);
+    let voucher = || Ok(redemption()?.map(|found| found.voucher.id));
+    let basis = on_sale::check_buyer_sale(state, (&showtime, overrides), who, voucher, cx.now_ms)?;
     let allowance = allowances::allowance(state, &showtime, actor, entrance, cx.now_ms)?;
     if showtime.details.plan != c.plan {
         return Err(Rejection::PlanChanged);
@@ -270,20 +297,26 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
     if state.holds.all.contains(&c.id) {
         return Err(Conflict::HoldIdTaken.into());
     }
-    let redemption = Redemption::for_hold(state, &showtime, c.voucher.as_deref(), cx.now_ms)?;
+    let redemption = redemption()?.map(|found| found.on_basis(basis));
+    let is_seller = state.may(actor, showtime.organization, Scope::Sell);
+    who.check(state, (showtime.organization, showtime.details.currency), is_seller)?;
+    // An exchange hands on the terms of its old tickets instead.
+    let entitled = if c.replaces.is_some() { Beneficiary::default() } else { who };
+    let entitlements = state.entitlements(&showtime, entitled, &[], cx.now_ms);
     let staff_block = overrides.blocked.and_then(|()| blocks::to_sell_from(state, c.showtime, c));
     let chooser = Chooser {
         inventory: state.inventory(c.showtime).ok_or(Rejection::NotFound(Resource::Showtime))?,
         showtime: &showtime,
         now_ms: cx.now_ms,
         is_staff: state.works_for(actor, showtime.organization),
-        is_seller: state.may(actor, showtime.organization, Scope::Sell),
+        is_seller,
         is_group: overrides.group,
         redemption: redemption.as_ref(),
         staff_block: staff_block.as_deref(),
         previous: None,
         rules: state.meta().rules_version,
         old: None,
+        entitlements: &entitlements,
     };
     let Choice { places, from_block, replaces } = chooser.choose_within_quotas(state, &showtime, c, None)?;
     let extras = lines::stored(extras::for_hold(state, &showtime, c, &[], &places, chooser.is_seller)?);
@@ -291,7 +324,8 @@ pub(crate) fn place(state: &mut State, cx: &mut Context, actor: Actor, c: &Place
         allowance.spend(state, cx, c.id, places.count())?;
     }
 
-    let hold = Hold { from_block, replaces: Added(replaces), extras, ..Hold::new(state, cx, c.id, &showtime, places) };
+    let (replaces, beneficiary) = (Added(replaces), who.stored());
+    let hold = Hold { from_block, replaces, extras, beneficiary, ..Hold::new(state, cx, c.id, &showtime, places) };
     let serial = hold.serial;
     let unblocked = unblocked_places(&hold.places, hold.from_block.as_deref());
     state.move_places(cx, c.showtime, serial, unblocked, Transition { from: PlaceState::Free, to: PlaceState::Held });
@@ -332,6 +366,7 @@ pub(crate) fn price_offer(
         // An offer has no code, and is not refused for the sum of its default types.
         rules: FIRST_RULES_VERSION,
         old: None,
+        entitlements: &[],
     };
     chooser.choose(wanted).map(|choice| choice.places)
 }
@@ -353,36 +388,6 @@ pub(crate) fn offer(
         ..Hold::new(state, cx, id, showtime, places)
     };
     insert(state, cx, hold)
-}
-
-/// Checks that the event is published and the showtime is on sale. A draft of either is reported as not found. Places
-/// that are already held can still be bought after the event is archived.
-pub(crate) fn check_on_sale(state: &State, showtime: &Showtime, now_ms: u64) -> Result<(), Rejection> {
-    check_on_sale_with(state, showtime, now_ms, Overrides::default())
-}
-
-fn check_on_sale_with(state: &State, showtime: &Showtime, now_ms: u64, overrides: Overrides) -> Result<(), Rejection> {
-    let is_late_sale =
-        overrides.after_sale && now_ms < showtime.details.starts_at_ms.saturating_add(limits::SHOWTIME_OVER_AFTER_MS);
-    let event = state.event(showtime.event).ok_or(Rejection::NotFound(Resource::Event))?;
-    match (event.details.state, showtime.details.state) {
-        // Do not reveal that a draft exists.
-        (_, ShowtimeState::Draft) => return Err(Rejection::NotFound(Resource::Showtime)),
-        (EventState::Draft, _) => return Err(Rejection::NotFound(Resource::Event)),
-        (EventState::Published, ShowtimeState::Closed) if is_late_sale && showtime.pending.is_none() => {}
-        (EventState::Archived, _)
-        | (_, ShowtimeState::Closed | ShowtimeState::Cancelled | ShowtimeState::Postponed) => {
-            return Err(Rejection::NotOnSale { from_ms: None });
-        }
-        (EventState::Published, ShowtimeState::OnSale) => {}
-    }
-    if let Some(from_ms) = showtime.details.on_sale_from_ms.filter(|from| *from > now_ms && !overrides.before_sale) {
-        return Err(Rejection::NotOnSale { from_ms: Some(from_ms) });
-    }
-    if now_ms >= showtime.sales_end_ms() && !is_late_sale {
-        return Err(Rejection::NotOnSale { from_ms: None });
-    }
-    Ok(())
 }
 
 /// Checks that all seats exist, are distinct, and are either free or in a block for whose serial number `is_unlocked`
@@ -512,6 +517,10 @@ pub(crate) fn shift_deadline(state: &mut State, cx: &mut Context, id: HoldId, by
     if let Some(entry) = state.waitlists.of_hold(id).map(|entry| entry.id) {
         joining::change(state, cx, entry, |entry| entry.remind_at_ms.iter_mut().for_each(|ms| time::shift(ms, by_ms)));
     }
+}
+
+pub(crate) fn set_beneficiary(state: &mut State, cx: &mut Context, id: HoldId, who: Beneficiary) {
+    state.holds.all.update(&mut cx.journal, id, |hold| hold.beneficiary = who.stored());
 }
 
 /// Makes the holds count that were placed before their showtime had a quota.

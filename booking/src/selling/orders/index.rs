@@ -19,6 +19,7 @@ use crate::operations::archive::ArchiveKey;
 use crate::operations::archive::reading::{merged, within};
 use crate::selling::door::Attendances;
 use crate::selling::extras::stock::ExtraCounts;
+use crate::selling::memberships::uses::UseCounts;
 use crate::selling::orders::buyers::BuyerIndex;
 use crate::selling::orders::pending::PendingIndex;
 use crate::selling::orders::takings::Takings;
@@ -59,6 +60,7 @@ pub(crate) struct OrderIndex {
     exchange_orders: ChunkMap<(OrderId, u64, OrderId), ()>,
     returns: Returns,
     extras: ExtraCounts,
+    uses: UseCounts,
     /// By the order that they add extras to.
     additions: ChunkMap<(OrderId, OrderId), ()>,
 }
@@ -109,6 +111,7 @@ impl OrderIndex {
         self.exchange_orders.replace_entries(exchange_order_entries(before), exchange_order_entries(after));
         self.returns.update(before, after);
         self.extras.update(before, after);
+        self.uses.update(before, after);
         self.additions.replace_entries(addition_entries(before), addition_entries(after));
     }
 
@@ -233,6 +236,10 @@ impl State {
 
     pub(crate) fn ordered_extras(&self) -> &ExtraCounts {
         &self.orders.all.index().extras
+    }
+
+    pub(crate) fn ordered_uses(&self) -> &UseCounts {
+        &self.orders.all.index().uses
     }
 
     pub(crate) fn returns(&self) -> &Returns {

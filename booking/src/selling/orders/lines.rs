@@ -1,12 +1,12 @@
 //! Order lines: what an order sells beside places. A line's name, price and VAT are frozen when it is held or ordered.
 //!
-//! | step | gift voucher | extra | donation |
-//! |---|---|---|---|
-//! | the order is placed | | takes stock | |
-//! | it is paid | is issued | can be collected | |
-//! | it ends unpaid | | gives its stock back | |
-//! | a refund names the line | is voided | gives its stock back | goes back |
-//! | its showtime's last ticket is refunded | stays | goes back unless it was collected | stays |
+//! | step | gift voucher | extra | donation | membership |
+//! |---|---|---|---|---|
+//! | the order is placed | | takes stock | | is pending |
+//! | it is paid | is issued | can be collected | | starts |
+//! | it ends unpaid | | gives its stock back | | is removed |
+//! | a refund names the line | is voided | gives its stock back | goes back | ends |
+//! | its showtime's last ticket is refunded | stays | goes back unless it was collected | stays | stays |
 //!
 //! Lines are only ever appended, so a line's position names it.
 
@@ -21,6 +21,7 @@ use crate::finance::payments::remote::GiftPurchase;
 use crate::ids::{FundId, OrderId, RefundId, ShowtimeId};
 use crate::limits;
 use crate::selling::extras::SoldExtra;
+use crate::selling::memberships::buying::SoldMembership;
 use crate::selling::orders::{Order, OrderState};
 
 /// Append-only.
@@ -33,12 +34,13 @@ pub enum Product {
         /// The refund whose money was donated. Such a line is not part of the order's total.
         instead_of: Option<RefundId>,
     },
+    Membership(SoldMembership),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct OrderLine {
     pub product: Product,
-    /// Of the extra with its variant, or of the fund. Empty for a gift voucher.
+    /// Of the extra with its variant, of the fund or of the scheme. Empty for a gift voucher.
     pub name: Box<str>,
     pub quantity: u32,
     /// Of one, in minor units and including VAT.
@@ -57,6 +59,7 @@ impl OrderLine {
             Product::GiftVoucher(_) => ItemKind::GiftVoucher,
             Product::Extra(_) => ItemKind::Extra,
             Product::Donation { .. } => ItemKind::Donation,
+            Product::Membership(_) => ItemKind::Membership,
         }
     }
 
@@ -70,6 +73,10 @@ impl OrderLine {
 
     pub(crate) const fn extra_mut(&mut self) -> Option<&mut SoldExtra> {
         if let Product::Extra(extra) = &mut self.product { Some(extra) } else { None }
+    }
+
+    pub const fn membership(&self) -> Option<SoldMembership> {
+        if let Product::Membership(sold) = self.product { Some(sold) } else { None }
     }
 
     pub fn showtime(&self) -> Option<ShowtimeId> {
@@ -94,6 +101,9 @@ impl OrderLine {
         let (quantity_max, rate_max) = match &self.product {
             Product::Extra(_) => (limits::EXTRA_QUANTITY_MAX, BASIS_POINTS_WHOLE),
             Product::GiftVoucher(_) | Product::Donation { .. } => (1, 0),
+            Product::Membership(sold) => {
+                (u32::from((1..=limits::MEMBERSHIP_MONTHS_MAX).contains(&sold.months)), BASIS_POINTS_WHOLE)
+            }
         };
         (1..=quantity_max).contains(&self.quantity)
             && (0..=limits::AMOUNT_MAX).contains(&self.price)
@@ -135,11 +145,16 @@ impl Order {
         (0..).zip(self.stored_lines()).filter_map(|(nth, line)| Some((nth, line, line.extra()?)))
     }
 
+    /// The memberships, with the positions of their lines.
+    pub fn memberships(&self) -> impl Iterator<Item = (u16, SoldMembership)> {
+        (0..).zip(self.stored_lines()).filter_map(|(nth, line)| Some((nth, line.membership()?)))
+    }
+
     /// The gift voucher that the order buys. There is at most one.
     pub fn gift_purchase(&self) -> Option<&GiftPurchase> {
         let mut in_lines = self.stored_lines().iter().filter_map(|line| match &line.product {
             Product::GiftVoucher(purchase) => Some(purchase),
-            Product::Extra(_) | Product::Donation { .. } => None,
+            Product::Extra(_) | Product::Donation { .. } | Product::Membership(_) => None,
         });
         in_lines.next().or_else(|| self.remote()?.gift_purchase.as_ref())
     }
@@ -150,7 +165,7 @@ impl Order {
         }
         self.lines.as_mut()?.iter_mut().find_map(|line| match &mut line.product {
             Product::GiftVoucher(purchase) => Some(purchase),
-            Product::Extra(_) | Product::Donation { .. } => None,
+            Product::Extra(_) | Product::Donation { .. } | Product::Membership(_) => None,
         })
     }
 

@@ -10,6 +10,7 @@ use crate::finance::merchants;
 use crate::ids::{CustomerId, OrderId};
 use crate::messages::contacts::{self, ContactId};
 use crate::selling::imports;
+use crate::selling::memberships::buying;
 use crate::selling::orders::{Order, OrderStep, Payment, booking_reference};
 use crate::selling::packages::season_tickets;
 use crate::state::{Context, State};
@@ -26,14 +27,19 @@ pub(crate) fn insert(state: &mut State, cx: &mut Context, mut order: Order) -> A
     }
     let order = Arc::new(order);
     state.orders.all.insert(&mut cx.journal, order.id, order.clone());
-    update_season_tickets(state, cx, order.id);
+    update_followers(state, cx, order.id, None);
     cx.changes.push(Change::OrderChanged(order.id));
     order
 }
 
-fn update_season_tickets(state: &mut State, cx: &mut Context, id: OrderId) {
-    if let Some(order) = state.order_in_memory(id).filter(|order| order.season_seats.is_some()).cloned() {
-        season_tickets::follow_order(state, cx, &order);
+/// Updates the season tickets and the memberships of an order, which may have had a `former` customer.
+fn update_followers(state: &mut State, cx: &mut Context, id: OrderId, former: Option<CustomerId>) {
+    let order = state.order_in_memory(id).filter(|order| order.season_seats.is_some() || order.lines.is_some());
+    if let Some(order) = order.cloned() {
+        if order.season_seats.is_some() {
+            season_tickets::follow_order(state, cx, &order);
+        }
+        buying::follow_order(state, cx, &order, former);
     }
 }
 
@@ -70,7 +76,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, id: OrderId, edit: imp
     if let Some(before) = former_customer {
         credit::follow_order(state, cx, id, before);
     }
-    update_season_tickets(state, cx, id);
+    update_followers(state, cx, id, former_customer.flatten());
     cx.changes.push(Change::OrderChanged(id));
 }
 
@@ -98,7 +104,7 @@ pub(crate) fn set_archived(state: &mut State, journal: &mut Journal, order: &Arc
 pub(crate) fn backfill_customer(state: &mut State, cx: &mut Context, id: OrderId, customer: Option<CustomerId>) {
     state.orders.all.update(&mut cx.journal, id, |order| *order.customer = customer);
     credit::follow_order(state, cx, id, None);
-    update_season_tickets(state, cx, id);
+    update_followers(state, cx, id, None);
 }
 
 fn last_step_or_scan_ms(order: &Order) -> u64 {

@@ -15,6 +15,7 @@ use crate::ids::{OrganizationId, ShowtimeId};
 use crate::limits;
 use crate::selling::extras::{self, Sale};
 use crate::selling::holds::Hold;
+use crate::selling::memberships::buying;
 use crate::selling::orders::Order;
 use crate::selling::orders::lines::OrderLine;
 use crate::state::State;
@@ -59,8 +60,9 @@ pub(super) fn seller(
     let no_holds = Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX };
     let of_fund =
         wanted.donations.first().map(|given| state.fund(given.fund).ok_or(Rejection::NotFound(Resource::Fund)));
-    let organization = staff.or(of_fund.transpose()?.map(|fund| fund.organization));
-    let is_anything = !wanted.donations.is_empty() || wanted.gift.is_some();
+    let of_scheme = wanted.memberships.first().and_then(|one| Some(state.scheme(one.scheme)?.organization));
+    let organization = staff.or(of_fund.transpose()?.map(|fund| fund.organization)).or(of_scheme);
+    let is_anything = !wanted.donations.is_empty() || !wanted.memberships.is_empty() || wanted.gift.is_some();
     let (organization, currency) = organization.zip(wanted.currency).filter(|_| is_anything).ok_or(no_holds)?;
     Ok(Seller { organization, currency })
 }
@@ -76,8 +78,12 @@ pub(super) fn price(
     if lines.is_empty() && *wanted == NewLines::default() {
         return Ok(lines);
     }
-    let count = lines.len() + wanted.extras.len() + wanted.donations.len() + usize::from(wanted.gift.is_some());
-    text::count("extras, donations and gift vouchers", count, 0, limits::LINES_PER_ORDER_MAX)?;
+    let count = lines.len()
+        + wanted.extras.len()
+        + wanted.donations.len()
+        + wanted.memberships.len()
+        + usize::from(wanted.gift.is_some());
+    text::count("extras, donations, memberships and gift vouchers", count, 0, limits::LINES_PER_ORDER_MAX)?;
     if holds.iter().any(|hold| state.is_example(hold.showtime)) {
         return Err(Violation::LinesWithExample.into());
     }
@@ -101,6 +107,7 @@ pub(super) fn price(
     for given in &wanted.donations {
         lines.push(donations::line(state, organization, given.fund, given.amount, None)?);
     }
+    lines.extend(buying::lines(state, (organization, currency), &wanted.memberships, staff.is_some())?);
     if let Some((purchase, amount)) = &wanted.gift {
         lines.push(shop::line(state, organization, (purchase, *amount), currency, staff.is_some())?);
     }

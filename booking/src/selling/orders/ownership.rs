@@ -14,6 +14,7 @@ use crate::rules_version;
 use crate::selling::extras::stock;
 use crate::selling::holds::{move_places, unblocked_places};
 use crate::selling::inventory::{PlaceState, Transition};
+use crate::selling::memberships::uses;
 use crate::selling::orders::Order;
 use crate::selling::orders::OrderPart;
 use crate::selling::promo_codes::redemption;
@@ -69,7 +70,7 @@ pub(crate) fn sell(state: &mut State, cx: &mut Context, order: &Order, serials: 
 }
 
 /// Whether a lapsed order can get its places back. They must all be free, within limits, on the same plan and at
-/// showtimes that still take place; its vouchers must have uses left; its extras must be in stock; and its gift
+/// showtimes that still take place; its vouchers and memberships must have uses left; its extras must be in stock; and its gift
 /// vouchers must still cover their part.
 pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
     // The buyer has been told that the old tickets of a lapsed exchange stay.
@@ -77,6 +78,7 @@ pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
         || !redemption::can_use_again(state, &order.parts, &order.buyer)
         || !shop::can_pay_again(state, order)
         || !stock::is_available(state, order)
+        || !uses::can_use_again(state, order)
     {
         return false;
     }
@@ -141,4 +143,12 @@ pub(crate) fn retake_places(state: &mut State, cx: &mut Context, order: &Order) 
         state.count_use(cx, voucher, |voucher| voucher.ordered = voucher.ordered.saturating_add(1));
     }
     serials
+}
+
+impl Order {
+    /// The parts that an order which awaits payment is going to have.
+    pub(crate) fn held_parts(&self) -> impl Iterator<Item = &OrderPart> {
+        let retyped = self.exchange_order.iter().flat_map(|exchange_order| &exchange_order.retyped);
+        self.parts.iter().chain(retyped).filter(|_| self.place_state() == Some(PlaceState::Held))
+    }
 }

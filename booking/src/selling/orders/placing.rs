@@ -19,6 +19,7 @@ use crate::ids::{HoldId, OrganizationId, ShowtimeId, UserId};
 use crate::messages;
 use crate::operations::archive::ArchiveKey;
 use crate::selling::holds::{self, Hold, HoldState};
+use crate::selling::memberships::buying;
 use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::lines::{self, OrderLine};
 use crate::selling::orders::new_lines::{self, Seller};
@@ -85,6 +86,7 @@ pub(crate) fn place(
 
     let waiver = Added(finish_prices(state, &mut parts, c.waiver.as_deref())?.map(Box::new));
     let mut lines = new_lines::price(state, &order_holds, &wanted, c.organization, seller)?;
+    buying::join(state, (&order_holds, &lines), Some((organization, &c.buyer, *customer)), &mut parts)?;
     new_lines::check_pay(&lines, &wanted, &c.pay)?;
     if c.pay == Pay::Comp {
         parts.iter_mut().for_each(|part| part.places.make_complimentary());
@@ -233,8 +235,9 @@ impl State {
         let seller = new_lines::seller(self, &order_holds, wanted, staff)?;
         let mut parts: Box<[OrderPart]> = order_holds.iter().map(|hold| part_from_hold(hold)).collect();
         redemption::for_order(self, voucher, seller.organization, &order_holds, self.now_ms(), &mut parts)?;
-        let quote = Quote::new(self, seller, parts, waiver)?;
+        let mut quote = Quote::new(self, seller, parts, waiver)?;
         let lines = new_lines::price(self, &order_holds, wanted, staff, seller)?;
+        buying::join(self, (&order_holds, &lines), None, &mut quote.parts)?;
         Ok(Quote { total: Money { amount: quote.total.amount + lines::total(&lines), ..quote.total }, lines, ..quote })
     }
 }

@@ -35,7 +35,7 @@ impl Waiver {
         }
         let mut drafts = PartDraft::all(state, parts);
         let mut tickets = PartDraft::tickets(&mut drafts);
-        tickets.sort_by_key(|(unit, _)| Reverse(unit.price - unit.terms.code_amount()));
+        tickets.sort_by_key(|(unit, _)| Reverse(unit.price - unit.terms.best_amount()));
         for (nth, (unit, _)) in (0..).zip(tickets) {
             (unit.terms.is_free, unit.terms.waives_fees) = (nth < self.free_places, self.waives_fees);
         }

@@ -24,6 +24,8 @@ use crate::selling::best_available;
 use crate::selling::holds::{self, Hold};
 use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::orders::TicketPlace;
+use crate::selling::presales;
+use crate::selling::promo_codes::redemption;
 use crate::selling::queues::allowances;
 use crate::state::{Context, State};
 use crate::{Added, limits};
@@ -233,11 +235,26 @@ fn prepare(
         Some(Access::Queue(_)) | None => Overrides::default(),
     };
     let dates = PackageDates::new(state, package, now_ms);
-    dates.check_on_sale(overrides)?;
+    let (who, presales) = (c.wanted.beneficiary.as_deref().copied().unwrap_or_default(), &package.details.presales);
+    let voucher = c
+        .wanted
+        .voucher
+        .as_deref()
+        .map(|code| redemption::for_presale(state, package.organization, presales, code, now_ms));
+    match dates.check_on_sale(overrides) {
+        Err(Rejection::NotOnSale { from_ms: Some(general_ms) }) if !presales.is_empty() => {
+            presales::admit(state, (presales, general_ms), (voucher.clone().transpose()?, who), now_ms)?;
+        }
+        general => general?,
+    }
+    who.check(
+        state,
+        (package.organization, package.details.currency),
+        state.may(actor, package.organization, Scope::Sell),
+    )?;
+    let voucher = voucher.transpose()?;
     if c.wanted.extras.as_ref().is_some_and(|extras| !extras.is_empty()) {
         return Err(Violation::HoldWithExtras.into());
-    } else if c.wanted.voucher.is_some() {
-        return Err(Violation::PackageWithVoucher.into());
     } else if c.wanted.replaces.is_some() || overrides.blocked.is_some() {
         return Err(Violation::PackageHold.into());
     }
@@ -245,7 +262,7 @@ fn prepare(
     if seats.plan().id != c.wanted.plan {
         return Err(Rejection::PlanChanged);
     }
-    for date in seats.dates.iter().filter(|date| holds::check_on_sale(state, date.showtime, now_ms).is_ok()) {
+    for date in seats.dates.iter().filter(|date| holds::check_earliest_sale(state, date.showtime, now_ms).is_ok()) {
         if !matches!(allowances::allowance(state, date.showtime, actor, None, now_ms), Ok(None)) {
             return Err(Conflict::PackageQueued.into());
         }
@@ -262,6 +279,10 @@ fn prepare(
         resale::check_prices(state, [(date.showtime.id, &one.places)])?;
         evenings.push(one);
     }
+    // The first date counts the use of the code.
+    if let Some(first) = evenings.first_mut().filter(|_| voucher.is_some()) {
+        first.places.per_order.get_or_insert_default().voucher = voucher;
+    }
     Ok((ids, evenings))
 }
 
@@ -274,7 +295,14 @@ pub(super) fn expire_due(state: &mut State, cx: &mut Context, package: PackageId
 pub(crate) fn hold(state: &mut State, cx: &mut Context, actor: Actor, c: &HoldPackage) -> Result<Arc<Hold>, Rejection> {
     expire_due(state, cx, c.package);
     let (seats, dates) = prepare(state, actor, c, cx.now_ms)?;
-    place(state, cx, (c.package, c.wanted.id), seats, dates)
+    let hold = place(state, cx, (c.package, c.wanted.id), seats, dates)?;
+    if let Some(voucher) = hold.places.voucher() {
+        state.count_use(cx, voucher, |voucher| voucher.held += 1);
+    }
+    if let Some(who) = c.wanted.beneficiary.as_deref() {
+        holds::set_beneficiary(state, cx, hold.id, *who);
+    }
+    holds::find(state, hold.id, None).cloned()
 }
 
 pub(super) fn place(

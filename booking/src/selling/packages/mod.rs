@@ -43,6 +43,7 @@ use crate::ids::{OrganizationId, PackageId, ShowtimeId};
 use crate::limits;
 use crate::selling::exchanges::ExchangeRule;
 use crate::selling::holds;
+use crate::selling::presales::{self, Presale};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
@@ -88,6 +89,7 @@ pub struct PackageDetails {
     pub allows_resale: bool,
     /// Whether it is sold as a contract that is renewed on invoice until the subscriber cancels it.
     pub is_continuing: bool,
+    pub presales: Vec<Presale>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -170,6 +172,8 @@ fn find(state: &State, id: PackageId, organization: OrganizationId) -> Result<Ar
 
 fn store(state: &mut State, cx: &mut Context, package: Package) -> Result<Arc<Package>, Rejection> {
     package.check(state)?;
+    let before = state.package(package.id).map_or(&[][..], |before| &before.details.presales);
+    presales::check(state, package.organization, &package.details.presales, before, package.details.on_sale_from_ms)?;
     let package = Arc::new(package);
     state.packages.all.insert(&mut cx.journal, package.id, package.clone());
     Ok(package)

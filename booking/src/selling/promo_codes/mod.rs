@@ -8,7 +8,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::prices::Per;
-use crate::catalogue::prices::calculation::{BASIS_POINTS_WHOLE, Discount};
+use crate::catalogue::prices::calculation::Discount;
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::reply::NewVouchers;
@@ -134,18 +134,7 @@ fn check(state: &State, details: &VoucherDetails, organization: OrganizationId) 
     if details.discount.is_none() && !details.unlocks && details.block.is_none() {
         return Err(Violation::VoucherWithoutEffect.into());
     }
-    match &details.discount {
-        None => {}
-        Some((Discount::Share(basis_points), _)) => {
-            text::between("discount.basis_points", *basis_points, 1, BASIS_POINTS_WHOLE)?;
-        }
-        Some((Discount::Amount(money), _)) => {
-            text::between("discount.amount", money.amount, 1, limits::AMOUNT_MAX)?;
-        }
-        Some((Discount::Fixed(money), _)) => {
-            text::between("discount.fixed_price", money.amount, 0, limits::AMOUNT_MAX)?;
-        }
-    }
+    details.discount.map_or(Ok(()), |(discount, _)| discount.check())?;
     for (field, value) in [("max_uses", details.max_uses), ("max_uses_per_buyer", details.max_uses_per_buyer)] {
         text::between(field, value.unwrap_or(1), 1, limits::VOUCHER_USES_MAX)?;
     }

@@ -23,6 +23,7 @@ use crate::rules_version;
 use crate::selling::holds::{FromBlock, Hold};
 use crate::selling::orders::terms::PartDraft;
 use crate::selling::orders::{Buyer, OrderPart};
+use crate::selling::presales::{self, Basis, Presale};
 use crate::selling::promo_codes::{Code, Voucher, VoucherDetails, VoucherScope};
 use crate::state::{Context, State};
 
@@ -32,6 +33,10 @@ pub(crate) struct Redemption {
     pub(crate) voucher: Arc<Voucher>,
     /// The block at the hold's showtime that the voucher opens.
     pub(crate) block: Option<Arc<Block>>,
+    /// Whether the showtime has a presale for it. It is then accepted even where it changes nothing.
+    has_presale: bool,
+    /// Whether only that presale lets the buyer have any of the places.
+    opens_sale: bool,
 }
 
 /// Finds the voucher with this code, if it is valid now. Does not check for remaining uses.
@@ -75,6 +80,15 @@ fn check_uses_left(voucher: &Voucher) -> Result<(), Rejection> {
 }
 
 impl Redemption {
+    fn new(voucher: Arc<Voucher>, block: Option<Arc<Block>>, showtime: &Showtime) -> Self {
+        let has_presale = presales::for_code(showtime.details.presales(), voucher.id).is_some();
+        Self { voucher, block, has_presale, opens_sale: false }
+    }
+
+    pub(crate) fn on_basis(self, basis: Basis) -> Self {
+        Self { opens_sale: basis == Basis::Code, ..self }
+    }
+
     /// Looks up the voucher for a hold at a showtime; `None` if no code was given.
     pub(crate) fn for_hold(
         state: &State,
@@ -89,7 +103,7 @@ impl Redemption {
         }
         let block = voucher.details.block.and_then(|id| state.block(id));
         let block = block.filter(|b| b.showtime == showtime.id).cloned();
-        Ok(Some(Self { voucher, block }))
+        Ok(Some(Self::new(voucher, block, showtime)))
     }
 
     /// Looks up the voucher for a hold that is being changed. Without a code the hold keeps its voucher, and
@@ -109,7 +123,7 @@ impl Redemption {
             Arc::make_mut(&mut voucher.details).max_uses = None;
             let block = from_block.map(|from| from.block).or(voucher.details.block).and_then(|id| state.block(id));
             let block = block.filter(|block| block.showtime == showtime.id).cloned();
-            Some(Self { voucher: Arc::new(voucher), block })
+            Some(Self::new(Arc::new(voucher), block, showtime))
         } else {
             Self::for_hold(state, showtime, code.filter(|code| !code.is_empty()), now_ms)?
         };
@@ -142,6 +156,7 @@ impl Redemption {
         if !accepts_currency(details, currency) {
             return Err(Rejection::VoucherInvalid);
         }
+        units.iter_mut().for_each(|unit| unit.covered |= self.opens_sale);
         let required = units.iter().filter(|unit| unit.covered).count();
         let most = details.max_tickets.unwrap_or(u32::MAX);
         if required > most as usize {
@@ -159,7 +174,7 @@ impl Redemption {
             }
         }
         let mut covered: Vec<_> = first.into_iter().chain(then).take(most as usize).collect();
-        if covered.is_empty() && required == 0 {
+        if covered.is_empty() && required == 0 && !self.has_presale {
             return Err(Rejection::VoucherInvalid);
         }
         check_uses_left(&self.voucher)?;
@@ -169,6 +184,20 @@ impl Redemption {
         terms::price(&mut covered, &[]);
         Ok(())
     }
+}
+
+/// The voucher with this code, if it has one of a package's presales. It takes nothing off the package's price.
+pub(crate) fn for_presale(
+    state: &State,
+    organization: OrganizationId,
+    presales: &[Presale],
+    code: &str,
+    now_ms: u64,
+) -> Result<VoucherId, Rejection> {
+    let voucher = by_code(state, organization, code, now_ms).ok();
+    let voucher = voucher.filter(|found| presales::for_code(presales, found.id).is_some());
+    let voucher = voucher.ok_or(Violation::PackageWithVoucher)?;
+    check_uses_left(&voucher).map(|()| voucher.id)
 }
 
 /// Applies the vouchers that concern the order as a whole. The order's own voucher goes to the parts whose holds had no
@@ -209,12 +238,19 @@ fn give_order_discounts_once(state: &State, parts: &mut [OrderPart]) {
         let voucher = as_held(voucher, &first.places);
         let details = &voucher.details;
         let has_it = |part: &OrderPart| {
-            part.places.voucher() == Some(voucher.id) && accepts_currency(details, part.places.currency)
+            part.places.voucher() == Some(voucher.id)
+                && accepts_currency(details, part.places.currency)
+                && !part.places.has_shares()
         };
         let is_amount_off_order = matches!(details.discount, Some((Discount::Amount(_), Per::Order)));
         if is_amount_off_order && parts.iter().filter(|part| has_it(part)).count() > 1 {
             // One discount is one use, but each hold that may have got restricted places stays a use of its own.
-            let by_order = !details.unlocks && details.block.is_none();
+            let has_presale = |part: &OrderPart| {
+                state
+                    .showtime(part.showtime)
+                    .is_some_and(|one| presales::for_code(one.details.presales(), voucher.id).is_some())
+            };
+            let by_order = !details.unlocks && details.block.is_none() && !parts.iter().any(has_presale);
             discount_together(state, &voucher, by_order, parts, has_it);
         }
     }

@@ -10,7 +10,7 @@ use crate::command::MoveQueue;
 use crate::command::rejection::{Rejection, Resource};
 use crate::ids::ShowtimeId;
 use crate::limits;
-use crate::selling::holds::{self, check_on_sale};
+use crate::selling::holds;
 use crate::selling::queues::{Line, LineProgress, Phase, Queue, purging};
 use crate::state::{Context, State};
 
@@ -64,12 +64,13 @@ enum Maintenance {
 
 fn due_maintenance(state: &State, id: ShowtimeId, now_ms: u64) -> Option<Maintenance> {
     let (queue, showtime) = (state.queue(id)?, state.showtime(id)?);
-    match check_on_sale(state, showtime, now_ms) {
-        Ok(()) if queue.drawn_at_ms.is_none() && queue.joined() > 0 => Some(Maintenance::Draw),
-        Err(Rejection::NotOnSale { from_ms: Some(_) }) if queue.drawn_at_ms.is_some() => Some(Maintenance::Restart),
-        _ if now_ms >= showtime.sales_end_ms() && purging::has_people(state, queue.serial) => Some(Maintenance::Purge),
+    let of_line = |line: Line| match line.check_open(state, showtime, now_ms) {
+        Ok(()) if !queue.is_drawn(line) && queue.joined() > 0 => Some(Maintenance::Draw),
+        Err(Rejection::NotOnSale { from_ms: Some(_) }) if queue.is_drawn(line) => Some(Maintenance::Restart),
         _ => None,
-    }
+    };
+    let is_over = || now_ms >= showtime.sales_end_ms() && purging::has_people(state, queue.serial);
+    Line::ALL.into_iter().find_map(of_line).or_else(|| is_over().then_some(Maintenance::Purge))
 }
 
 pub(crate) fn advance_queue(state: &mut State, cx: &mut Context, c: &MoveQueue) -> Result<(), Rejection> {
@@ -96,14 +97,18 @@ pub(crate) fn advance_queue(state: &mut State, cx: &mut Context, c: &MoveQueue) 
     Ok(())
 }
 
-/// Fixes who takes part in the draw, once the sale is open. From then on the seed is public.
+/// Fixes who takes part in the draw of each line that has opened. Once the public line has, the seed is public.
 pub(super) fn draw_if_due(state: &mut State, cx: &mut Context, id: ShowtimeId) {
     let now_ms = cx.now_ms;
-    let is_open = state.showtime(id).is_some_and(|showtime| check_on_sale(state, showtime, now_ms).is_ok());
-    if is_open && state.queue(id).is_some_and(|queue| queue.drawn_at_ms.is_none()) {
+    let Some((queue, showtime)) = state.queue(id).zip(state.showtime(id)) else { return };
+    let [public, members] =
+        Line::ALL.map(|line| !queue.is_drawn(line) && line.check_open(state, showtime, now_ms).is_ok());
+    if public || members {
         state.queues.all.update(&mut cx.journal, id, |queue| {
-            queue.drawn_at_ms = Some(now_ms);
-            for progress in [&mut queue.public, &mut queue.members] {
+            *if public { &mut queue.drawn_at_ms } else { &mut *queue.presale_drawn_at_ms } = Some(now_ms);
+            for (progress, _) in
+                [(&mut queue.public, public), (&mut queue.members, members)].into_iter().filter(|(_, is_due)| *is_due)
+            {
                 (progress.drawn, progress.samples) = (progress.joined, [(now_ms, 0); 2]);
             }
         });
@@ -149,7 +154,9 @@ fn lapsing_places(state: &State, id: ShowtimeId, now_ms: u64) -> u32 {
 /// How many people can be admitted now.
 fn admissible(state: &State, id: ShowtimeId, now_ms: u64) -> u32 {
     let Some(queue) = state.queue(id).filter(|queue| queue.waiting() > 0) else { return 0 };
-    if state.queue_phase(id, now_ms) != Phase::Moving || state.are_sales_closed() {
+    let moving = Line::ALL.into_iter().filter(|line| state.line_phase(id, *line, now_ms) == Phase::Moving);
+    let waiting: u32 = moving.map(|line| queue.line(line).waiting()).sum();
+    if waiting == 0 || state.are_sales_closed() {
         return 0;
     }
     let by_rate = now_ms.saturating_sub(queue.unused_since_ms(now_ms)) * u64::from(queue.admission_rate()) / MINUTE_MS;
@@ -169,13 +176,13 @@ fn admissible(state: &State, id: ShowtimeId, now_ms: u64) -> u32 {
         open.sum()
     };
     let by_seats = supply.saturating_sub(Line::ALL.into_iter().map(expected_demand).sum()).div_ceil(party);
-    by_rate.min(by_seats).min(queue.waiting().into()) as u32
+    by_rate.min(by_seats).min(waiting.into()) as u32
 }
 
 pub(super) fn admit(state: &mut State, cx: &mut Context, id: ShowtimeId) {
     let (count, now_ms) = (admissible(state, id, cx.now_ms), cx.now_ms);
     let Some(mut queue) = state.queue(id).filter(|_| count > 0).map(|queue| Queue::clone(queue)) else { return };
-    let members = queue.members_among(count);
+    let members = if state.queue_phase(id, now_ms) == Phase::Moving { queue.members_among(count) } else { count };
     for (line, count) in [(Line::Public, count - members), (Line::Members, members)] {
         if count > 0 {
             purge_batches(state, cx, &queue, line);
@@ -217,7 +224,7 @@ pub(crate) fn shift_times(state: &mut State, cx: &mut Context, by_ms: i64) {
         shift(&mut batch.until_ms);
     });
     state.queues.all.edit_all(&mut cx.journal, |queue| {
-        if queue.drawn_at_ms.is_some() {
+        if queue.is_drawn(Line::Members) {
             shift(&mut queue.rate_used_until_ms);
             queue.public.samples.iter_mut().chain(&mut queue.members.samples).for_each(|(at_ms, _)| shift(at_ms));
         }

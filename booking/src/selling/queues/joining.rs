@@ -12,7 +12,7 @@ use crate::identity::accounts::check_email;
 use crate::ids::ShowtimeId;
 use crate::limits;
 use crate::messages::{self, MessageKind};
-use crate::selling::queues::{Number, Queue, admitting};
+use crate::selling::queues::{Line, Number, Queue, admitting};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::Index;
@@ -71,7 +71,7 @@ pub fn required_effort(seen: u32) -> u8 {
 }
 
 fn joinable_queue(state: &State, showtime: ShowtimeId, now_ms: u64) -> Result<&Arc<Queue>, Rejection> {
-    let queue = state.queue(showtime).filter(|_| state.queue_phase(showtime, now_ms).is_joinable());
+    let queue = state.queue(showtime).filter(|_| state.line_phase(showtime, Line::Members, now_ms).is_joinable());
     queue.ok_or_else(|| Conflict::QueueNotOpen.into())
 }
 
@@ -84,7 +84,13 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinQueue) -> Result
     admitting::draw_if_due(state, cx, c.showtime);
     let mut queue = Queue::clone(joinable_queue(state, c.showtime, cx.now_ms)?);
     let (before, mut newcomers) = (queue.joined(), Newcomers::default());
-    let outcomes = c.people.iter().map(|joiner| newcomers.assign_number(state, &mut queue, joiner)).collect();
+    // During a presale the public line takes nobody until shortly before the general sale.
+    let takes_public = state.queue_phase(c.showtime, cx.now_ms).is_joinable();
+    let outcome = |joiner: &Joiner| {
+        let is_taken = takes_public || joiner.line == Line::Members;
+        if is_taken { newcomers.assign_number(state, &mut queue, joiner) } else { JoinOutcome::QueueFull }
+    };
+    let outcomes = c.people.iter().map(outcome).collect();
     if !newcomers.people.is_empty() {
         let arrivals = Arrivals(newcomers.people.into_values().collect());
         state.queues.arrivals.insert(&mut cx.journal, (c.serial, before), Arc::new(arrivals));

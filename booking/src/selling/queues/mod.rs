@@ -36,7 +36,7 @@ use crate::command::rejection::{Rejection, Resource};
 use crate::command::{SetQueue, text};
 use crate::ids::ShowtimeId;
 use crate::limits;
-use crate::selling::holds::check_on_sale;
+use crate::selling::holds::{check_earliest_sale, check_on_sale};
 use crate::selling::inventory::PlaceState;
 use crate::state::{Context, State};
 use crate::store::table::{Table, owner};
@@ -56,12 +56,20 @@ owner!(Queues { all: Queue, arrivals: Arrivals, batches: AdmissionBatch, claims:
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Line {
     Public,
-    /// For people who enter the access code in `Settings::members_code`.
+    /// For people who enter the access code in `Settings::members_code`, and for those who have a presale. It opens with
+    /// the first presale.
     Members,
 }
 
 impl Line {
     pub const ALL: [Self; 2] = [Self::Public, Self::Members];
+
+    fn check_open(self, state: &State, showtime: &crate::catalogue::Showtime, now_ms: u64) -> Result<(), Rejection> {
+        match self {
+            Self::Public => check_on_sale(state, showtime, now_ms),
+            Self::Members => check_earliest_sale(state, showtime, now_ms),
+        }
+    }
 
     /// The draw hashes this name, so it must never change.
     pub const fn name(self) -> &'static str {
@@ -158,12 +166,28 @@ pub struct Queue {
     pub health: u8,
     /// The admissions so far have used up the admission rate until this time.
     pub rate_used_until_ms: u64,
+    /// When the members' line was drawn, if that was for a presale. The seed stays secret until `drawn_at_ms`.
+    pub presale_drawn_at_ms: crate::Added<u64, 11>,
 }
 
 impl Queue {
     fn new(serial: u64, settings: Settings, seed: [u8; 32]) -> Self {
         let (public, members) = (LineProgress::default(), LineProgress::default());
-        Self { serial, settings, seed, drawn_at_ms: None, public, members, health: 100, rate_used_until_ms: 0 }
+        Self {
+            serial,
+            settings,
+            seed,
+            drawn_at_ms: None,
+            public,
+            members,
+            health: 100,
+            rate_used_until_ms: 0,
+            presale_drawn_at_ms: crate::Added(None),
+        }
+    }
+
+    pub fn is_drawn(&self, line: Line) -> bool {
+        self.drawn_at_ms.is_some() || (line == Line::Members && self.presale_drawn_at_ms.is_some())
     }
 
     pub const fn line(&self, line: Line) -> &LineProgress {
@@ -252,17 +276,22 @@ impl State {
         self.queue(showtime).is_some_and(|queue| queue.settings.is_on)
     }
 
+    /// The phase of the public line.
     pub fn queue_phase(&self, id: ShowtimeId, now_ms: u64) -> Phase {
+        self.line_phase(id, Line::Public, now_ms)
+    }
+
+    pub fn line_phase(&self, id: ShowtimeId, line: Line, now_ms: u64) -> Phase {
         let queue = self.queue(id).filter(|queue| queue.settings.is_on);
         let (Some(queue), Some(showtime)) = (queue, self.showtime(id)) else { return Phase::Off };
-        match check_on_sale(self, showtime, now_ms) {
+        match line.check_open(self, showtime, now_ms) {
             // If the draw has already happened, the start of the sale was postponed and the queue is about to restart.
             Err(Rejection::NotOnSale { from_ms: Some(from_ms) }) => {
-                let gathers = queue.drawn_at_ms.is_none() && from_ms <= now_ms + queue.settings.gather_ms;
+                let gathers = !queue.is_drawn(line) && from_ms <= now_ms + queue.settings.gather_ms;
                 if gathers { Phase::Gathering } else { Phase::Early }
             }
             Err(_) => Phase::Closed,
-            Ok(()) if queue.drawn_at_ms.is_none() && queue.joined() > 0 => Phase::Gathering,
+            Ok(()) if !queue.is_drawn(line) && queue.joined() > 0 => Phase::Gathering,
             Ok(()) => match (self.free_for_sale(id), self.held_from_queue(queue)) {
                 (0, 0) => Phase::SoldOut,
                 _ if queue.settings.is_paused => Phase::Paused,

@@ -140,6 +140,7 @@ fn find_in_tiers(
         access: Added(None),
         replaces: Added(None),
         extras: Added(None),
+        beneficiary: Added(None),
     };
     let places = holds::price_offer(view, showtime, &wanted, now_ms).ok()?;
     Some(MatchedPlaces { seats, area, places })

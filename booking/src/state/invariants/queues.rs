@@ -27,7 +27,7 @@ pub(super) fn check(state: &State) -> Vec<String> {
             if !given.into_iter().eq(first..=progress.joined) {
                 broken.push(format!("the {} numbers of {id} have a gap or repeat", line.name()));
             }
-            let admissible = if queue.drawn_at_ms.is_some() { progress.joined } else { 0 };
+            let admissible = if queue.is_drawn(line) { progress.joined } else { 0 };
             if progress.admitted > admissible || progress.drawn > admissible {
                 broken.push(format!("{id} has drawn or admitted people who are not there: {progress:?}"));
             }

@@ -33,7 +33,7 @@
   </header>
   <section>
     {#each receipt.lines as line, n (n)}
-      {@const isExtra = 'extra' in line && line.extra}
+      {@const isExtra = line.extra}
       {@const name = line.fee ? word('receipts.fees') : isExtra ? line.kind : line.title}
       <div>
         {@render row(`${Math.abs(line.quantity)} × ${name}`, amount(line.gross))}

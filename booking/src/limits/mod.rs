@@ -3,6 +3,9 @@
 //! Unless its comment says otherwise, a command that would exceed a limit is rejected. Limits on the work of one `Tick`
 //! only split the work: the rest is done by later ticks.
 
+mod lines;
+pub use lines::*;
+
 /// Places in a seating plan, counting seats and the capacity of areas.
 pub const PLAN_PLACES_MAX: u32 = 100_000;
 pub const PLAN_SECTIONS_MAX: usize = 2_000;
@@ -174,15 +177,6 @@ pub const RENEWAL_REMINDER_MS: u64 = 7 * DAY_MS;
 pub const RIGHT_KEPT_MS: u64 = 400 * DAY_MS;
 /// Rights times dates that one `Tick` works on.
 pub const RIGHT_DATES_PER_TICK_MAX: usize = 2_600;
-pub const EXTRAS_MAX: usize = 1_000;
-pub const EXTRA_VARIANTS_MAX: usize = 50;
-pub const EXTRA_EVENTS_MAX: usize = 2_000;
-pub const EXTRA_STOCK_MAX: u32 = 1_000_000;
-pub const EXTRA_QUANTITY_MAX: u32 = GROUP_PLACES_MAX;
-pub const EXTRA_CLOSES_MAX_MS: u64 = 365 * DAY_MS;
-pub const FUNDS_MAX: usize = 100;
-pub const LINES_PER_ORDER_MAX: usize = 200;
-pub const ADDITIONS_PER_ORDER_MAX: usize = 200;
 pub const PACKAGES_MAX: usize = 2_000;
 pub const PACKAGE_SHOWTIMES_MAX: usize = 60;
 pub const PACKAGE_PRICES_MAX: usize = 200;

@@ -1,0 +1,236 @@
+//! What members do by themselves: ask for their link, see their card and their benefits, and activate a gift.
+
+use std::collections::BTreeSet;
+
+use axum::extract::State as AxumState;
+use booking::catalogue::prices::{Per, PriceTier, TicketType};
+use booking::command::{ActivateMembership, SendMemberLink};
+use booking::ids::{MembershipId, OrganizationId, PackageId, SchemeId, ShowtimeId};
+use booking::selling::memberships::MembershipState;
+use booking::selling::memberships::benefits::{Beneficiary, Entitlement};
+use booking::selling::packages::SeasonTicketState;
+use booking::selling::presales;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::proof::{self, MemberHeader, Named};
+use super::schemes::SchemeJson;
+use super::view::MembershipJson;
+use crate::app::App;
+use crate::catalogue::visibility;
+use crate::http::problem::{Kind, Problem};
+use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::response::ApiResponse;
+use crate::http::write_request::WriteRequest;
+use crate::json::people::{self, BuyerJson};
+use crate::json::prices::{self, TierJson, TierPricesJson};
+use crate::json::time::Time;
+use crate::selling::promo_codes::DiscountJson;
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = MemberLinkRequest)]
+pub(crate) struct LinkBody {
+    #[schema(value_type = String)]
+    organization: OrganizationId,
+    email: String,
+    /// A BCP 47 language tag.
+    #[schema(value_type = Option<String>)]
+    language: Option<Box<str>>,
+    /// Where the link is to lead on to.
+    #[schema(value_type = Option<String>)]
+    showtime: Option<ShowtimeId>,
+}
+
+#[utoipa::path(post, path = "/api/v1/member-links", tag = "Memberships", summary = "Ask for a member's link",
+    description = "E-mails it if the address is that of a member or a subscriber, at most three times an hour. The \
+        response is the same either way.", request_body = LinkBody, responses((status = 204, description = "Accepted")))]
+pub(crate) async fn send_link(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
+    request.limit_message_rate(&app)?;
+    let LinkBody { organization, email, language, showtime } = request.json()?;
+    let command = SendMemberLink { organization, email: people::parse_email("/email", &email)?, language, showtime };
+    Ok(app.commit(&request, organization, command).await?.no_content())
+}
+
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct MemberQuery {
+    /// Needed without `X-Member-Token`
+    #[param(value_type = Option<String>)]
+    organization: Option<OrganizationId>,
+    #[param(ignore)]
+    consistency: Option<Consistency>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = OwnMemberships)]
+struct MemberJson {
+    #[schema(value_type = String)]
+    organization: OrganizationId,
+    name: String,
+    /// The address that the caller has proved.
+    email: String,
+    /// Those that have been started, oldest first.
+    memberships: Vec<MembershipJson>,
+    /// The schemes of those memberships, whether or not they are on sale.
+    schemes: Vec<SchemeJson>,
+    /// The packages in which the customer has a season ticket.
+    #[schema(value_type = Vec<String>)]
+    packages: BTreeSet<PackageId>,
+}
+
+#[utoipa::path(get, path = "/api/v1/member", tag = "Memberships", summary = "Get your own memberships",
+    description = "For somebody who is signed in or has a member's token. 404 if the organization does not know them.",
+    params(MemberQuery, MemberHeader), responses((status = 200, description = "The member", body = MemberJson)))]
+pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
+    let query: MemberQuery = request.query()?;
+    let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    let proved = proof::proved(&app, &state, (&request.caller, &request.headers), query.organization)?;
+    let proof::Proved { customer, organization, email } = proved.ok_or_else(|| Kind::NotFound.problem())?;
+    let mut own: Vec<_> = state.memberships_of_customer(customer).filter(|one| one.ends_at_ms > 0).collect();
+    own.sort_by_key(|one| one.starts_at_ms);
+    let schemes = state.schemes_of(organization).filter(|scheme| own.iter().any(|one| one.scheme == scheme.id));
+    let seats = state.season_tickets_of_customer(customer).filter(|one| one.state == SeasonTicketState::Active);
+    let json = MemberJson {
+        organization,
+        name: state.own_details(customer, &email).map(|details| details.name.into()).unwrap_or_default(),
+        email: email.into(),
+        memberships: own.iter().map(|one| MembershipJson::new(&state, one, app.now_ms())).collect(),
+        schemes: schemes.map(|scheme| SchemeJson::new(scheme)).collect(),
+        packages: seats.map(|one| one.seat.package).collect(),
+    };
+    Ok(state.ok(&json)?.with_cache_control("no-store"))
+}
+
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct BenefitsQuery {
+    /// As if the caller joined this scheme
+    joining: Option<String>,
+    /// Staff only: for this customer
+    customer: Option<String>,
+    #[param(ignore)]
+    consistency: Option<Consistency>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = MemberEntitlement)]
+struct EntitlementJson {
+    #[schema(value_type = String)]
+    scheme: SchemeId,
+    name: String,
+    /// Absent if there is none at this showtime.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    discount: Option<DiscountJson>,
+    /// The IDs of the hidden ticket types that it unlocks.
+    ticket_types: Vec<String>,
+    /// How many tickets can have the discount or a hidden type: in all, and beside those that are held or sold.
+    tickets: u32,
+    tickets_left: u32,
+    waives_fees: bool,
+    /// Whether the companion's free ticket is still to be had.
+    free_companion: bool,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = MemberBenefits)]
+struct BenefitsJson {
+    /// When the caller's earliest presale opens, as a member or a subscriber.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    presale_from: Option<Time>,
+    memberships: Vec<EntitlementJson>,
+    /// The showtime's price tiers, including the hidden ticket types that the memberships unlock.
+    price_tiers: Vec<TierJson>,
+    prices: Vec<TierPricesJson>,
+}
+
+#[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/benefits", tag = "Memberships",
+    summary = "See what a member gets at a showtime", params(BenefitsQuery, MemberHeader),
+    responses((status = 200, description = "The benefits", body = BenefitsJson)))]
+pub(crate) async fn benefits(
+    AxumState(app): AxumState<App>,
+    Id(id): Id<ShowtimeId>,
+    request: ReadRequest,
+) -> Result<ApiResponse, Problem> {
+    let BenefitsQuery { joining, customer, consistency } = request.query()?;
+    ensure_consistency(&app, consistency.unwrap_or(Consistency::Linearizable)).await?;
+    let showtime = app.must_find(|state| visibility::showtime(state, &request.caller, id).cloned()).await?;
+    let (details, organization, now_ms) = (&showtime.details, showtime.organization, app.now_ms());
+    let named = Named { customer: customer.as_deref(), joining: joining.as_deref() };
+    let sale = (organization, details.presales());
+    let who = named.beneficiary(&app, (&request.caller, &request.headers), sale, Beneficiary::default())?;
+    let state = app.cluster.state();
+    let checked = who.check(&state, (organization, details.currency), request.caller.can_sell(organization));
+    checked.map_err(|rejection| Problem::rejected(&rejection, None))?;
+    let entitlements = state.entitlements(&showtime, who, &[], now_ms);
+    let is_visible = |_: &PriceTier, found: &TicketType| {
+        !found.hidden || entitlements.iter().any(|one| one.scheme.unlocks(&found.id))
+    };
+    let json = |one: &Entitlement| {
+        let (benefits, discount) = (&one.scheme.details.benefits, one.terms.discount);
+        EntitlementJson {
+            scheme: one.scheme.id,
+            name: one.scheme.details.name.to_string(),
+            discount: discount
+                .filter(|_| one.has_discount_at(&showtime))
+                .map(|rule| DiscountJson::new(rule, Per::Ticket)),
+            ticket_types: benefits.ticket_types.iter().map(ToString::to_string).collect(),
+            tickets: benefits.tickets_per_showtime,
+            tickets_left: one.tickets_left,
+            waives_fees: benefits.waives_fees,
+            free_companion: one.has_companion_left,
+        }
+    };
+    let json = BenefitsJson {
+        presale_from: presales::for_beneficiary(&state, details.presales(), who, now_ms).map(Time),
+        memberships: entitlements.iter().map(json).collect(),
+        price_tiers: prices::tiers(details, &is_visible),
+        prices: prices::current_prices(&state, &showtime, &is_visible, now_ms),
+    };
+    Ok(ApiResponse::ok(&json)?.at_index(state.index()).with_cache_control("no-store"))
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = GiftMembershipActivation)]
+pub(crate) struct ActivationBody {
+    /// What follows the `#` in the gift's link.
+    token: String,
+    /// Who is to be the member. Without it, nothing changes.
+    member: Option<BuyerJson>,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = GiftMembership)]
+struct GiftJson {
+    scheme: SchemeJson,
+    months: u16,
+    /// False once it has been activated or refunded.
+    open: bool,
+}
+
+#[utoipa::path(post, path = "/api/v1/gift-membership-activations", tag = "Memberships", summary = "Activate a gift membership",
+    description = "Its period begins now, or when the member's present one ends. The card and the member's link are \
+        e-mailed.", request_body = ActivationBody, responses((status = 200, description = "The gift", body = GiftJson)))]
+pub(crate) async fn activate(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
+    let ActivationBody { token, member } = request.json()?;
+    let id = token.split('_').nth(1).and_then(|digits| format!("{}_{digits}", MembershipId::PREFIX).parse().ok());
+    let id = id.filter(|id| app.tokens.is_genuine(&token, |keys| keys.gift_membership(*id)));
+    let id = id.ok_or_else(|| Kind::TokenInvalid.detail("this link is incomplete"))?;
+    app.cluster.linearizable().await?;
+    let organization = app.must_find(|state| Some(state.membership(id)?.organization)).await?;
+    let json = || {
+        app.find_written(|state| {
+            let membership = state.membership(id)?;
+            let scheme = SchemeJson::new(state.scheme(membership.scheme)?);
+            Some(GiftJson { scheme, months: membership.months, open: membership.state == MembershipState::Gift })
+        })
+    };
+    let Some(member) = member else { return ApiResponse::ok(&json()?) };
+    request.limit_message_rate(&app)?;
+    let written =
+        app.write(&request, organization, ActivateMembership { id, member: people::parse_buyer(&member)? }).await?;
+    written.ok(&json()?)
+}

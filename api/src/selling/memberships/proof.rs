@@ -1,0 +1,100 @@
+//! Who a request is for. A customer proves that by signing in or with the token from an e-mail, and staff name them.
+//! An address that somebody types proves nothing.
+
+use axum::http::HeaderMap;
+use booking::ids::{CustomerId, OrganizationId};
+use booking::selling::memberships::benefits::Beneficiary;
+use booking::selling::presales::Presale;
+use booking::{State, identity::api_keys::Scope};
+
+use crate::app::App;
+use crate::http::caller::Caller;
+use crate::http::problem::{Kind, Problem};
+
+/// The header with a member's token, in the OpenAPI document.
+#[derive(utoipa::IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "it only documents the header that `from_token` reads")]
+pub(crate) struct MemberHeader {
+    /// The token from the link in a member's e-mail
+    #[param(rename = "X-Member-Token", nullable = false)]
+    member_token: Option<String>,
+}
+
+/// A customer, with the address that they have proved.
+#[derive(Debug, Clone)]
+pub(crate) struct Proved {
+    pub(crate) customer: CustomerId,
+    pub(crate) organization: OrganizationId,
+    pub(crate) email: Box<str>,
+}
+
+/// A token lasts for as long as its customer has the address that it was sent to.
+fn from_token(app: &App, state: &State, token: &str) -> Option<Proved> {
+    let id: CustomerId = format!("{}_{}", CustomerId::PREFIX, token.split('_').nth(1)?).parse().ok()?;
+    let customer = state.customer(id)?;
+    let email =
+        customer.details.emails.iter().find(|email| app.tokens.is_genuine(token, |keys| keys.member(id, email)))?;
+    Some(Proved { customer: customer.id, organization: customer.organization, email: email.clone() })
+}
+
+/// Without `organization`, only a token can say whose customer the caller is.
+pub(crate) fn proved(
+    app: &App,
+    state: &State,
+    (caller, headers): (&Caller, &HeaderMap),
+    organization: Option<OrganizationId>,
+) -> Result<Option<Proved>, Problem> {
+    if let Some(token) = headers.get("x-member-token") {
+        let invalid = || Kind::TokenInvalid.detail("this member's link is incomplete or no longer valid");
+        let proved = token.to_str().ok().and_then(|token| from_token(app, state, token)).ok_or_else(invalid)?;
+        if organization.is_none_or(|own| own == proved.organization) {
+            return Ok(Some(proved));
+        }
+    }
+    // A clerk's own membership must not reach the customer at the desk.
+    let account = caller.signed_in().zip(organization.filter(|own| !caller.can_sell(*own)));
+    Ok(account.and_then(|(signed_in, organization)| {
+        let email = &signed_in.user.email;
+        Some(Proved { customer: state.customer_by_email(organization, email)?.id, organization, email: email.clone() })
+    }))
+}
+
+/// What a request says about its beneficiary. An empty text takes the earlier one away.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Named<'a> {
+    pub(crate) customer: Option<&'a str>,
+    pub(crate) joining: Option<&'a str>,
+}
+
+fn parse<T: std::str::FromStr>(name: &str, text: &str) -> Result<Option<T>, Problem> {
+    let wrong = |_| Problem::malformed("body", &format!("/{name}"), "expected an ID, or an empty string");
+    (!text.is_empty()).then(|| text.parse().map_err(wrong)).transpose()
+}
+
+impl Named<'_> {
+    /// Who has the benefits and the `presales` from now on, instead of `before`.
+    pub(crate) fn beneficiary(
+        self,
+        app: &App,
+        request: (&Caller, &HeaderMap),
+        (organization, presales): (OrganizationId, &[Presale]),
+        before: Beneficiary,
+    ) -> Result<Beneficiary, Problem> {
+        let joining = self.joining.map_or(Ok(before.joining), |text| parse("joining", text))?;
+        if self.customer.is_none() && request.0.signed_in().is_none() && !request.1.contains_key("x-member-token") {
+            return Ok(Beneficiary { joining, ..before });
+        }
+        let state = app.cluster.state();
+        let customer = match self.customer {
+            Some(text) => {
+                request.0.staff(Scope::Sell)?.must_work_for(organization)?;
+                parse("customer", text)?
+            }
+            None => proved(app, &state, request, Some(organization))?.map(|found| found.customer).or(before.customer),
+        };
+        // A house without members goes on selling during an upgrade, and its holds stay small.
+        let can_matter = !presales.is_empty() || state.schemes_of(organization).next().is_some();
+        Ok(Beneficiary { customer: customer.filter(|_| can_matter), joining })
+    }
+}

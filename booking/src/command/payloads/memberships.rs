@@ -1,0 +1,78 @@
+//! Commands about membership schemes and memberships.
+
+use serde::{Deserialize, Serialize};
+
+use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId, ShowtimeId};
+use crate::selling::memberships::schemes::SchemeDetails;
+use crate::selling::memberships::staff::ImportedMember;
+use crate::selling::orders::Buyer;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetScheme {
+    pub id: SchemeId,
+    pub organization: OrganizationId,
+    /// The version that the change is based on; `None` for a new scheme.
+    pub expected: Option<u64>,
+    pub details: SchemeDetails,
+}
+
+/// A membership that an order buys.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewMembership {
+    pub id: MembershipId,
+    pub scheme: SchemeId,
+    pub is_gift: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct GrantMembership {
+    pub id: MembershipId,
+    pub organization: OrganizationId,
+    pub scheme: SchemeId,
+    pub customer: CustomerId,
+    /// By default after the scheme's period.
+    pub ends_at_ms: Option<u64>,
+    pub language: Option<Box<str>>,
+}
+
+/// Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MembershipChange {
+    /// Refunds nothing.
+    End,
+    Reinstate,
+    EndAt(u64),
+    /// Starts a gift, or moves a membership to another customer.
+    GiveTo(CustomerId),
+    SendCard,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChangeMembership {
+    pub organization: OrganizationId,
+    pub id: MembershipId,
+    pub change: MembershipChange,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ActivateMembership {
+    pub id: MembershipId,
+    pub member: Buyer,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ImportMembers {
+    pub organization: OrganizationId,
+    pub scheme: SchemeId,
+    pub rows: Vec<ImportedMember>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SendMemberLink {
+    pub organization: OrganizationId,
+    pub email: Box<str>,
+    /// A BCP 47 language tag.
+    pub language: Option<Box<str>>,
+    /// Where the link leads.
+    pub showtime: Option<ShowtimeId>,
+}

@@ -1,0 +1,243 @@
+//! Gives the tickets of a hold or an exchange a member's terms. Each benefit goes to the tickets on which it saves most,
+//! so that no exchange can lead to a lower price than buying directly.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use itertools::Itertools as _;
+use serde::{Deserialize, Serialize};
+
+use super::schemes::{self, Scheme};
+use super::uses::Allowances;
+use crate::catalogue::Showtime;
+use crate::catalogue::prices::Prices;
+use crate::catalogue::prices::places::{PricedPlaces, Unit};
+use crate::catalogue::prices::terms::{Benefit, MemberTerms};
+use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
+use crate::finance::money::Currency;
+use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId};
+use crate::selling::holds::Hold;
+use crate::selling::orders::OrderPart;
+use crate::selling::orders::terms::PartDraft;
+use crate::state::State;
+
+/// Whom a hold is for. The node that took the request has checked the customer's proof.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Beneficiary {
+    pub customer: Option<CustomerId>,
+    /// The hold can then be ordered only together with a membership of this scheme.
+    pub joining: Option<SchemeId>,
+}
+
+impl Beneficiary {
+    pub fn check(
+        self,
+        state: &State,
+        (organization, currency): (OrganizationId, Currency),
+        is_staff: bool,
+    ) -> Result<(), Rejection> {
+        let is_own = |id| state.customer_record(id).is_some_and(|customer| customer.organization == organization);
+        if !self.customer.is_none_or(is_own) {
+            return Err(Rejection::NotFound(Resource::Customer));
+        }
+        let price = self.joining.map(|id| schemes::find(state, organization, id)?.price_for(is_staff)).transpose()?;
+        if price.is_none_or(|price| price.currency == currency) {
+            Ok(())
+        } else {
+            Err(Violation::MixedCurrencies.into())
+        }
+    }
+
+    /// The form in which a hold stores it, which adds no bytes if it says nothing.
+    pub(crate) fn stored(self) -> crate::Added<Box<Self>, 11> {
+        crate::Added((self != Self::default()).then(|| self.into()))
+    }
+}
+
+/// What one membership gives at a showtime.
+#[derive(Debug, Clone)]
+pub struct Entitlement {
+    pub scheme: Arc<Scheme>,
+    pub terms: MemberTerms,
+    /// How many more tickets can have the discount or a hidden type.
+    pub tickets_left: u32,
+    pub has_companion_left: bool,
+}
+
+impl Scheme {
+    fn terms(&self, membership: Option<MembershipId>) -> MemberTerms {
+        let (benefits, (benefit, is_used, amount)) = (&self.details.benefits, Default::default());
+        let (discount, waives_fees) = (benefits.discount, benefits.waives_fees);
+        MemberTerms { scheme: self.id, membership, discount, waives_fees, benefit, is_used, amount }
+    }
+
+    fn has_discount_at(&self, terms: &MemberTerms, showtime: &Showtime) -> bool {
+        terms.discount.is_some_and(|one| one.currency().is_none_or(|currency| currency == showtime.details.currency))
+            && !self.details.benefits.excluded_events.contains(&showtime.event)
+    }
+}
+
+impl Entitlement {
+    pub fn has_discount_at(&self, showtime: &Showtime) -> bool {
+        self.scheme.has_discount_at(&self.terms, showtime)
+    }
+
+    fn give(&self, unit: &mut Unit, benefit: Benefit) {
+        unit.terms.member = Some(MemberTerms { benefit: Some(benefit), is_used: true, ..self.terms });
+    }
+}
+
+impl MemberTerms {
+    /// Terms outlast their membership's period, like those of a promo code, but not its refund.
+    pub(crate) fn is_kept(&self, state: &State) -> bool {
+        self.membership.and_then(|id| state.membership(id)).is_some_and(|membership| !membership.is_withdrawn())
+    }
+
+    pub(crate) fn unlocks(&self, state: &State, ticket_type: &str) -> bool {
+        self.benefit == Some(Benefit::Price)
+            && self.is_kept(state)
+            && state.scheme(self.scheme).is_some_and(|scheme| scheme.unlocks(ticket_type))
+    }
+}
+
+impl State {
+    /// What somebody can have at a showtime, one entry for each scheme. The holds that they are `replacing` keep their
+    /// terms, and give their uses back.
+    pub fn entitlements(
+        &self,
+        showtime: &Showtime,
+        who: Beneficiary,
+        replacing: &[&Hold],
+        now_ms: u64,
+    ) -> Vec<Entitlement> {
+        if who == Beneficiary::default() {
+            return Vec::new();
+        }
+        let mut allowances = Allowances::new(self, who.customer);
+        replacing.iter().for_each(|hold| allowances.give_back(hold.showtime, &hold.places));
+        let own = replacing.iter().filter(|hold| hold.beneficiary().customer == who.customer);
+        let kept = own.flat_map(|hold| hold.places.member_terms()).map(|(terms, _)| terms);
+        let kept =
+            kept.filter(|one| one.is_kept(self) || (one.membership.is_none() && who.joining == Some(one.scheme)));
+        let running = who.customer.into_iter().flat_map(|id| self.running_memberships(id, now_ms));
+        let current = running.map(|one| (one.scheme, Some(one.id))).chain(who.joining.map(|scheme| (scheme, None)));
+        let current = current.filter_map(|(scheme, membership)| Some(self.scheme(scheme)?.terms(membership)));
+        let entitlement = |terms: MemberTerms| {
+            let terms = MemberTerms { benefit: None, is_used: false, amount: 0, ..terms };
+            let left = |benefit| u32::try_from(allowances.left(&terms, showtime.id, benefit)).unwrap_or(0);
+            Some(Entitlement {
+                scheme: self.scheme(terms.scheme)?.clone(),
+                terms,
+                tickets_left: left(Benefit::Price),
+                has_companion_left: left(Benefit::Companion) > 0,
+            })
+        };
+        kept.chain(current).unique_by(|terms| terms.scheme).filter_map(entitlement).collect()
+    }
+}
+
+/// What is known about the tickets of a hold beside the tickets themselves.
+pub(crate) struct Granting<'a> {
+    pub(crate) showtime: &'a Showtime,
+    pub(crate) prices: &'a Prices,
+    pub(crate) entitlements: &'a [Entitlement],
+    /// Whether the buyer could have a ticket's hidden type without a membership.
+    pub(crate) is_open: &'a dyn Fn(&Unit) -> bool,
+}
+
+impl Granting<'_> {
+    /// Gives terms to tickets whose promo code has been priced. They have to be priced again afterwards.
+    pub(crate) fn apply(&self, units: &mut [Unit]) -> Result<(), Rejection> {
+        let mut all = self.entitlements.to_vec();
+        let hidden = |unit: &Unit| self.prices.ticket_type(unit.tier, unit.ticket_type).filter(|found| found.hidden);
+        for unit in units.iter_mut() {
+            let Some(ticket_type) = hidden(unit) else { continue };
+            match all.iter_mut().find(|one| one.tickets_left > 0 && one.scheme.unlocks(&ticket_type.id)) {
+                Some(one) => {
+                    one.tickets_left -= 1;
+                    one.give(unit, Benefit::Price);
+                }
+                None if (self.is_open)(unit) => {}
+                None => return Err(Conflict::AllowanceUsed.into()),
+            }
+        }
+        let cost = |unit: &Unit| unit.price - unit.terms.code_amount();
+        if let Some(one) = all.iter().find(|one| one.has_companion_left).filter(|_| units.len() > 1)
+            && let Some(unit) =
+                units.iter_mut().filter(|unit| unit.terms.member.is_none()).min_by_key(|unit| Reverse(cost(unit)))
+        {
+            one.give(unit, Benefit::Companion);
+        }
+        let mut savings = Vec::new();
+        for (nth, one) in all.iter().enumerate().filter(|(_, one)| one.has_discount_at(self.showtime)) {
+            let saving = |unit: &Unit| one.terms.saving(Benefit::Price, unit.price) - unit.terms.code_amount();
+            let ordinary = units.iter().enumerate().filter(|(_, unit)| hidden(unit).is_none() && saving(unit) > 0);
+            savings.extend(ordinary.map(|(position, unit)| (Reverse(saving(unit)), position, nth)));
+        }
+        savings.sort_unstable();
+        for (_, position, nth) in savings {
+            if let Some(unit) = units.get_mut(position).filter(|unit| unit.terms.member.is_none())
+                && let Some(one) = all.get_mut(nth).filter(|one| one.tickets_left > 0)
+            {
+                one.tickets_left -= 1;
+                one.give(unit, Benefit::Price);
+            }
+        }
+        if let Some(one) = all.iter().find(|one| one.terms.waives_fees) {
+            units.iter_mut().for_each(|unit| unit.terms.member.get_or_insert(one.terms).waives_fees = true);
+        }
+        Ok(())
+    }
+}
+
+/// Gives the benefits of a reservation that moves to its new places, unless those were held for somebody.
+pub(crate) fn carry_over(state: &State, old: &Hold, new: &Hold, parts: &mut [OrderPart]) -> Result<(), Rejection> {
+    let showtime = state.showtime(new.showtime).filter(|_| old.beneficiary.is_some());
+    let Some(showtime) = showtime.filter(|_| new.beneficiary.is_none() || new.beneficiary == old.beneficiary) else {
+        return Ok(());
+    };
+    let entitlements = state.entitlements(showtime, old.beneficiary(), &[old, new], state.now_ms());
+    let mut drafts = PartDraft::all(state, parts);
+    for PartDraft { prices, units, .. } in &mut drafts {
+        units.iter_mut().for_each(|unit| unit.terms.member = None);
+        Granting { showtime, prices, entitlements: &entitlements, is_open: &|_| true }.apply(units)?;
+    }
+    PartDraft::price(state, &mut drafts, &[]);
+    parts.iter_mut().zip(drafts).for_each(|(part, draft)| *part = draft.part);
+    Ok(())
+}
+
+/// Decides which of an exchange's new tickets can use the benefit that they have been handed. One that cannot keeps it
+/// for a later exchange. `has_company` says whether the order keeps another ticket for the showtime.
+pub(crate) fn use_in_exchange(
+    state: &State,
+    allowances: &mut Allowances<'_>,
+    draft: &mut PartDraft,
+    has_company: bool,
+) {
+    let Some(showtime) = state.showtime(draft.part.showtime) else { return };
+    let is_companion = |unit: &Unit| unit.terms.member.is_some_and(|one| one.benefit == Some(Benefit::Companion));
+    let has_company = has_company || !draft.units.iter().all(is_companion);
+    let prices = &draft.prices;
+    let hidden = |unit: &Unit| prices.ticket_type(unit.tier, unit.ticket_type).filter(|found| found.hidden);
+    for unit in draft.units.iter_mut().sorted_by_key(|unit| (hidden(unit).is_none(), Reverse(unit.price))) {
+        let hidden_type = hidden(unit);
+        let Some(terms) = &mut unit.terms.member else { continue };
+        let applies = |benefit| match (benefit, hidden_type) {
+            (Benefit::Companion, _) => has_company,
+            (Benefit::Price, Some(found)) => terms.unlocks(state, &found.id),
+            (Benefit::Price, None) => {
+                state.scheme(terms.scheme).is_some_and(|one| one.has_discount_at(terms, showtime))
+            }
+        };
+        terms.is_used = terms.benefit.is_some_and(|one| applies(one) && allowances.may_use(terms, showtime.id, one));
+        allowances.add(terms, showtime.id, 1);
+    }
+}
+
+/// Names the new membership in the terms of places that were held while joining.
+pub(super) fn name_membership(places: &mut PricedPlaces, scheme: SchemeId, id: MembershipId) {
+    for terms in places.terms.iter_mut().flatten().filter_map(|terms| terms.member.as_mut()) {
+        terms.membership = terms.membership.or((terms.scheme == scheme).then_some(id));
+    }
+}

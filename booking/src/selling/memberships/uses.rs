@@ -1,0 +1,186 @@
+//! The uses of memberships. They are not stored: the indexes of holds and of orders count the terms of their tickets, so
+//! a hold that ends or a refund gives a use back without any code of its own.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::schemes::Benefits;
+use crate::catalogue::prices::places::PricedPlaces;
+use crate::catalogue::prices::terms::{Benefit, MemberTerms};
+use crate::command::rejection::{Conflict, Rejection};
+use crate::ids::{CustomerId, MembershipId, SchemeId, ShowtimeId};
+use crate::selling::orders::{Order, OrderPart};
+use crate::state::State;
+use crate::store::chunks::ChunkMap;
+
+type UseKey = (MembershipId, ShowtimeId, Benefit);
+
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct UseCounts(ChunkMap<UseKey, u32>);
+
+impl MemberTerms {
+    fn key(&self, showtime: ShowtimeId) -> Option<UseKey> {
+        Some((self.membership?, showtime, self.used()?))
+    }
+}
+
+impl PricedPlaces {
+    /// The terms of each line that has a member's, with its quantity.
+    pub fn member_terms(&self) -> impl Iterator<Item = (MemberTerms, u32)> {
+        self.terms.iter().flatten().zip(self.lines()).filter_map(|(terms, line)| Some((terms.member?, line.quantity)))
+    }
+
+    pub fn member_terms_of(&self, line: u16) -> Option<MemberTerms> {
+        self.stored_terms(line)?.member
+    }
+
+    pub fn has_member_terms(&self) -> bool {
+        self.member_terms().next().is_some()
+    }
+}
+
+impl Benefits {
+    pub fn allowance(&self, benefit: Benefit) -> u32 {
+        match benefit {
+            Benefit::Price => self.tickets_per_showtime,
+            Benefit::Companion => self.has_free_companion.into(),
+        }
+    }
+}
+
+fn of_places(showtime: ShowtimeId, places: &PricedPlaces) -> impl Iterator<Item = (UseKey, u32)> {
+    places.member_terms().filter_map(move |(terms, quantity)| Some((terms.key(showtime)?, quantity)))
+}
+
+/// The places of an order that awaits payment, or else its tickets. A returned ticket may be taken back, so it counts.
+fn of_order(order: &Order) -> impl Iterator<Item = (UseKey, u32)> {
+    let held = order.held_parts().flat_map(|part| of_places(part.showtime, &part.places));
+    held.chain(order.tickets.iter().filter(|ticket| ticket.is_paid_for()).filter_map(|ticket| {
+        let part = order.part_of(ticket)?;
+        Some((part.places.member_terms_of(ticket.line)?.key(part.showtime)?, 1))
+    }))
+}
+
+impl UseCounts {
+    fn count(&mut self, entries: impl Iterator<Item = (UseKey, u32)>, is_added: bool) {
+        for (key, quantity) in entries {
+            let old = self.0.get(&key).copied().unwrap_or(0);
+            let new = if is_added { old.saturating_add(quantity) } else { old.saturating_sub(quantity) };
+            self.0.set(key, new, new > 0);
+        }
+    }
+
+    pub(crate) fn count_places(&mut self, showtime: ShowtimeId, places: &PricedPlaces, is_added: bool) {
+        self.count(of_places(showtime, places), is_added);
+    }
+
+    pub(crate) fn update(&mut self, before: Option<&Order>, after: Option<&Order>) {
+        let has_terms = |order: &&Order| order.exchange_order.is_some() || order.has_member_terms();
+        for (order, is_added) in [(before, false), (after, true)] {
+            self.count(order.filter(has_terms).into_iter().flat_map(of_order), is_added);
+        }
+    }
+}
+
+impl Order {
+    pub fn has_member_terms(&self) -> bool {
+        self.parts.iter().any(|part| part.places.has_member_terms())
+    }
+}
+
+/// The uses that a request would add, less those that it would give back. A customer's memberships in one scheme share
+/// the allowance, so that renewing does not double it.
+#[derive(Debug, Clone)]
+pub(crate) struct Allowances<'a> {
+    state: &'a State,
+    /// Whose a membership is that has no record yet.
+    customer: Option<CustomerId>,
+    changes: BTreeMap<(Sharer, ShowtimeId, Benefit), i64>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Sharer {
+    scheme: SchemeId,
+    customer: Option<CustomerId>,
+    /// Only without a customer.
+    membership: Option<MembershipId>,
+}
+
+impl<'a> Allowances<'a> {
+    pub(crate) const fn new(state: &'a State, customer: Option<CustomerId>) -> Self {
+        Self { state, customer, changes: BTreeMap::new() }
+    }
+
+    fn sharer(&self, terms: &MemberTerms) -> Sharer {
+        let record = terms.membership.and_then(|id| self.state.membership(id));
+        let customer = record.map_or(self.customer, |record| record.customer);
+        let customer = customer.and_then(|id| self.state.customer(id)).map(|customer| customer.id);
+        Sharer { scheme: terms.scheme, customer, membership: terms.membership.filter(|_| customer.is_none()) }
+    }
+
+    pub(crate) fn add(&mut self, terms: &MemberTerms, showtime: ShowtimeId, quantity: i64) {
+        if let Some(benefit) = terms.used() {
+            *self.changes.entry((self.sharer(terms), showtime, benefit)).or_default() += quantity;
+        }
+    }
+
+    /// Takes off what the indexes count for some places.
+    pub(crate) fn give_back(&mut self, showtime: ShowtimeId, places: &PricedPlaces) {
+        for (terms, quantity) in places.member_terms().filter(|(terms, _)| terms.membership.is_some()) {
+            self.add(&terms, showtime, -i64::from(quantity));
+        }
+    }
+
+    /// Negative if the allowance is exceeded.
+    pub(crate) fn left(&self, terms: &MemberTerms, showtime: ShowtimeId, benefit: Benefit) -> i64 {
+        let (state, sharer) = (self.state, self.sharer(terms));
+        let own = sharer.customer.into_iter().flat_map(|id| state.memberships_of_customer(id));
+        let ids: BTreeSet<_> =
+            own.filter(|one| one.scheme == terms.scheme).map(|one| one.id).chain(terms.membership).collect();
+        let counts =
+            ids.into_iter().flat_map(|id| state.use_counts().map(|counts| counts.0.get(&(id, showtime, benefit))));
+        let allowance = state.scheme(terms.scheme).map_or(0, |scheme| scheme.details.benefits.allowance(benefit));
+        i64::from(allowance)
+            - counts.flatten().map(|count| i64::from(*count)).sum::<i64>()
+            - self.changes.get(&(sharer, showtime, benefit)).unwrap_or(&0)
+    }
+
+    /// A use that replaces another is possible even if the allowance has been lowered since.
+    pub(crate) fn may_use(&self, terms: &MemberTerms, showtime: ShowtimeId, benefit: Benefit) -> bool {
+        self.changes.get(&(self.sharer(terms), showtime, benefit)).is_some_and(|change| *change < 0)
+            || self.left(terms, showtime, benefit) > 0
+    }
+
+    /// Adds the uses of parts that the indexes do not count, and fails if any exceeds its allowance.
+    pub(crate) fn take(mut self, parts: &[OrderPart], is_new: impl Fn(&MemberTerms) -> bool) -> Result<(), Rejection> {
+        for part in parts {
+            for (terms, quantity) in part.places.member_terms().filter(|(terms, _)| is_new(terms)) {
+                self.add(&terms, part.showtime, quantity.into());
+                if terms.used().is_some_and(|benefit| self.left(&terms, part.showtime, benefit) < 0) {
+                    return Err(Conflict::AllowanceUsed.into());
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Whether a lapsed order can get back the uses that it has returned.
+pub(crate) fn can_use_again(state: &State, order: &Order) -> bool {
+    Allowances::new(state, *order.customer).take(&order.parts, |_| true).is_ok()
+}
+
+impl State {
+    fn use_counts(&self) -> [&UseCounts; 2] {
+        [self.held_uses(), self.ordered_uses()]
+    }
+
+    /// How many tickets have a membership's benefits at each showtime. Archived orders do not count.
+    pub fn uses_of_membership(&self, id: MembershipId) -> BTreeMap<ShowtimeId, u32> {
+        let range = || (id, ShowtimeId(0), Benefit::Price)..=(id, ShowtimeId(u128::MAX), Benefit::Companion);
+        let mut uses = BTreeMap::new();
+        for ((_, showtime, _), count) in self.use_counts().into_iter().flat_map(|counts| counts.0.range(range())) {
+            *uses.entry(*showtime).or_default() += count;
+        }
+        uses
+    }
+}
