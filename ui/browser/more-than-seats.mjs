@@ -1,8 +1,8 @@
 // Customers buy extras, donate and add a gift voucher: with their tickets, later, alone, and instead of a refund.
 import assert from 'node:assert/strict';
-import { api } from './demo.mjs';
+import { api, until } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
-import { fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
+import { buy, fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
 import { originOf, pageWith } from './website.mjs';
 
 const euros = (amount) => ({ amount, currency: 'EUR' });
@@ -211,4 +211,40 @@ export const moreThanSeats = (demo) => ({
       await page.getByText('Please transfer €29.00').waitFor();
       assert.deepEqual(page.complaints, []);
     },
+
+  'donations: a phone gives without buying anything, and instead of a refund': async () => {
+    const [{ id, call, showtime }, page] = [await theatre(demo), await visitor(PHONE)];
+    await page.goto(`${demo.url}/?organization=${id}`);
+    await page.getByRole('contentinfo').getByRole('link', { name: 'Donate' }).tap();
+    await button(page, 'Donate').tap();
+    await page.getByText('Choose how much you’d like to give.').waitFor();
+    await button(page, '€10').tap();
+    await fillIn(page);
+    await button(page, 'Donate €10.00').tap();
+    await pay(page);
+    await state(page, 'paid');
+    await receiptRow(page, 'Donation: Schools Fund', '€10.00');
+
+    await buy(page, demo.url, showtime);
+    await button(page, 'Request a refund').tap();
+    const donate = page.getByLabel('Donate the money to Schools Fund');
+    assert.equal(await donate.isChecked(), false);
+    await page.getByRole('checkbox', { name: /Seat/ }).first().check();
+    await donate.check();
+    await page.getByText('Your donation: €20.00').waitFor();
+    await button(page, 'Give back 1 ticket and donate').tap();
+    const donated = page.locator('[data-refund]', { hasText: /€20.00\s*Donated instead of refunded/ });
+    await donated.waitFor();
+
+    await call('PATCH', `/showtimes/${showtime}`, { state: 'cancelled' });
+    const nextWeek = new Date(Date.now() + 7 * 86_400_000).toISOString();
+    await call('PUT', `/showtimes/${showtime}/choice`, { until: nextWeek, default: 'refund' });
+    await until('the node has the choice', async () => (await call('GET', `/showtimes/${showtime}`)).choice);
+    await page.reload();
+    await button(page, 'Donate the money').tap();
+    await page.getByText('Your donation: €20.00').waitFor();
+    await button(page, 'Give back 1 ticket and donate').tap();
+    await donated.nth(1).waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
 });

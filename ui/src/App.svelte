@@ -27,6 +27,7 @@
     entry: () => import('./pages/waitlist/Entry.svelte'),
     unsubscribe: () => import('./pages/unsubscribe/Unsubscribe.svelte'),
     gift: () => import('./pages/gift/Shop.svelte'),
+    donate: () => import('./pages/donate/Donate.svelte'),
     subscriptions: () => import('./pages/Subscriptions.svelte'),
     subscription: () => import('./pages/Subscriptions.svelte'),
     renew: () => import('./pages/Renew.svelte'),
@@ -122,6 +123,7 @@
     <div class="links">
       {#if brand()?.sells_packages}<a href={subscriptionsLink()}>{say('nav.subscriptions')}</a>{/if}
       {#if brand()?.sells_gifts}<a href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
+      {#if brand()?.takes_donations}<a href="/donate{ofHouse()}">{say('nav.donate')}</a>{/if}
       <a href="/help{ofHouse()}">{say('nav.help')}</a>
       <a href="/accessibility{ofHouse()}">{say('nav.accessibility')}</a>
       <a href="/terms{ofHouse()}">{say('nav.terms')}</a>

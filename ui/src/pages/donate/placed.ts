@@ -1,0 +1,12 @@
+// Lets the payment page lead back to a donation's order, whose id is not known yet when its return URL is set.
+import { store, stored } from '../../api/storage';
+
+type Placed = { key: string; link: string };
+const PLACED = 'usher.donations';
+const KEPT_MAX = 5;
+
+export const keepPlaced = (placed: Placed): void =>
+  store(PLACED, [placed, ...stored<Placed[]>(PLACED, [])].slice(0, KEPT_MAX));
+
+export const linkToPlaced = (key: string): string | undefined =>
+  stored<Placed[]>(PLACED, []).find((one) => one.key === key)?.link;
