@@ -8486,6 +8486,31 @@ export interface components {
             /** @description The same for programs: a reason such as `email-of-other-customer`, or a field such as `/emails/0`. */
             reason?: string | null;
         };
+        CustomerMembership: {
+            customer?: string | null;
+            id: string;
+            /** @description Of the customer. */
+            name: string;
+            /** @description On the card; empty until it has been started. */
+            number: string;
+            order?: string | null;
+            /** @description `order`, `staff` or `import`. */
+            origin: string;
+            /** @description Whether the customer has a later one in the same scheme. */
+            renewed: boolean;
+            scheme: string;
+            scheme_name: string;
+            starts_at?: components["schemas"]["Time"] | null;
+            /** @description `pending` until its order is paid, `gift` until somebody activates it, and `upcoming` for a renewal that has not begun. */
+            state: components["schemas"]["MembershipState"];
+            /** @description The tickets that have its benefits, held ones too, until their orders are archived. */
+            uses: components["schemas"]["MembershipUse"][];
+            /**
+             * Format: date
+             * @description Its last day, which ends at midnight in UTC.
+             */
+            valid_until?: string | null;
+        };
         CustomerProfile: components["schemas"]["Customer"] & {
             /** @description Oldest first, with those of merged records. */
             consent_history: components["schemas"]["MarketingConsent"][];
@@ -10603,29 +10628,11 @@ export interface components {
             role: components["schemas"]["Role"];
         };
         Membership: {
-            customer?: string | null;
-            id: string;
-            /** @description Of the customer. */
             name: string;
-            /** @description On the card; empty until it has been started. */
-            number: string;
-            order?: string | null;
-            /** @description `order`, `staff` or `import`. */
-            origin: string;
-            /** @description Whether the customer has a later one in the same scheme. */
-            renewed: boolean;
-            scheme: string;
-            scheme_name: string;
-            starts_at?: components["schemas"]["Time"] | null;
-            /** @description `pending` until its order is paid, `gift` until somebody activates it, and `upcoming` for a renewal that has not begun. */
-            state: components["schemas"]["MembershipState"];
-            /** @description The tickets that have its benefits, held ones too, until their orders are archived. */
-            uses: components["schemas"]["MembershipUse"][];
-            /**
-             * Format: date
-             * @description Its last day, which ends at midnight in UTC.
-             */
-            valid_until?: string | null;
+            organization: string;
+            /** @description `true` if the organization takes payments on site at another cash register; otherwise absent. */
+            other_register?: boolean | null;
+            role: components["schemas"]["Role"];
         };
         /** @description Exactly one of these. */
         MembershipChange: {
@@ -11700,7 +11707,7 @@ export interface components {
             /** @description The address that the caller has proved. */
             email: string;
             /** @description Those that have been started, oldest first. */
-            memberships: components["schemas"]["Membership"][];
+            memberships: components["schemas"]["CustomerMembership"][];
             name: string;
             organization: string;
             /** @description The packages in which the customer has a season ticket. */
@@ -11832,6 +11839,10 @@ export interface components {
             items: components["schemas"]["Client"][];
             next_cursor?: string | null;
         };
+        Page_CustomerMembership: {
+            items: components["schemas"]["CustomerMembership"][];
+            next_cursor?: string | null;
+        };
         Page_Deed: {
             items: components["schemas"]["Deed"][];
             next_cursor?: string | null;
@@ -11894,10 +11905,6 @@ export interface components {
         };
         Page_Member: {
             items: components["schemas"]["Member"][];
-            next_cursor?: string | null;
-        };
-        Page_Membership: {
-            items: components["schemas"]["Membership"][];
             next_cursor?: string | null;
         };
         Page_MembershipScheme: {
@@ -15518,7 +15525,7 @@ export interface components {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Membership"];
+                "application/json": components["schemas"]["CustomerMembership"];
             };
         };
         /** @description The package */
@@ -20292,7 +20299,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Page_Membership"];
+                    "application/json": components["schemas"]["Page_CustomerMembership"];
                 };
             };
         };

@@ -53,7 +53,7 @@ struct UseJson {
 }
 
 #[derive(Debug, Serialize, ToSchema)]
-#[schema(as = Membership)]
+#[schema(as = CustomerMembership)]
 pub(crate) struct MembershipJson {
     #[schema(value_type = String)]
     id: MembershipId,

@@ -39,6 +39,8 @@ pub(super) struct DemoOrganization {
     /// In the API's format.
     #[serde(default)]
     pub(super) fund: Vec<Value>,
+    #[serde(default)]
+    pub(super) scheme: Vec<Value>,
 }
 
 #[derive(Debug, Deserialize)]

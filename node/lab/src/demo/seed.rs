@@ -11,7 +11,7 @@ use super::HISTORY_DAYS;
 use super::content::{self, DemoEvent, DemoOrganization, DemoTier, DemoVenue};
 use super::renewal::{self, Seasons};
 use super::sales::{PROMO_CODE, SalesPlan};
-use super::{OtherOrganization, posters};
+use super::{OtherOrganization, members, posters};
 use crate::local::clock::LaggingClock;
 
 /// Prices are rounded down to a multiple of half a euro.
@@ -128,6 +128,10 @@ impl Seeder {
             events.insert(event.title.as_str(), (event_id, showtimes));
         }
         self.create_extras_and_funds(organization, &events, &mut plan).await?;
+        let later = organization.event.iter().filter(|event| event.on_sale.is_some());
+        let later: Vec<_> =
+            later.filter_map(|event| events.get(event.title.as_str())).flat_map(|(_, ids)| ids.clone()).collect();
+        members::seed(&mut self.rest, &organization.scheme, &later, self.now_s).await.context("the members")?;
         if let Some(package) = &organization.package {
             let this = self.create_package(package.details.clone(), season).await?;
             let (mut details, showtimes) = (package.next_season.details.clone(), std::mem::take(&mut self.next_season));
