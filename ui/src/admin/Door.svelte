@@ -173,7 +173,7 @@
       if (scanned.ok && ticket) offline.passed(ticket.id, body.way ?? way);
       void count();
       const name = ticket?.holder?.name ?? scanned.buyer;
-      return { scanned, ...outcomeOf(verdictOf(scanned), body, { ticket: ticket?.id, label: ticket?.label, attributes: ticket?.seat?.attributes, generation: ticket?.generation, transferred: !!ticket?.holder, name, ticket_type_name: scanned.ticket_type_name ?? '', startsAt: isTimed ? ticket?.starts_at : undefined }) };
+      return { scanned, ...outcomeOf(verdictOf(scanned), body, { ticket: ticket?.id, label: ticket?.label, attributes: ticket?.seat?.attributes, generation: ticket?.generation, transferred: !!ticket?.holder, name, memberships: scanned.memberships, ticket_type_name: scanned.ticket_type_name ?? '', startsAt: isTimed ? ticket?.starts_at : undefined }) };
     } catch (error) {
       if (!offline.ready || !isAway(problemOf(error))) throw error;
       offline.away = true;
@@ -221,6 +221,7 @@
       <div><strong>{tell(last.word)}</strong>
         {#if last.type}<span class="type" translate="no" data-type>{last.type}</span>{/if}
         {#if accessName(last.attributes)}<span class="type" data-access>{accessName(last.attributes)}</span>{/if}
+        {#each last.memberships ?? [] as name, nth (nth)}<span class="type" translate="no" data-member>{name}</span>{/each}
         {#if last.slot}<span class="seat"><Filled text={tell('verdict.slot')} time={time(last.slot, zone)} /></span>{/if}
         {#if last.seat}<span class="seat" translate="no"><SeatLabel label={last.seat} /></span>{/if}
         {#if last.name}<span class:seat={last.offer} translate="no">{last.name}</span>{/if}

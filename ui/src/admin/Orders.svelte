@@ -9,7 +9,7 @@
   import { go, here } from '../router.svelte';
   import ArchiveGap from './archive/ArchiveGap.svelte';
   import { startOf } from './days';
-  import { hasExtrasOrFunds } from './extras/read';
+  import { sellsLines } from './extras/read';
   import Head from './frame/Head.svelte';
   import Waiting from './frame/Waiting.svelte';
   import { toPayOut, transferDue } from './orders/owed';
@@ -79,7 +79,7 @@
     target.closest('tr')?.querySelector('a')?.click();
   }
   /** All that fit, not only those that are shown, for a spreadsheet in the language of this page. */
-  const hasLines = may('finance') && hasExtrasOrFunds().catch(() => false);
+  const hasLines = may('finance') && sellsLines().catch(() => false);
   const saveAll = (each: 'order' | 'ticket' | 'line') => saving.do(() => save(`/api/v1/orders.csv?${new URLSearchParams({ ...asQuery(asked), language: language(), each })}`, credentials(), `${each}s.csv`));
 </script>
 

@@ -22,7 +22,7 @@ export const passedAt = (showtime: string): string => `usher.passed.${showtime}`
 export type KeptDoor = { shown: Shown; tickets: Schemas['DoorTicket'][]; keys: Schemas['TicketKey'][]; slots?: Slot[]; at: number };
 
 export const namesEnd = ({ shown, slots = [] }: KeptDoor): number => namesUntil([shown.showtime, ...slots]);
-export const withoutNames = (door: KeptDoor): KeptDoor => ({ ...door, tickets: door.tickets.map((one) => ({ ...one, name: null })) });
+export const withoutNames = (door: KeptDoor): KeptDoor => ({ ...door, tickets: door.tickets.map((one) => ({ ...one, name: null, memberships: undefined })) });
 
 async function doors(cache: Cache): Promise<[Request, KeptDoor][]> {
   const all = (await cache.keys()).filter((request) => new URL(request.url).pathname.startsWith(NAME));

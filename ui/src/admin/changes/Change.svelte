@@ -5,6 +5,7 @@
   import { money } from '../../i18n/format';
   import { LIMITS } from '../dates/patches';
   import { word as datesWord } from '../dates/words';
+  import PresaleFields from '../presales/Fields.svelte';
   import Capacity from './Capacity.svelte';
   import { choiceOf, newChoice } from './choice';
   import ChoiceFields from './ChoiceFields.svelte';
@@ -36,7 +37,14 @@
     const paid = refunds.map(({ total, unpaid }) => ({ ...total, amount: total.amount - unpaid.amount }));
     const price = paid.flatMap((sum) => (sum.amount ? money(sum) : [])).join(' + ');
     if (price && !offersChoice) return word('change.yes.refund', { n, price });
-    if (kind === 'time' || kind === 'length' || kind === 'capacity' || kind === 'opening' || kind === 'limits')
+    if (
+      kind === 'time' ||
+      kind === 'length' ||
+      kind === 'capacity' ||
+      kind === 'opening' ||
+      kind === 'presales' ||
+      kind === 'limits'
+    )
       return word('change.yes', { n });
     if (kind === 'postponed' && form.hasNewDate) return word('change.yes.moved', { n });
     return word(`change.yes.${kind === 'reinstate' ? 'on_sale' : kind}`, { n });
@@ -108,6 +116,8 @@
           {@render clock(word('change.opens.clock'))}
         {/if}
       </div>
+    {:else if kind === 'presales'}
+      <PresaleFields bind:rows={form.presales} />
     {:else if kind === 'limits'}
       <div class="fields">
         <label class="field">

@@ -1,6 +1,7 @@
 // What staff can ask of selected performances, and the patch that this means for each.
 import type { Schemas } from '../../api/client';
 import { type Limit, limitPatch, moved, type Patch, startAfter } from '../dates/patches';
+import { isComplete as isRowComplete, presalesOf, type Row as PresaleRow, rowsOf } from '../presales/rows';
 import { atClock, daysBetween, later, minutesBetween, momentOf, wallOf } from '../wall';
 import type { Edit } from './rows';
 
@@ -10,6 +11,7 @@ export const KINDS = [
   'length',
   'capacity',
   'opening',
+  'presales',
   'limits',
   'on_sale',
   'closed',
@@ -30,6 +32,7 @@ export type Form = {
   opens: 'at' | 'before' | 'now';
   opensAt: string;
   daysBefore: number | null;
+  presales: PresaleRow[];
   limit: Limit;
   value: string;
   toDraft: boolean;
@@ -62,6 +65,7 @@ export function newForm(kind: Kind, selected: Showtime[]): Form {
     opens: 'at',
     opensAt: '',
     daysBefore: 28,
+    presales: kind === 'presales' ? rowsOf(showtimes) : [],
     limit: 'order',
     value: '',
     toDraft: false,
@@ -73,7 +77,8 @@ export function newForm(kind: Kind, selected: Showtime[]): Form {
 /** A date field passes through the years 0002, 0020 and 0202 while somebody types 2027. */
 const hasYear = (text: string): boolean => /^[1-9]\d{3}-/.test(text);
 
-function isComplete({ kind, day, clock, minutes, hasNewDate, opens, opensAt, daysBefore }: Form): boolean {
+function isComplete({ kind, day, clock, minutes, hasNewDate, opens, opensAt, daysBefore, presales }: Form): boolean {
+  if (kind === 'presales') return presales.every(isRowComplete);
   if (kind === 'time') return !!clock;
   if (kind === 'length') return !!minutes && Number.isInteger(minutes) && minutes > 0 && minutes <= MINUTES_MAX;
   if (kind === 'postponed') return !hasNewDate || (hasYear(day) && !!clock);
@@ -98,6 +103,8 @@ function patchOf(form: Form, one: Showtime, all: Showtime[]): Patch {
       if (form.opens === 'before')
         return { on_sale_from: atClock(one.starts_at, zone, form.clock, -(form.daysBefore ?? 0)) };
       return { on_sale_from: form.opens === 'at' ? momentOf(form.opensAt, zone) : null };
+    case 'presales':
+      return { presales: presalesOf(form.presales, one) };
     case 'limits':
       return limitPatch(form.limit, form.value, one);
     case 'on_sale':

@@ -5,6 +5,7 @@
   import { say } from '../../i18n/words.svelte';
   import Refusal from '../Refusal.svelte';
   import AccessNeeds from './AccessNeeds.svelte';
+  import Badges from './Badges.svelte';
   import { customerName, type Profile, readCustomer } from './customer';
   import { word } from './words';
 
@@ -28,7 +29,9 @@
 <div class="stack" data-chosen aria-live="polite">
   {#await reading then customer}
     <div class="row">
-      <a class="strong" href="/admin/customer/{customer.id}">{customerName(customer)}</a>{@render remove()}
+      <a class="strong" href="/admin/customer/{customer.id}">{customerName(customer)}</a><Badges
+        {customer}
+      />{@render remove()}
     </div>
     <AccessNeeds {customer} />
     {@render children?.(customer)}

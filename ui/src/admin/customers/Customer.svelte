@@ -5,6 +5,7 @@
   import { Work } from '../../parts/work.svelte';
   import { rename } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
+  import { readSchemes, type Scheme } from '../memberships/read';
   import Refusal from '../Refusal.svelte';
   import CustomerRights from '../renewal/CustomerRights.svelte';
   import { may } from '../session.svelte';
@@ -12,6 +13,7 @@
   import { tell } from '../words';
   import AccessNeeds from './AccessNeeds.svelte';
   import Account from './Account.svelte';
+  import Badges from './Badges.svelte';
   import type { Bookings } from './bookings';
   import Choose from './Choose.svelte';
   import Consents from './Consents.svelte';
@@ -31,6 +33,7 @@
   let customer: Profile | undefined = $state.raw();
   let etag: string | undefined = $state();
   let pairs: Schemas['Duplicate'][] = $state.raw([]);
+  let schemes: Scheme[] = $state.raw([]);
   let other: Customer | undefined = $state.raw();
   let asks: 'edit' | 'merge' | undefined = $state();
   let isLinking = $state(false);
@@ -43,14 +46,16 @@
       bookings = undefined;
       const request = client.GET('/api/v1/customers/{customer}', pathOf(wanted));
       // Everything appears at once, so that no notice moves a button from under the pointer.
-      const [found, { response }, duplicates, list] = await Promise.all([
+      const [found, { response }, duplicates, list, allSchemes] = await Promise.all([
         given(request),
         request,
         client.GET('/api/v1/customer-duplicates', { params: { query: { customer: wanted } } }),
         client.GET('/api/v1/customers', { params: { query: { limit: 1 } } }),
+        readSchemes().catch(() => []),
       ]);
       [customer, etag] = [found, response.headers.get('etag')?.replace(/^W\//, '')];
       [pairs, isLinking] = [duplicates.data?.pairs ?? [], !!list.data?.linking];
+      schemes = allSchemes;
       // A merged record leads to the customer that it is part of.
       if (found.id !== wanted && location.pathname.endsWith(wanted)) rename(`/admin/customer/${found.id}`);
     });
@@ -64,10 +69,11 @@
   <Head title={word('cus.customer')} {back} />
   <p class="note" role="status">{word(isErased ? 'cus.erased' : 'cus.unknown')}</p>
 {:else if customer}
-  {@const { totals, tags, emails, phone, postal_address, notes } = customer}
+  {@const { totals, memberships, tags, emails, phone, postal_address, notes } = customer}
   <Head title={customerName(customer)} {back}>
     {#snippet sub()}
       <span class="row">
+        <Badges customer={{ memberships }} />
         {#each tags as tag (tag)}<span class="tag">{tag}</span>{/each}
         {word('cus.visits.n', { n: totals.visits })}
       </span>
@@ -104,6 +110,11 @@
         <CustomerRights customer={customer.id} />
         <SeasonTickets of={{ customer: customer.id }} onchange={load} />
       </Visits>
+      {#if schemes.length}
+        {#await import('../memberships/OfCustomer.svelte') then { default: Memberships }}
+          <Memberships {customer} {schemes} onchange={load} />
+        {/await}
+      {/if}
     </div>
     <div class="stack details">
       <section class="slip">

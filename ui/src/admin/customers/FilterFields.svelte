@@ -5,6 +5,7 @@
   import { say } from '../../i18n/words.svelte';
   import { CHANNELS } from '../../marketing/channels';
   import { Work } from '../../parts/work.svelte';
+  import { readSchemes } from '../memberships/read';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
   import { type FilterName, FILTERS, type Filters } from './filters';
@@ -15,15 +16,18 @@
   const work = new Work();
   let events: Choice[] = $state.raw([]);
   let tags: Choice[] = $state.raw([]);
+  let schemes: Choice[] = $state.raw([]);
   void work.do(async () => {
-    const [all, counts] = await Promise.all([
+    const [all, counts, allSchemes] = await Promise.all([
       every((page) =>
         given(client.GET('/api/v1/events', { params: { query: { ...page, organization: organization() } } })),
       ),
       given(client.GET('/api/v1/customer-counts')),
+      readSchemes(),
     ]);
     events = all.sort((a, b) => a.title.localeCompare(b.title)).map(({ id, title }) => [id, title]);
     tags = Object.keys(counts.tags).map((tag) => [tag, tag]);
+    schemes = allSchemes.map(({ id, name }) => [id, name]);
   });
 
   const yesOrNo: Choice[] = $derived([
@@ -33,6 +37,7 @@
   /** The other filters are numbers. */
   const choices: Partial<Record<FilterName, Choice[]>> = $derived({
     tag: tags,
+    scheme: schemes,
     consent: CHANNELS.map((one) => [one, word(`cus.channel.${one}`)]),
     bought: events,
     came: events,
@@ -40,6 +45,8 @@
     institution: yesOrNo,
     balance: (['unpaid', 'owed', 'credit'] as const).map((one) => [one, word(`cus.segment.${one}`)]),
   });
+  const isAboutMembers = (name: FilterName) => name === 'scheme' || name === 'lapsing_days';
+  const shown = $derived(FILTERS.filter((name) => schemes.length || filters[name] || !isAboutMembers(name)));
   function change({ currentTarget: field }: { currentTarget: HTMLInputElement | HTMLSelectElement }): void {
     if (field.reportValidity()) onchange({ [field.name]: field.value });
   }
@@ -47,7 +54,7 @@
 
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 <div class="in fields">
-  {#each FILTERS as name (name)}
+  {#each shown as name (name)}
     <label class="field">
       <span>{word(`cus.filter.${name}`)}</span>
       {#if choices[name]}

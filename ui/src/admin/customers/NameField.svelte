@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { say } from '../../i18n/words.svelte';
+  import Badges from './Badges.svelte';
   import { contactLine, type Customer, customerName, findCustomers } from './customer';
   import { word } from './words';
 
@@ -101,7 +102,7 @@
           onmousedown={(event) => event.preventDefault()}
           onclick={() => pick(one)}
         >
-          {customerName(one)} <span class="small dim">{contactLine(one)}</span>
+          {customerName(one)}<Badges customer={one} /> <span class="small dim">{contactLine(one)}</span>
         </button>
       {/each}
     </div>

@@ -4,9 +4,10 @@
   import { say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { readSchemes } from '../memberships/read';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { listAddress, queryOf, SEGMENTS } from './filters';
+  import { LAPSING_DAYS, listAddress, queryOf, SEGMENTS } from './filters';
   import { changeSettings, readSettings } from './settings';
   import { word } from './words';
 
@@ -36,6 +37,12 @@
 
 <nav aria-label={word('cus.segments')}>
   {#each SEGMENTS as [key, filter] (key)}{@render link(word(`cus.segment.${key}`), filter)}{/each}
+  {#await readSchemes().catch(() => []) then schemes}
+    {#if schemes.length}{@render link(
+        word('cus.segment.lapsing', { days: LAPSING_DAYS }),
+        `lapsing_days=${LAPSING_DAYS}`,
+      )}{/if}
+  {/await}
   {#each saved as [label, filter] (label)}{@render link(label, filter ?? '')}{/each}
   <a href="/admin/customers/duplicates">
     {word('cus.duplicates')}

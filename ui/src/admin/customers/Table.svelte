@@ -2,6 +2,7 @@
 <script lang="ts">
   import { CHANNELS } from '../../marketing/channels';
   import Exact from '../../parts/Exact.svelte';
+  import Badges from './Badges.svelte';
   import { type Customer, customerName, startOf } from './customer';
   import { word } from './words';
 
@@ -27,6 +28,7 @@
         <tr data-customer>
           <td class="whole">
             <a href="/admin/customer/{one.id}">{customerName(one)}</a>
+            <Badges customer={one} />
             {#each one.tags as tag (tag)}<span class="tag">{tag}</span>{/each}
             {#if one.access_needs}<span class="tag">{word('cus.field.access_needs')}</span>{/if}
             {#if one.totals.unpaid.length}<span class="tag warn">{word('cus.segment.unpaid')}</span>{/if}

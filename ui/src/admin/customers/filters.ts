@@ -10,9 +10,13 @@ export const FILTERS = [
   'access_needs',
   'institution',
   'balance',
+  'scheme',
+  'lapsing_days',
 ] as const;
 export type FilterName = (typeof FILTERS)[number];
 export type Filters = Record<string, string>;
+
+export const LAPSING_DAYS = 30;
 
 export const SEGMENTS = [
   ['all', ''],

@@ -22,6 +22,7 @@
   import Selling from './Selling.svelte';
   import { copied, type Form, made, type Series, sellingOf, USUAL, wallsOf } from './series';
   import When from './When.svelte';
+  import { sharedPresales } from '../presales/rows';
   import { addDays, clocksMove, daysBetween, minutesBetween, momentOf, wallOf } from '../wall';
   import { word } from './words';
 
@@ -105,7 +106,9 @@
     if (!opened) return [];
     if (form.how === 'copy') return copied(source, Number(form.shift) || 0, form.now ? 'on_sale' : 'draft');
     const stage = form.plan === ROOM ? Number(form.capacity) > 0 && { venue: form.venue, areas: [{ name: word('dates.room.name'), capacity: Number(form.capacity) }] } : plan && { plan: plan.id };
-    const series = stage && made(form, { ...stage, ...prices.of, ...sellingOf(form.selling, form.selling.opens && momentOf(form.selling.opens, zone)), state: form.now && !prices.none ? 'on_sale' : 'draft' });
+    const opens = form.selling.opens && momentOf(form.selling.opens, zone);
+    const presales = sharedPresales(dates, opens);
+    const series = stage && made(form, { ...stage, ...prices.of, ...sellingOf(form.selling, opens), ...(presales.length ? { presales } : {}), state: form.now && !prices.none ? 'on_sale' : 'draft' });
     return series ? [series] : [];
   });
   const isTimed = $derived(!!event.timed_entry || form.how === 'slots' || (form.how === 'copy' && !dates.length && !!source[0]?.timed_entry));

@@ -1,5 +1,7 @@
 // Previews and creates series of any length, in parts of the size that the server takes.
 import { client, given, type Schemas } from '../../api/client';
+import { withoutDeleted } from '../presales/groups';
+import type { Presale } from '../presales/rows';
 import type { Series } from './series';
 
 const STARTS_PER_REQUEST = 500;
@@ -13,6 +15,7 @@ export async function* sendSeries(
   { extra, showtime, duration_minutes, sales_end_minutes_before }: Series,
   preview: boolean,
 ): AsyncGenerator<Start[]> {
+  if (showtime.presales) showtime = { ...showtime, presales: await withoutDeleted(showtime.presales as Presale[]) };
   for (let from = 0; from < extra.length; from += STARTS_PER_REQUEST) {
     const body = {
       showtime,

@@ -1,5 +1,6 @@
 //! The dates that staff are about to make, as the interface takes them: one, a run, or copies of others on other days.
 import type { Schemas } from '../../api/client';
+import { movedPresales } from '../presales/rows';
 import { addDays, atClock, minutesBetween, wallOf } from '../wall';
 import { type Rule, type SlotRule, slotRules, startsOf } from './rules';
 
@@ -50,7 +51,7 @@ export function made(form: Form, common: Record<string, unknown>): Series | unde
 const COPIED = ['plan', 'zone', 'hold_ttl_seconds', 'max_extensions', 'payment_time_seconds', 'max_places_per_order', 'max_places_per_buyer', 'orphan_rule', 'orphan_rule_until_percent', 'price_tiers', 'fees', 'taxes'] as const;
 
 /** Others so many days later, at their own wall times. Those that have all else in common are made together. What was called off is
-    not copied, nor are early prices: their times were those of the old dates. The opening of sales moves along. */
+    not copied, nor are early prices: their times were those of the old dates. The opening of sales and the presales move along. */
 export function copied(dates: (Showtime & { places?: { blocked: number; sold: number } })[], days: number, state: 'draft' | 'on_sale' = 'draft'): Series[] {
   const groups = new Map<string, Series>();
   for (const of of dates.filter((one) => one.state !== 'cancelled')) {
@@ -59,6 +60,8 @@ export function copied(dates: (Showtime & { places?: { blocked: number; sold: nu
     showtime.price_tiers = of.price_tiers.map(({ early_prices: _, ticket_types: types, ...tier }) => ({ ...tier, ...(types ? { ticket_types: types.map(({ early_prices: _early, ...type }) => type) } : {}) }));
     const zone = of.zone ?? 'UTC';
     if (of.on_sale_from) showtime.on_sale_from = atClock(of.on_sale_from, zone, wallOf(of.on_sale_from, zone).slice(11), days);
+    const presales = movedPresales(of, days);
+    if (presales.length) showtime.presales = presales;
     const ends = of.on_sale_until ? Math.max(0, minutesBetween(of.on_sale_until, of.starts_at)) : 0;
     const more = { ...(of.ends_at ? { duration_minutes: minutesBetween(of.starts_at, of.ends_at) } : {}), ...(ends ? { sales_end_minutes_before: ends } : {}) };
     const key = JSON.stringify([showtime, more]);

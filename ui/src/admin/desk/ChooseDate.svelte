@@ -14,6 +14,8 @@
   import { has } from '../fold';
   import Head from '../frame/Head.svelte';
   import TakeDonation from '../lines/TakeDonation.svelte';
+  import { readSchemes } from '../memberships/read';
+  import SellMembership from '../memberships/SellMembership.svelte';
   import { word as paying } from '../paying/words';
   import Refusal from '../Refusal.svelte';
   import { isSoldAtDesk, readSubscriptions, type Subscription } from '../subscriptions/subscription';
@@ -62,9 +64,10 @@
     const first = (await finding().catch(() => undefined))?.dates[0] ?? matching[0];
     if (first) go(`/admin/desk/${first.id}${forCustomer(customer)}`);
   }
+  const schemes = readSchemes().catch(() => []);
 </script>
 
-<Head title={tell('nav.desk')} sub={word('desk.which')}><TakeDonation /><a class="button" href="/admin/till">{paying('tender.till')}</a></Head>
+<Head title={tell('nav.desk')} sub={word('desk.which')}>{#await schemes then schemes}<SellMembership {schemes} />{/await}<TakeDonation /><a class="button" href="/admin/till">{paying('tender.till')}</a></Head>
 {#if customer}<div class="note sale"><Chosen id={customer} onremove={() => go(here.path, true)} /></div>{/if}
 {#if saleItems().length}
   <section class="note sale">

@@ -134,7 +134,7 @@
   {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: includedDates(subscription).length })}{#if subscription.renewal_phase}{' · '}<a href="/admin/subscription/{subscription.id}?view=renewal&list">{subscriptions('subs.renewal')}</a>{/if}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
   <a class="button" href={otherDates}>{word('desk.other')}<kbd aria-hidden="true">D</kbd></a>
   <button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.add.hint')} onclick={addDate}>{word('desk.add')}<kbd aria-hidden="true">A</kbd></button>
-  {#if !sale.hasSubscription}<button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}
+  {#if !sale.hasSubscription}<button class="button" type="button" disabled={(!sale.ready && !sale.tickets) || sale.isJoining} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}
 </Head>
 
 <div class="desk" style:--last-height="{lastHeight}px">
@@ -145,14 +145,16 @@
     {#if sale.isRenewal}<div class="note"><p>{subscriptions('subs.desk.renewal')}</p></div>{/if}
     {#if sale.hasOtherCurrency}<div class="note warn"><p>{word('desk.currency')}</p></div>{/if}
     <Grid bind:this={grid} {sale} {known} />
+    {#if sale.member.schemes.length || sale.isPresale}{#await import('./Benefits.svelte') then { default: Benefits }}<Benefits {sale} />{/await}{/if}
     {#each sale.overrides as override (override)}
       {@const opens = showtime.on_sale_from ?? ''}
-      <label class="note warn check override"><input type="checkbox" value={override} bind:group={sale.allowed} /><span><strong>{word(`desk.override.${override}`)}</strong><br />
+      <label class="note warn check override"><input type="checkbox" value={override} bind:group={sale.allowed} onchange={() => { if (sale.refused?.code === 'not-on-sale') sale.refused = undefined; }} /><span><strong>{word(`desk.override.${override}`)}</strong><br />
         {word(`desk.override.${override}.more`, { when: `${dayShort(opens, zone)}, ${time(opens, zone)}`, limit: showtime.max_places_per_order ?? GROUP_MAX, most: GROUP_MAX })} {word('desk.override.log')}</span></label>
+      {#if override === 'before_sale' && showtime.presales?.length}{#await import('../presales/Summary.svelte') then { default: Presales }}<div><Presales of={showtime} {zone} /><div class="small dim">{word('desk.presales')}</div></div>{/await}{/if}
     {/each}
     <p class="keys"><span><kbd>←</kbd><kbd>→</kbd><kbd>↑</kbd><kbd>↓</kbd>{word('desk.key.move')}</span><span><kbd>0</kbd>–<kbd>9</kbd>{word('desk.key.count')}</span><span><kbd>↵</kbd>{word('desk.key.enter')}</span></p>
-    {#if subscription}<p class="small dim">{word('desk.subscription.terms')}</p>
-    {:else}<label class="promo"><span>{word('desk.promo')}</span><input class="input" maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" readonly={sale.busy} bind:value={sale.voucher} oninput={() => sale.edit()} /></label>{/if}
+    {#if subscription}<p class="small dim">{word('desk.subscription.terms')}</p>{/if}
+    {#if !subscription || subscription.presales?.some(({ voucher }) => voucher)}<label class="promo"><span>{word('desk.promo')}</span><input class="input" maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" readonly={sale.busy} bind:value={sale.voucher} oninput={() => sale.edit()} /></label>{/if}
     <!-- Enter in a cell submits the form, also while the button in the third column is another one. -->
     <button hidden aria-label={word('desk.find')}></button>
   </form>

@@ -39,7 +39,9 @@
   let isAdding = $state(false);
   // svelte-ignore state_referenced_locally
   const linesOffer = new LinesOffer(sale);
-  const offer = $derived(sale.ready ? linesOffer.current : undefined);
+  /** In a members' presale, somebody has to join before any seats can be found for them. */
+  const mayJoinFirst = $derived(sale.isJoining || (sale.overrides.includes('before_sale') && !!sale.desk.showtime.presales?.some(({ scheme }) => scheme)));
+  const offer = $derived(sale.ready || mayJoinFirst ? linesOffer.current : undefined);
   const { hold, payment, ready } = $derived(sale);
   const tickets = $derived(sumOf(sale.items.map((item) => ticketsIn(item.hold))));
   const kind = $derived(sale.items.every((item) => item.hold.package) ? '.season' : printer().afterSale ? '.print' : '');
@@ -52,7 +54,7 @@
   function explained(problem: Problem): Problem {
     const override = lifting(problem);
     if (problem.reason === 'quota-exceeded') return { ...problem, detail: word('desk.quota') };
-    if (override && sale.overrides.includes(override) && !ready && !sale.allowed.includes(override)) return { ...problem, detail: word('desk.override.tick', { option: word(`desk.override.${override}`) }) };
+    if (override && sale.overrides.includes(override) && (!ready || override === 'before_sale') && !sale.allowed.includes(override)) return { ...problem, detail: word('desk.override.tick', { option: word(`desk.override.${override}`) }) };
     if (override === 'group') return { ...problem, detail: word('desk.limit', { max: problem.max ?? GROUP_MAX }) };
     return isOverLimit ? { ...problem, detail: '' } : problem;
   }
@@ -103,7 +105,7 @@
   {/if}
   {#if leftOut}<p class="note small" role="status">{word('desk.left_out', { n: leftOut })}</p>{/if}
   <Bill {sale} onremove={(item) => { sale.remove(item); onremoved(); }} />
-  {#if offer}<button class="button wide" type="button" data-add-lines onclick={addLines}>{word(!offer.funds.length ? 'desk.lines.extras' : offer.performances.length ? 'desk.lines' : 'desk.lines.donation')}<kbd aria-hidden="true">X</kbd></button>{/if}
+  {#if offer}<button class="button wide" type="button" data-add-lines onclick={addLines}>{word(offer.schemes?.length ? (offer.performances.length ? 'desk.lines.all' : 'desk.lines.membership') : !offer.funds.length ? 'desk.lines.extras' : offer.performances.length ? 'desk.lines' : 'desk.lines.donation')}<kbd aria-hidden="true">X</kbd></button>{/if}
   {#if sale.buyer.customer}
     <Chosen id={sale.buyer.customer} onremove={() => setCustomer(sale)}>
       {#snippet children(customer)}<UseCredit {customer} {payment} onused={focus} />{/snippet}

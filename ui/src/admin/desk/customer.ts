@@ -12,6 +12,7 @@ export const forCustomer = (id: string | null | undefined): string => (id ? `?cu
 export function setBuyer(sale: Sale, buyer: Caller): void {
   // One customer's credit must not pay for another.
   if (sale.buyer.customer && sale.buyer.customer !== buyer.customer) sale.payment.reset();
+  if (sale.buyer.customer !== buyer.customer) sale.refused = undefined;
   sale.buyer = buyer;
 }
 

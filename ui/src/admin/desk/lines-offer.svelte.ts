@@ -1,4 +1,4 @@
-// The extras and funds that can go with the tickets on the desk.
+// The extras, funds and schemes that can go with the tickets on the desk.
 import { untrack } from 'svelte';
 import type { Schemas } from '../../api/client';
 import { dayShort, time } from '../../i18n/format';
@@ -42,7 +42,8 @@ export class LinesOffer {
 
   /** Undefined if there is nothing to offer. */
   get current(): Offer | undefined {
-    const { items, currency } = this.sale;
+    const { items, currency, member } = this.sale;
+    const schemes = member.schemes.filter(({ price }) => price?.currency === currency);
     const performances = items
       .map(({ hold, showtime: { id, starts_at: at }, title, zone }) => ({
         id,
@@ -51,7 +52,9 @@ export class LinesOffer {
         extras: this.#extras[id] ?? [],
       }))
       .filter(({ extras }) => extras.length);
-    const hasAny = performances.length || this.#funds.length || this.sale.lines.length;
-    return hasAny ? { currency, performances, funds: this.#funds, hasGift: true } : undefined;
+    const hasAny = performances.length || this.#funds.length || schemes.length || this.sale.lines.length;
+    return hasAny
+      ? { currency, performances, funds: this.#funds, schemes, badges: member.standing.badges, hasGift: true }
+      : undefined;
   }
 }

@@ -6,9 +6,9 @@ import { type Problem, problemOf, Refused } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import type { House } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
-import { type Caller, callerOf, hasDetails, unknownCaller } from '../customers/caller';
+import { type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
-import { bodyOf, type Obstacle, obstacleOf, type WantedLine } from '../lines/wanted';
+import { bodyOf, joinedIn, type Obstacle, obstacleOf, type WantedLine } from '../lines/wanted';
 import { boxOfficePayment } from '../paying/box-office';
 import { Once } from '../paying/once';
 import { Payment } from '../paying/payment.svelte';
@@ -19,6 +19,7 @@ import { asked, type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, typ
 import { isSpaceAt, spacesFor } from './companions';
 import { type Alternative, bestOf, chosenAt, withNeighbours } from './finding';
 import { dropItem, extendItems, keepBuyer, keepItem, type OpenedBlock, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
+import { SaleMember } from './member.svelte';
 import { lifting, needed, type Override } from './overrides';
 import { ticketsIn } from './places';
 import { withDefaultFirst } from './quotas';
@@ -59,6 +60,7 @@ export class Sale {
   /** Milliseconds until the first hold of the sale lapses. */
   left: number | undefined = $state();
   readonly payment: Payment;
+  readonly member: SaleMember;
   readonly offers: Offer[];
   /** The seats to mark on the plan. */
   readonly mine: ReadonlySet<number>;
@@ -78,9 +80,10 @@ export class Sale {
 
   constructor(readonly desk: Desk) {
     this.payment = new Payment({ due: () => this.total ?? { amount: 0, currency: this.currency }, ways: () => WAYS, till: desk.till });
+    this.member = new SaleMember(this);
     this.offers = $derived(desk.version() >= 0 ? offersOf(desk.house).map((offer) => withDefaultFirst(offer, desk.showtime)) : []);
     this.mine = $derived(new Set((this.hold ? this.#heldSeats : this.#wantedSeats).map(({ seat }) => seat)));
-    this.#contents = $derived(JSON.stringify([this.#newWaiver, this.lines, this.items.map(({ hold }) => [hold.id, hold.receipt])]));
+    this.#contents = $derived(JSON.stringify([this.#newWaiver, this.lines, this.items.map(({ hold }) => [hold.id, hold.receipt]), this.#stale.length]));
     $effect(() => {
       if (this.#contents) void untrack(() => this.#quote());
     });
@@ -98,6 +101,10 @@ export class Sale {
         this.#gone = true;
         if (!this.busy) this.#leave();
       };
+    });
+    // This comes last, because the buyer of the other dates is only known once the sale is mounted.
+    $effect(() => {
+      if (!this.busy && !this.refused && this.#stale.length) void untrack(() => this.#reprice());
     });
   }
 
@@ -122,6 +129,7 @@ export class Sale {
   }
   /** The server's total, once it is known. */
   get total(): Schemas['Money'] | undefined {
+    if (this.#stale.length) return undefined;
     const [first, second] = this.ready ? this.items : [];
     if (!second && !this.#newWaiver && !this.lines.length) return first?.hold.total;
     return this.quote?.total;
@@ -139,7 +147,18 @@ export class Sale {
     this.#itemsChanged();
   }
   get obstacle(): Obstacle | undefined {
-    return obstacleOf(this.lines, this.payment);
+    return this.isJoining && !getsRecord(this.buyer) ? 'member' : obstacleOf(this.lines, this.payment);
+  }
+  get isJoining(): boolean {
+    return joinedIn(this.lines).length > 0;
+  }
+  /** Whether the customer can buy although the general sale has not begun. */
+  get isPresale(): boolean {
+    return this.member.isInPresale && needed(this.desk.showtime, 0, now()).includes('before_sale');
+  }
+  /** The holds whose prices are for another customer. One that is being edited gets the right ones from `find`. */
+  get #stale(): SaleItem[] {
+    return (this.hold ? this.items : this.others).filter((item) => this.member.isStale(item));
   }
   get terms(): Terms {
     return wholeSale.terms ?? agreedTerms(this.items);
@@ -196,11 +215,11 @@ export class Sale {
   get overrides(): Override[] {
     if (this.isRenewal) return [];
     const all = [...new Set([...(this.#addsNoPlaces ? [] : needed(this.desk.showtime, this.tickets, now())), ...this.#learnt])];
-    return all.filter((one) => one !== 'after_sale' || !this.desk.subscription);
+    return all.filter((one) => (one === 'before_sale' ? !this.isPresale : one !== 'after_sale' || !this.desk.subscription));
   }
   /** Somebody has to be asked for the money later, or will own a season ticket. */
   get needsName(): boolean {
-    return this.hasSubscription || this.payment.way === 'free' || !!this.waived?.free_places || this.payment.tenders.some(({ method }) => method === 'invoice');
+    return this.hasSubscription || this.isJoining || this.payment.way === 'free' || !!this.waived?.free_places || this.payment.tenders.some(({ method }) => method === 'invoice');
   }
   /** Held seats that are no longer asked for. The clerk can choose them again. */
   get spare(): number[] {
@@ -279,10 +298,11 @@ export class Sale {
     if (!this.tickets) return this.held && !this.reservation ? this.remove(this.#item(this.held)) : undefined;
     [this.busy, this.refused, this.expired] = [true, undefined, undefined];
     const { held } = this;
+    const who = this.member.bodyFor({ hold: this.desk.subscription ? undefined : held, reservation: this.reservation });
     try {
       await this.#releasing;
       const send = async (withSpaces: boolean) => {
-        const body = this.#body(withSpaces);
+        const body = { ...this.#body(withSpaces), ...who };
         if (this.desk.subscription) return this.#holdSubscription(this.desk.subscription, body);
         return given(held
           ? client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: held.id } }, body })
@@ -296,6 +316,7 @@ export class Sale {
       });
       // The time in the answer to a change may be that of an earlier attempt.
       if (!held) skew.learn(hold.now ?? new Date(now()).toISOString());
+      this.member.notePriced(hold, who);
       this.#take({ ...hold, token: hold.token ?? held?.token ?? null });
       this.saved = !!this.reservation;
     } catch (error) {
@@ -304,6 +325,31 @@ export class Sale {
       if (override && !this.allowed.includes(override)) this.#learnt = [...this.#learnt, override];
       if (refused.code === 'seats-taken') this.chosen = this.chosen.filter(({ id }) => !refused.seats?.some((seat) => seat.id === id));
     }
+    this.busy = false;
+    if (this.#gone) this.#leave();
+  }
+
+  /** Gives the same places the prices of the customer who is now on the desk. */
+  async #reprice(): Promise<void> {
+    [this.busy, this.refused] = [true, undefined];
+    try {
+      for (const item of this.#stale) {
+        const { id, token, places, areas = [] } = item.hold;
+        const body = {
+          places: places.map(({ id, ticket_type }) => ({ id, ticket_type })),
+          areas: areas.map(({ area, quantity, ticket_type }) => ({ area, quantity, ticket_type })),
+          overrides: item.overrides,
+          ...this.member.bodyFor(item),
+        };
+        const hold = { ...(await given(client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: id } }, body }))), token };
+        this.member.notePriced(hold, body);
+        if (id === this.held?.id) this.#take(hold);
+        else if (saleItem(item.showtime.id)?.hold.id === id) keepItem({ ...item, hold, reservation: item.reservation && { ...item.reservation, hold } });
+      }
+    } catch (error) {
+      this.refused = problemOf(error);
+    }
+    this.#itemsChanged();
     this.busy = false;
     if (this.#gone) this.#leave();
   }
@@ -360,8 +406,11 @@ export class Sale {
 
   /** Holds what is asked for, so that the whole sale can be reserved. A complimentary sale becomes one of free places. */
   async prepareToReserve(): Promise<boolean> {
-    if (this.hasSubscription) return false;
+    if (this.hasSubscription || this.isJoining) return false;
     await this.find();
+    await this.member.reading;
+    if (!this.busy && this.#stale.length) await this.#reprice();
+    if (this.#stale.length) return false;
     if (this.busy || !this.ready) return false;
     if (this.payment.way === 'free') {
       this.setTerms({ freePlaces: sumOf(this.items.map(({ hold }) => ticketsIn(hold))), waivesFees: true });
@@ -410,8 +459,12 @@ export class Sale {
   }
 
   async sell(beyondLimit = false): Promise<void> {
+    const shown = this.#contents;
+    // A customer who was picked a moment ago may turn out to be a member.
+    await this.member.reading;
     const { items, payment } = this;
-    if (!this.ready || this.busy) return;
+    if (!this.ready || this.busy || shown !== this.#contents) return;
+    if (this.#stale.length) return this.#reprice();
     // The clerk has to see the total before it is taken.
     if (!this.total) return this.#quote();
     if (payment.missing || this.obstacle) return;
@@ -516,7 +569,7 @@ export class Sale {
   async #quote(): Promise<void> {
     const [contents, holds] = [this.#contents, this.items.map(({ hold }) => hold.id)];
     const { waiver, lines } = this;
-    if (holds.length < (lines.length ? 1 : 2) && !waiver) return;
+    if ((holds.length < (lines.length ? 1 : 2) && !waiver) || this.#stale.length) return;
     try {
       const options = await given(client.POST('/api/v1/payment-options', { body: { holds, ...bodyOf(lines), ...(waiver ? { waiver } : {}) } }));
       if (contents === this.#contents) this.#quoted = { contents, options };

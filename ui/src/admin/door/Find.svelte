@@ -63,6 +63,7 @@
           <strong><Exact text={[one.name, one.ticket_type_name].filter(Boolean).join(' · ')} /></strong><br />
           {#if startsAt}<Exact text="{time(startsAt, zone)} · " />{/if}<SeatLabel label={one.label} />
           {#if accessName(one.attributes)}<strong class="tag">{accessName(one.attributes)}</strong>{/if}
+          {#each one.memberships ?? [] as name, nth (nth)}<span class="tag" data-member>{name}</span>{/each}
           <span class="small dim"><SeatLabel label={one.number} /></span>
         </span>
         {#if inside === (way === 'in')}<span class="tag" class:ok={inside}>

@@ -10,6 +10,7 @@ export type Outcome = {
   attributes?: string[];
   type?: string;
   name?: string | null;
+  memberships?: string[];
   /** When the ticket's entry slot starts. */
   slot?: string;
   /** The scan that staff may make instead, and the text of its button. */
@@ -25,10 +26,10 @@ export function verdictOf({ verdict, card, ticket }: Pick<Schemas['Scanned'], 'v
 }
 
 export function outcomeOf(verdict: string, scan: Schemas['ScanBody'], known: ReturnType<DoorList['about']>): Outcome {
-  const { ticket, generation, label: seat, ticket_type_name: type, name, attributes, startsAt } = known;
+  const { ticket, generation, label: seat, ticket_type_name: type, name, attributes, memberships, startsAt } = known;
   const ok = verdict === 'admitted' || verdict === 'left';
   const slot = verdict === 'wrong_showtime' ? undefined : startsAt;
-  const outcome = { word: `verdict.${verdict}` as StaffKey, ok, seat, attributes, type, name, slot };
+  const outcome = { word: `verdict.${verdict}` as StaffKey, ok, seat, attributes, type, name, memberships, slot };
   const again = { ticket, generation, way: scan.way };
   if (verdict === 'too_early' || verdict === 'too_late') {
     return { ...outcome, offer: { label: 'door.let.anyway', scan: { ...again, slots: 'day' } } };

@@ -168,7 +168,14 @@
         </div>
       </section>
     </div>
-    <EventChoice events={catalogue.events} bind:chosen={draft.events} />
+    <EventChoice
+      title={word('setup.extra.events')}
+      status={draft.events.length
+        ? word('setup.extra.events.hint', { n: draft.events.length })
+        : word('setup.extra.events.needed')}
+      events={catalogue.events}
+      bind:chosen={draft.events}
+    />
   </form>
 {:else if !work.problem}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
 

@@ -1,11 +1,12 @@
-<!-- The events that an extra is offered with. -->
+<!-- A list of events to tick. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { has } from '../fold';
   import { word } from './words';
 
-  let { events, chosen = $bindable() }: { events: Schemas['Event'][]; chosen: string[] } = $props();
+  type Props = { title: string; status: string; events: Schemas['Event'][]; chosen: string[] };
+  let { title, status, events, chosen = $bindable() }: Props = $props();
   const SEARCH_FROM = 10;
   const atFirst = untrack(() => new Set(chosen));
   let search = $state('');
@@ -29,7 +30,7 @@
 
 <section class="card">
   <header>
-    <h2 id="extra-events">{word('setup.extra.events')}</h2>
+    <h2 id="extra-events">{title}</h2>
     {#if found.length > 1}
       <button class="button quiet push" type="button" onclick={toggleAll}>
         {word(hasAll ? 'setup.extra.events.clear' : 'setup.extra.events.all')}
@@ -38,7 +39,7 @@
   </header>
   <div class="in stack">
     <p class="small dim" role="status">
-      {chosen.length ? word('setup.extra.events.hint', { n: chosen.length }) : word('setup.extra.events.needed')}
+      {status}
     </p>
     {#if listed.length >= SEARCH_FROM}
       <input

@@ -43,7 +43,7 @@ export const emptyDraft = (currency: string, events: string[]): Draft => ({
   price: '',
 });
 
-const wholeOf = (text: string, max: number): number | undefined =>
+export const wholeOf = (text: string, max: number): number | undefined =>
   /^\d+$/.test(text.trim()) && Number(text) <= max ? Number(text) : undefined;
 
 /** The body may be sent only if there are no faults. An empty field is null, which clears it in a patch. */

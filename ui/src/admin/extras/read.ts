@@ -22,8 +22,12 @@ export async function readOffered(showtime: string): Promise<Schemas['OfferedExt
 export const readOnSale = async (showtime: string): Promise<Schemas['OfferedExtra'][]> =>
   (await readOffered(showtime)).filter((extra) => extra.on_sale);
 
-export async function hasExtrasOrFunds(): Promise<boolean> {
+export async function sellsLines(): Promise<boolean> {
   const params = { query: { limit: 1 } };
-  const pages = [given(client.GET('/api/v1/extras', { params })), given(client.GET('/api/v1/funds', { params }))];
+  const pages = [
+    given(client.GET('/api/v1/extras', { params })),
+    given(client.GET('/api/v1/funds', { params })),
+    given(client.GET('/api/v1/membership-schemes', { params })),
+  ];
   return (await Promise.all(pages)).some(({ items }) => items.length);
 }

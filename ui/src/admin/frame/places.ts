@@ -86,6 +86,7 @@ export const places: Record<string, Place> = {
   widget: { under: ['settings'], for: ['manage'], load: () => import('../widget/Widget.svelte') },
   extras: { under: ['settings'], for: ['manage'], load: () => import('../extras/Extras.svelte') },
   funds: { under: ['settings'], for: ['manage'], load: () => import('../extras/Funds.svelte') },
+  memberships: { under: ['settings'], for: ['manage'], load: () => import('../memberships/Schemes.svelte') },
   register: { under: ['settings'], for: ['manage'], load: () => import('../register/Register.svelte') },
   messages: { under: ['settings'], for: ['manage'], load: () => import('../messages/Messages.svelte') },
   reminders: { under: ['settings'], for: ['manage'], load: () => import('../settings/Reminders.svelte') },

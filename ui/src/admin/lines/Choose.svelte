@@ -1,4 +1,4 @@
-<!-- Asks which extras, donations and gift voucher go with the tickets on the desk. -->
+<!-- Asks which extras, donations, memberships and gift voucher go with the tickets on the desk. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { money } from '../../i18n/format';

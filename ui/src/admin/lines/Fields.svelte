@@ -1,11 +1,12 @@
-<!-- The fields for extras, donations and a gift voucher. They go inside a form. -->
+<!-- The fields for extras, donations, memberships and a gift voucher. They go inside a form. -->
 <script lang="ts">
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Amount from '../books/Amount.svelte';
+  import { calendarDay } from '../books/format';
   import { textOf } from '../prices/amounts';
-  import { GIFT, keyOf, MESSAGE, mostOf, type Offer, rowsOf, type Typed } from './form';
+  import { GIFT, keyOf, MESSAGE, mostOf, type Offer, rowsOf, schemeRowsOf, type Typed } from './form';
   import { word } from './words';
 
   let { offer, typed = $bindable(), wrong }: { offer: Offer; typed: Typed; wrong: string[] } = $props();
@@ -71,6 +72,27 @@
     {/each}
   </div>
 {/each}
+{#each offer.schemes ?? [] as scheme (scheme.id)}
+  {@const until = offer.badges?.find((badge) => badge.scheme === scheme.id)?.valid_until}
+  <div class="scheme" role="group" aria-label={scheme.name}>
+    <div class="what">
+      {scheme.name}
+      <div class="small dim">
+        {word('sell.scheme', { price: money(scheme.price ?? { amount: 0, currency }), n: scheme.months ?? 12 })}
+        {#if until}· {word('sell.scheme.until', { day: calendarDay(until) })}{/if}
+      </div>
+    </div>
+    {#each schemeRowsOf(scheme) as row (row.isGift)}
+      <label class="check">
+        <input
+          type="checkbox"
+          bind:checked={() => !!typed[keyOf(row)], (isOn) => (typed[keyOf(row)] = isOn ? '1' : '')}
+        />
+        {word(row.isGift ? 'sell.scheme.gift' : until ? 'sell.scheme.renew' : 'sell.scheme.join')}
+      </label>
+    {/each}
+  </div>
+{/each}
 {#each offer.funds as fund (fund.id)}
   <div class="fund">
     <Amount
@@ -108,6 +130,12 @@
     align-items: center;
     padding-block: var(--s1);
     border-block-end: 1px solid var(--hair);
+  }
+  .scheme {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto auto;
+    gap: var(--s3);
+    align-items: center;
   }
   .what {
     font-weight: 550;

@@ -1,4 +1,4 @@
-<!-- Refunds some of an order's extras, donations or its gift voucher, and leaves the tickets valid. -->
+<!-- Refunds some of an order's extras, donations, memberships or its gift voucher, and leaves the tickets valid. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
@@ -10,6 +10,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import Ending from '../memberships/Ending.svelte';
   import InvoiceEffect from '../orders/InvoiceEffect.svelte';
   import { RefundPreview } from '../orders/refund-preview.svelte';
   import Returned from '../orders/Returned.svelte';
@@ -19,6 +20,7 @@
   import { tell } from '../words';
   import DonateInstead from './DonateInstead.svelte';
   import { refundableLines } from './refundable';
+  import { isTakings } from './wanted';
   import { word } from './words';
 
   type Props = {
@@ -44,7 +46,7 @@
     chosen.length > 0 && chosen.every(({ quantity: n, left }) => Number.isInteger(n) && n >= 1 && n <= left),
   );
   /** Donations and gift vouchers go back only as money. */
-  const hasChoice = $derived(!order.unpaid?.amount && chosen.every(({ line }) => line.kind === 'extra'));
+  const hasChoice = $derived(!order.unpaid?.amount && chosen.every(({ line }) => isTakings(line.kind)));
   const terms = $derived({
     tickets: [],
     lines: chosen.map(({ line: { line }, quantity }) => ({ line, quantity })),
@@ -109,6 +111,10 @@
   </div>
   {#if !chosen.length}<p class="dim">{word('give_back.choose')}</p>{/if}
   {#if chosen.some(({ line }) => line.kind === 'gift_voucher')}<p>{word('give_back.gift')}</p>{/if}
+  {#each chosen.flatMap(({ line }) => line.membership?.id ?? []) as id (id)}
+    <p>{word('give_back.membership')}</p>
+    <Ending {id} />
+  {/each}
   <label class="field">
     <span>{tell('refund.reason')} <span class="dim">{say('optional')}</span></span>
     <input maxlength="500" bind:value={reason} />

@@ -1,13 +1,15 @@
-<!-- Sells without new tickets: extras for the tickets of an order, or a donation by itself. -->
+<!-- Sells without new tickets: extras for the tickets of an order, or a donation or a membership by itself. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { recognised, setContact, unknownCaller } from '../customers/caller';
+  import { callerFor, getsRecord, recognised, setContact } from '../customers/caller';
+  import type { Customer } from '../customers/customer';
+  import Chosen from '../customers/Chosen.svelte';
   import NameField from '../customers/NameField.svelte';
   import { boxOfficePayment } from '../paying/box-office';
   import { Once } from '../paying/once';
@@ -19,33 +21,56 @@
   import Fields from './Fields.svelte';
   import { focusFirstField } from './focus';
   import { type Offer, readTyped, type Typed } from './form';
-  import { bodyOf, obstacleOf, totalOf } from './wanted';
+  import { bodyOf, joinedIn, obstacleOf, totalOf } from './wanted';
   import { word } from './words';
 
-  type Props = { offer: Offer; addsTo?: string; ondone: (order: Schemas['Order']) => void; onno: () => void };
-  let { offer, addsTo, ondone, onno }: Props = $props();
+  type Props = {
+    offer: Offer;
+    addsTo?: string;
+    customer?: Customer;
+    ondone: (order: Schemas['Order']) => void;
+    onno: () => void;
+  };
+  let { offer, addsTo, customer, ondone, onno }: Props = $props();
   const [work, once, till] = [new Work(), new Once(), new OwnTill()];
   let typed: Typed = $state({});
-  let donor = $state(unknownCaller(language()));
+  let donor = $state(untrack(() => callerFor(customer, language())));
+  let badges = $state.raw(untrack(() => customer?.memberships));
+  const kind = $derived(addsTo ? 'extra' : offer.schemes ? 'membership' : 'donation');
+  const TITLES = { extra: 'sell.later', donation: 'sell.donation', membership: 'sell.membership' } as const;
   let reason = $state('');
   const { lines, wrong } = $derived(readTyped(offer, typed));
   const payment = new Payment({
     due: () => ({ amount: totalOf(lines), currency: offer.currency }),
-    ways: () => (addsTo ? ['cash', 'card', 'gift', 'invoice', 'free'] : ['cash', 'card']),
+    ways: () =>
+      addsTo
+        ? ['cash', 'card', 'gift', 'invoice', 'free']
+        : kind === 'membership'
+          ? ['cash', 'card', 'gift']
+          : ['cash', 'card'],
     till,
   });
-  const obstacle = $derived(obstacleOf(lines, payment));
-  const isEmpty = $derived(!lines.some(({ kind }) => kind === (addsTo ? 'extra' : 'donation')));
+  const isJoining = $derived(joinedIn(lines).length > 0);
+  const obstacle = $derived(isJoining && !getsRecord(donor) ? 'member' : obstacleOf(lines, payment));
+  const isEmpty = $derived(!lines.some((line) => line.kind === kind));
   onMount(focusFirstField);
 
+  function pick(one?: Customer): void {
+    [donor, badges] = [recognised(donor, one), one?.memberships];
+  }
   async function sell(): Promise<void> {
-    const buyer = { name: donor.name.trim(), email: donor.email.trim(), language: donor.language };
+    const buyer = {
+      name: donor.name.trim(),
+      email: donor.email.trim(),
+      phone: donor.phone.trim() || undefined,
+      language: donor.language,
+    };
     const body: Schemas['OrderBody'] = {
       holds: [],
       adds_to: addsTo,
       ...bodyOf(lines),
       payment: boxOfficePayment(payment),
-      ...(buyer.name || buyer.email ? { buyer, customer: donor.customer } : {}),
+      ...(buyer.name || buyer.email || donor.customer ? { buyer, customer: donor.customer } : {}),
       ...(payment.way === 'free' ? { waiver: { free_places: 0, fees: false, reason: reason.trim() } } : {}),
     };
     ondone(await once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))));
@@ -53,17 +78,19 @@
 </script>
 
 <Confirm
-  title={word(addsTo ? 'sell.later' : 'sell.donation')}
-  does={word(payment.way === 'free' ? 'sell.give' : addsTo ? 'sell.do' : 'sell.donation.do')}
+  title={word(TITLES[kind])}
+  does={word(payment.way === 'free' ? 'sell.give' : kind === 'donation' ? 'sell.donation.do' : 'sell.do')}
   amount={money(payment.total)}
   busy={work.busy}
   ready={!isEmpty && !wrong.length && !obstacle && !payment.missing}
   onyes={() => work.do(sell)}
   {onno}
 >
-  <Fields {offer} {wrong} bind:typed />
-  {#if !addsTo}
-    <NameField label={say('form.name')} bind:value={donor.name} onpick={(one) => (donor = recognised(donor, one))} />
+  <Fields offer={{ ...offer, badges }} {wrong} bind:typed />
+  {#if donor.customer && kind === 'membership'}
+    <Chosen id={donor.customer} onremove={customer ? undefined : () => pick()} />
+  {:else if !addsTo}
+    <NameField label={say('form.name')} required={isJoining} bind:value={donor.name} onpick={pick} />
     <label class="field">
       <span>{say('form.email')} <span class="dim">{say('optional')}</span></span>
       <input
@@ -73,8 +100,14 @@
         bind:value={() => donor.email, (text) => setContact(donor, 'email', text)}
       />
     </label>
+    {#if isJoining}
+      <label class="field">
+        <span>{say('form.phone')} <span class="dim">{say('optional')}</span></span>
+        <input type="tel" maxlength="64" autocomplete="off" bind:value={donor.phone} />
+      </label>
+    {/if}
   {/if}
-  {#if isEmpty}<p class="dim">{word(addsTo ? 'sell.later.empty' : 'sell.donation.empty')}</p>
+  {#if isEmpty}<p class="dim">{word(`${TITLES[kind]}.empty`)}</p>
   {:else}
     <p class="total">
       <span>{word('sell.total')}</span>

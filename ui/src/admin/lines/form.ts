@@ -1,4 +1,4 @@
-// Reads the fields in which a clerk enters extras, donations and a gift voucher.
+// Reads the fields in which a clerk enters extras, donations, memberships and a gift voucher.
 import type { Schemas } from '../../api/client';
 import { amountOf, textOf } from '../prices/amounts';
 import type { WantedLine } from './wanted';
@@ -15,13 +15,22 @@ export type Performance = {
   /** The lines that the customer has bought before. */
   owned?: Pick<Schemas['OrderLine'], 'extra' | 'quantity' | 'refunded'>[];
 };
-export type Offer = { currency: string; performances: Performance[]; funds: Schemas['Fund'][]; hasGift: boolean };
-/** By the key of an extra's row, the id of a fund, `GIFT` or `MESSAGE`. */
+export type Offer = {
+  currency: string;
+  performances: Performance[];
+  funds: Schemas['Fund'][];
+  schemes?: Schemas['MembershipScheme'][];
+  /** The schemes that the customer is in already. */
+  badges?: Schemas['MemberBadge'][];
+  hasGift: boolean;
+};
+/** By the key of an extra's or a scheme's row, the id of a fund, `GIFT` or `MESSAGE`. */
 export type Typed = Record<string, string | undefined>;
 type ExtraLine = Extract<WantedLine, { kind: 'extra' }>;
 
 export function keyOf(line: WantedLine): string {
   if (line.kind === 'extra') return `${line.showtime}/${line.id}/${line.variant ?? ''}`;
+  if (line.kind === 'membership') return `${line.id}/${line.isGift ? 'gift' : 'own'}`;
   return line.kind === 'donation' ? line.id : GIFT;
 }
 
@@ -36,6 +45,13 @@ export function rowsOf(showtime: string, { id, name, price, variants }: Schemas[
     price: (one.price ?? price).amount,
   }));
 }
+
+export const schemeRowsOf = ({
+  id,
+  name,
+  price,
+}: Schemas['MembershipScheme']): Extract<WantedLine, { kind: 'membership' }>[] =>
+  [false, true].map((isGift) => ({ kind: 'membership', id, name, isGift, quantity: 1, price: price?.amount ?? 0 }));
 
 /** How many can be sold, of all variants together. */
 export function mostOf({ tickets, owned = [] }: Performance, extra: Schemas['OfferedExtra']): number {
@@ -60,6 +76,7 @@ export function readTyped(offer: Offer, typed: Typed): { lines: WantedLine[]; wr
       }
     }
   }
+  lines.push(...(offer.schemes ?? []).flatMap(schemeRowsOf).filter((row) => typed[keyOf(row)]));
   const message = typed[MESSAGE]?.trim() ?? '';
   const amounts: WantedLine[] = offer.funds.map(({ id, name }) => ({
     kind: 'donation',
@@ -80,7 +97,8 @@ export function readTyped(offer: Offer, typed: Typed): { lines: WantedLine[]; wr
 export function typedOf(lines: WantedLine[], currency: string): Typed {
   const typed: Typed = {};
   for (const line of lines) {
-    typed[keyOf(line)] = line.kind === 'extra' ? String(line.quantity) : textOf(line.price, currency);
+    typed[keyOf(line)] =
+      line.kind === 'extra' || line.kind === 'membership' ? String(line.quantity) : textOf(line.price, currency);
     if (line.kind === 'gift_voucher') typed[MESSAGE] = line.message;
   }
   return typed;

@@ -1,23 +1,32 @@
-// The extras, donations and gift voucher that a customer asks for at the desk.
+// The extras, donations, memberships and gift voucher that a customer asks for at the desk.
 import type { Schemas } from '../../api/client';
 import type { Way } from '../paying/tenders';
 
 export type WantedLine = { name: string; quantity: number; price: number } & (
   | { kind: 'extra'; id: string; showtime: string; variant: string | undefined }
   | { kind: 'donation'; id: string }
+  | { kind: 'membership'; id: string; isGift: boolean }
   | { kind: 'gift_voucher'; message: string }
 );
-export type LinesBody = Pick<Schemas['OrderBody'], 'extras' | 'donations' | 'gift'>;
-export type Obstacle = 'free' | 'invoice' | 'gift';
+export type LinesBody = Pick<Schemas['OrderBody'], 'extras' | 'donations' | 'memberships' | 'gift'>;
+export type Obstacle = 'free' | 'invoice' | 'gift' | 'member';
 
 export const totalOf = (lines: WantedLine[]): number =>
   lines.reduce((total, { price, quantity }) => total + price * quantity, 0);
+
+/** Only takings can be free, put on an invoice, or refunded as anything but money. */
+export const isTakings = (kind: string): boolean => kind === 'extra' || kind === 'membership';
+
+/** The schemes that the customer joins or renews, as opposed to those that they give away. */
+export const joinedIn = (lines: WantedLine[]): string[] =>
+  lines.flatMap((line) => (line.kind === 'membership' && !line.isGift ? line.id : []));
 
 export function bodyOf(lines: WantedLine[]): LinesBody {
   const body: LinesBody = {};
   for (const line of lines) {
     if (line.kind === 'gift_voucher') body.gift = { amount: line.price, message: line.message };
     else if (line.kind === 'donation') (body.donations ??= []).push({ fund: line.id, amount: line.price });
+    else if (line.kind === 'membership') (body.memberships ??= []).push({ scheme: line.id, gift: line.isGift });
     else
       (body.extras ??= []).push({
         id: line.id,
@@ -35,7 +44,7 @@ export function obstacleOf(
   { way, tenders }: { way: Way; tenders: { method: Way }[] },
 ): Obstacle | undefined {
   const uses = (method: Way) => way === method || tenders.some((tender) => tender.method === method);
-  if (lines.every(({ kind }) => kind === 'extra')) return undefined;
+  if (lines.every(({ kind }) => isTakings(kind))) return undefined;
   if (uses('gift') && lines.some(({ kind }) => kind === 'gift_voucher')) return 'gift';
   return (['free', 'invoice'] as const).find(uses);
 }

@@ -8,15 +8,18 @@
   import { word } from './words';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
-  const KINDS = ['tickets', 'fees', 'extras', 'taxed_gift_vouchers'] as const;
+  const KINDS = ['tickets', 'fees', 'extras', 'memberships', 'taxed_gift_vouchers'] as const;
   const currency = $derived(section.currency);
   const labels = $derived([word('month.net'), word('month.vat'), word('month.gross')]);
   const rows = $derived(KINDS.flatMap((kind) => (section[kind] ?? []).map((row) => ({ kind, ...row }))));
   const gross = $derived(sum(rows.map((row) => row.gross)));
   // Takings include levies, as in the reports.
   const sales = $derived(
-    sum([...section.tickets, ...section.fees, ...(section.extras ?? [])].map((row) => row.gross)) +
-      (section.levies ?? 0),
+    sum(
+      [...section.tickets, ...section.fees, ...(section.extras ?? []), ...(section.memberships ?? [])].map(
+        (row) => row.gross,
+      ),
+    ) + (section.levies ?? 0),
   );
   const change = ({ opening, closing }: Section['refunds_due']) => closing - opening;
   const steps = $derived.by(() => {

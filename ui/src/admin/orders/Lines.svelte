@@ -1,4 +1,4 @@
-<!-- An order's extras, donations and gift voucher, with those of the orders that add to it. -->
+<!-- An order's extras, donations, memberships and gift voucher, with those of the orders that add to it. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import List from '../../lines/List.svelte';
@@ -37,6 +37,9 @@
     {/if}
   </div>
   <List {order} {performanceOf} linkTo={(addition) => `/admin/order/${addition.order}`} />
+  {#if may('sell') && order.lines?.some(({ membership }) => membership)}
+    {#await import('../memberships/OfOrder.svelte') then { default: Memberships }}<Memberships {order} />{/await}
+  {/if}
   {#if order.adds_to}<p><a href="/admin/order/{order.adds_to}">{tell('lines.tickets')}</a></p>{/if}
   {#if may('sell')}<RecordWithdrawal {order} ondone={() => onrefunded(word('order.withdrawal.done'))} />{/if}
 </section>

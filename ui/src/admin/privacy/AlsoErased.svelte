@@ -10,16 +10,15 @@
   let { found }: { found: Schemas['Erasure'] } = $props();
 
   /** The warning stands even if the reservations cannot be named. */
-  async function reservationsOf({ customer }: Schemas['Erasure']) {
-    const profile = customer ? await readCustomer(customer).catch(() => undefined) : undefined;
-    return profile?.next_visits.filter(({ reservation }) => reservation) ?? [];
-  }
+  const profileOf = async ({ customer }: Schemas['Erasure']) =>
+    customer ? readCustomer(customer).catch(() => undefined) : undefined;
 </script>
 
 {#if found.customer}<p>{tell('privacy.record')}</p>{/if}
 {#if found.emails.length > 1}<p><strong>{tell('privacy.addresses', { emails: list(found.emails) })}</strong></p>{/if}
 <p>{tell('privacy.reservations')}</p>
-{#await reservationsOf(found) then reservations}
+{#await profileOf(found) then profile}
+  {@const reservations = profile?.next_visits.filter(({ reservation }) => reservation) ?? []}
   {#if reservations.length}
     <ul>
       {#each reservations as visit (visit)}
@@ -27,6 +26,9 @@
       {/each}
     </ul>
   {/if}
+  {#each profile?.memberships ?? [] as { scheme, name } (scheme)}<p>
+      <strong>{tell('privacy.membership', { name })}</strong>
+    </p>{/each}
 {/await}
 {#if found.credit?.length}<p>
     <Filled text={tell('privacy.credit')} amount={list(found.credit.map((one) => money(one)))} />

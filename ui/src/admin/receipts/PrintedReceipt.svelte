@@ -34,12 +34,14 @@
   <section>
     {#each receipt.lines as line, n (n)}
       {@const isExtra = line.extra}
-      {@const name = line.fee ? word('receipts.fees') : isExtra ? line.kind : line.title}
+      {@const isMembership = isExtra && !line.title}
+      {@const item = isMembership ? word('receipts.membership', { name: line.kind }) : line.kind}
+      {@const name = line.fee ? word('receipts.fees') : isExtra ? item : line.title}
       <div>
         {@render row(`${Math.abs(line.quantity)} × ${name}`, amount(line.gross))}
         <div class="detail">
           {[
-            line.fee ? '' : dateTime(line.starts_at, line.zone),
+            line.fee || isMembership ? '' : dateTime(line.starts_at, line.zone),
             isExtra ? line.title : line.kind,
             word('receipts.vat', { rate: taxRate(line.rate) }),
           ]

@@ -9,7 +9,7 @@ export type Figures = Section['total'];
 export type MoneyReport = NonNullable<Section['money']>;
 
 const COUNTS = ['tickets', 'free', 'returned', 'exchanged_in', 'exchanged_out'] as const;
-const AMOUNTS = ['sold', 'refunded', 'exchanged', 'takings', 'online', 'fees', 'extras', 'discounts', 'taxed_gift_vouchers', 'tax', 'net', 'donations'] as const;
+const AMOUNTS = ['sold', 'refunded', 'exchanged', 'takings', 'online', 'fees', 'extras', 'memberships', 'discounts', 'taxed_gift_vouchers', 'tax', 'net', 'donations'] as const;
 export type Column = (typeof COUNTS | typeof AMOUNTS)[number];
 const ALWAYS: Column[] = ['tickets', 'takings', 'tax', 'net'];
 /** Longer stretches are drawn without their empty days. */

@@ -7,7 +7,8 @@ import type { Filter, Grouping } from './filter';
 import { word } from './words';
 
 export function rowName(by: Grouping, { key, name, starts_at, zone, figures }: Row): string {
-  // Donations belong to no performance, and have no tax rate.
+  // Memberships and donations belong to no performance, and donations have no tax rate.
+  if (!key && figures.memberships && ['event', 'showtime'].includes(by)) return word(figures.donations ? 'reports.memberships.donations' : 'reports.memberships');
   if (!key && figures.donations && ['event', 'showtime', 'tax'].includes(by)) return word('reports.column.donations');
   if (!key) return sayIf(`reports.none.${by}`) ?? word('reports.none');
   if (by === 'showtime' && starts_at) return `${dateTime(starts_at, zone ?? 'UTC')} · ${name}`;

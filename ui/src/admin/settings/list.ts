@@ -13,6 +13,7 @@ const SETTINGS = [
   { group: 'selling', name: 'gifts', address: 'gifts/shop' },
   { group: 'selling', name: 'extras', address: 'extras' },
   { group: 'selling', name: 'funds', address: 'funds' },
+  { group: 'selling', name: 'memberships', address: 'memberships' },
   { group: 'selling', name: 'register', address: 'register' },
   { group: 'selling', name: 'wallets', address: 'wallets' },
   { group: 'money', name: 'payments', address: 'payments' },

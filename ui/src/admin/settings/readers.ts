@@ -5,6 +5,7 @@ import { date, languageName, locale, money } from '../../i18n/format';
 import { hasMailServer } from '../../i18n/words.svelte';
 import { readSettings } from '../customers/settings';
 import { readExtras, readFunds } from '../extras/read';
+import { readSchemes } from '../memberships/read';
 import { may, organization, usesOtherRegister } from '../session.svelte';
 import type { SettingName } from './list';
 import { word } from './words';
@@ -59,6 +60,7 @@ export const READERS: Record<SettingName, () => Summary | Promise<Summary>> = {
   },
   extras: async () => offered(await readExtras()),
   funds: async () => offered(await readFunds()),
+  memberships: async () => listing((await readSchemes()).map(({ name }) => name)),
   register: () => ({ value: word(usesOtherRegister() ? 'settings.register.other' : 'settings.register.own') }),
   async wallets() {
     const { apple, google } = await given(client.GET('/api/v1/wallets'));

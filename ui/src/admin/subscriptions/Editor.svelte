@@ -10,6 +10,7 @@
   import { exchangeLacks, USUAL_EXCHANGES } from '../event/fields';
   import Head from '../frame/Head.svelte';
   import { Once } from '../paying/once';
+  import PresaleFields from '../presales/Fields.svelte';
   import type { Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { tell } from '../words';
@@ -45,6 +46,7 @@
     type: 'prices',
     weights: 'shares',
     period: 'period',
+    presales: 'presales',
     exchanges: 'changes',
   };
   const work = new Work();
@@ -72,8 +74,11 @@
   });
   const isRenewalOpen = $derived(!!saved?.renewal_phase && saved.renewal_phase !== 'preparing');
   const wrongCount = $derived(exchangeLacks(form.exchanges)[0]?.why);
-  const gaps = $derived([...gapsOf(form, rows, currency ?? 'EUR'), ...(wrongCount ? ['exchanges' as const] : [])]);
-  const body = $derived(bodyOf($state.snapshot(form), rows, currency ?? 'EUR', zone));
+  const gaps = $derived([
+    ...gapsOf(form, rows, currency ?? 'EUR', zone, saved),
+    ...(wrongCount ? ['exchanges' as const] : []),
+  ]);
+  const body = $derived(bodyOf($state.snapshot(form), rows, currency ?? 'EUR', zone, saved));
   const before = untrack(() => body);
   const back = $derived(
     saved
@@ -83,7 +88,7 @@
 
   /** As text, so that typing in fields which change no figure asks for nothing. */
   const priced = $derived(
-    gaps.some((gap) => !['name', 'period', 'exchanges'].includes(gap))
+    gaps.some((gap) => !['name', 'period', 'presales', 'exchanges'].includes(gap))
       ? ''
       : JSON.stringify({ name: '-', showtimes: body.showtimes, prices: body.prices, weights: body.weights }),
   );
@@ -166,6 +171,7 @@
           <span class="hint">{word('subs.ends.hint')}</span>
         </label>
       </div>
+      <div class="in" id="subs-presales"><PresaleFields bind:rows={form.presales} /></div>
     </section>
     <section class="card" id="subs-changes">
       <header><h2>{word('subs.changes')}</h2></header>

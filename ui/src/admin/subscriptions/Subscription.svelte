@@ -9,6 +9,7 @@
   import Confirm from '../Confirm.svelte';
   import { offersOf, sumOf } from '../desk/basket';
   import Head from '../frame/Head.svelte';
+  import Presales from '../presales/Summary.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { tell } from '../words';
@@ -157,7 +158,7 @@
         </dl>
         <dl class="pairs">
           {#if from}<dt>{word('subs.opens')}</dt>
-            <dd><Exact text={at(from)} /></dd>{/if}
+            <dd><Exact text={at(from)} /><Presales of={subscription} zone={dates[0]?.zone ?? 'UTC'} /></dd>{/if}
           {#if until}<dt>{word('subs.ends')}</dt>
             <dd><Exact text={at(until)} /></dd>{/if}
           <dt>{word('subs.exchanges.title')}</dt>

@@ -14,6 +14,7 @@ export function asShowtime(subscription: Subscription, home: Schemas['Showtime']
     state: subscription.state,
     timed_entry: false,
     on_sale_from: subscription.on_sale_from,
+    presales: subscription.presales,
     max_places_per_order: subscription.max_places_per_order,
     price_tiers: bands.map(({ tier: { id, name, categories }, prices }) => ({
       id,

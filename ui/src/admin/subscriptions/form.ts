@@ -3,6 +3,7 @@ import type { Schemas } from '../../api/client';
 import { listed } from '../../seats/tiers';
 import { commonest } from '../dates/commonest';
 import { amountOf, textOf } from '../prices/amounts';
+import { isComplete, presalesOf, type Row as PresaleRow, rowsOf as presaleRowsOf } from '../presales/rows';
 import { momentOf, wallOf } from '../wall';
 import type { Subscription } from './subscription';
 
@@ -19,6 +20,7 @@ export type Form = {
   /** Wall-clock times, or empty. */
   from: string;
   until: string;
+  presales: PresaleRow[];
   exchanges: Schemas['ExchangeRule'] | null;
   resale: boolean;
   continuing: boolean;
@@ -26,7 +28,8 @@ export type Form = {
 type Band = Schemas['PriceTier'];
 /** One band and ticket type that can have a price. */
 export type Row = { key: string; band: Band; type: string | undefined; name: string; isOwn: boolean };
-export type Gap = 'name' | 'few' | 'many' | 'prices' | 'amount' | 'type' | 'weights' | 'period' | 'exchanges';
+export type Gap =
+  'name' | 'few' | 'many' | 'prices' | 'amount' | 'type' | 'weights' | 'period' | 'presales' | 'exchanges';
 
 export const keyOf = (tier: string, type: string | null | undefined): string => JSON.stringify([tier, type ?? '']);
 
@@ -44,6 +47,7 @@ export function formOf(saved: Subscription | undefined, zone: string): Form {
     weights: saved?.weights ?? undefined,
     from: wallOf(saved?.on_sale_from ?? '', zone),
     until: wallOf(saved?.on_sale_until ?? '', zone),
+    presales: presaleRowsOf([{ presales: saved?.presales, zone }]),
     exchanges: saved?.exchanges ?? null,
     resale: saved?.resale ?? true,
     continuing: saved?.continuing ?? false,
@@ -65,6 +69,7 @@ export const formAfter = (last: Subscription): Form => ({
   weights: undefined,
   from: '',
   until: '',
+  presales: [],
 });
 
 /** Last season's prices for these rows. New events have their own ids, so bands and types also match by name. */
@@ -140,9 +145,12 @@ export function singleSum(dates: Schemas['Showtime'][], { band, type }: Row): nu
 const priced = (form: Form, rows: Row[]) => rows.filter(({ key }) => form.prices[key]?.trim());
 const isWeight = (weight: number | null | undefined) => Number.isInteger(weight) && Number(weight) >= 0;
 
-export function gapsOf(form: Form, rows: Row[], currency: string): Gap[] {
+export function gapsOf(form: Form, rows: Row[], currency: string, zone = 'UTC', saved?: Subscription): Gap[] {
   const { showtimes, weights } = form;
   const sold = priced(form, rows);
+  const old = presaleRowsOf([{ presales: saved?.presales, zone }]);
+  const isLate = (row: PresaleRow) =>
+    row.from >= form.from && !old.some(({ who, from }) => who === row.who && from === row.from);
   const checks: [Gap, unknown][] = [
     ['name', !form.name.trim()],
     ['few', showtimes.length < DATES_MIN],
@@ -152,11 +160,12 @@ export function gapsOf(form: Form, rows: Row[], currency: string): Gap[] {
     ['type', sold.some(({ isOwn, name }) => isOwn && !name.trim())],
     ['weights', weights && !(showtimes.every((id) => isWeight(weights[id])) && showtimes.some((id) => weights[id]))],
     ['period', form.from && form.until && form.from >= form.until],
+    ['presales', !form.presales.every(isComplete) || form.presales.some(isLate)],
   ];
   return checks.filter(([, fails]) => fails).map(([gap]) => gap);
 }
 
-export function bodyOf(form: Form, rows: Row[], currency: string, zone: string) {
+export function bodyOf(form: Form, rows: Row[], currency: string, zone: string, saved?: Subscription) {
   const { showtimes, weights } = form;
   return {
     name: form.name.trim(),
@@ -171,6 +180,7 @@ export function bodyOf(form: Form, rows: Row[], currency: string, zone: string) 
     weights: weights && Object.fromEntries(showtimes.map((id) => [id, weights[id] ?? 0])),
     on_sale_from: momentOf(form.from, zone) || null,
     on_sale_until: momentOf(form.until, zone) || null,
+    presales: presalesOf(form.presales, { presales: saved?.presales, zone }),
     exchanges: form.exchanges,
     resale: form.resale,
     continuing: form.continuing,

@@ -71,17 +71,15 @@
     {/if}
   </div>
 </section>
-{#if tiers.length > 1 || types.length > 1 || draft.unlocks || kinds.some((type) => type.hidden)}
-  <section class="card">
-    <header><h2>{word('vouchers.part.tickets')}</h2></header>
-    <div class="in stack">
-      <p class="small dim">{word('vouchers.tick')}</p>
-      {#if tiers.length > 1 || draft.tiers.length}<fieldset><legend class="strong">{word('vouchers.tiers')}</legend><div class="ticks">{#each tiers as [id, name] (id)}<label class="check"><input type="checkbox" value={id} bind:group={draft.tiers} /> {name}</label>{/each}</div></fieldset>{/if}
-      {#if types.length > 1 || draft.types.length}<fieldset><legend class="strong">{word('vouchers.types')}</legend><div class="ticks">{#each types as [id, name] (id)}<label class="check"><input type="checkbox" value={id} bind:group={draft.types} /> {name}</label>{/each}</div></fieldset>{/if}
-      <div><label class="check"><input type="checkbox" bind:checked={draft.unlocks} /> {word('vouchers.unlock')}</label><p class="small dim">{word('vouchers.unlock.hint')}</p></div>
-    </div>
-  </section>
-{/if}
+<section class="card">
+  <header><h2>{word('vouchers.part.tickets')}</h2></header>
+  <div class="in stack">
+    {#if tiers.length > 1 || types.length > 1}<p class="small dim">{word('vouchers.tick')}</p>{/if}
+    {#if tiers.length > 1 || draft.tiers.length}<fieldset><legend class="strong">{word('vouchers.tiers')}</legend><div class="ticks">{#each tiers as [id, name] (id)}<label class="check"><input type="checkbox" value={id} bind:group={draft.tiers} /> {name}</label>{/each}</div></fieldset>{/if}
+    {#if types.length > 1 || draft.types.length}<fieldset><legend class="strong">{word('vouchers.types')}</legend><div class="ticks">{#each types as [id, name] (id)}<label class="check"><input type="checkbox" value={id} bind:group={draft.types} /> {name}</label>{/each}</div></fieldset>{/if}
+    <div><label class="check"><input type="checkbox" bind:checked={draft.unlocks} /> {word('vouchers.unlock')}</label><p class="small dim">{word('vouchers.unlock.hint')}</p></div>
+  </div>
+</section>
 <section class="card">
   <header><h2>{word('vouchers.part.block')}</h2></header>
   <div class="in stack">

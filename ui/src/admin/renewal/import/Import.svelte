@@ -6,6 +6,7 @@
   import { contactLine } from '../../customers/customer';
   import { cleaned } from '../../customers/import/cells';
   import ColumnMenus from '../../customers/import/ColumnMenus.svelte';
+  import DayOrder from '../../customers/import/DayOrder.svelte';
   import LineNotes from '../../customers/import/LineNotes.svelte';
   import { ACCEPTED, ListFile } from '../../customers/import/list-file.svelte';
   import type { Reason as CustomerReason } from '../../customers/import/rows';
@@ -95,14 +96,7 @@
         <ColumnMenus bind:columns {own} />
         {#if asksFirst}
           <div class="row">
-            <label class="field">
-              <span>{moving('moving.first')}</span>
-              <select bind:value={first}>
-                {#each ['day', 'month'] as const as one (one)}<option value={one}>
-                    {moving(`moving.first.${one}`)}
-                  </option>{/each}
-              </select>
-            </label>
+            <DayOrder bind:first />
           </div>
         {/if}
         <h3>{word(samples.length ? 'renew.import.samples' : 'renew.import.nothing')}</h3>

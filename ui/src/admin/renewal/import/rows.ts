@@ -78,7 +78,7 @@ const LANGUAGE_NAMES = meant<keyof typeof LANGUAGES>({
   tr: 'tr tur turkish türkisch türkçe',
 });
 /** Somebody whose language is not recognised is written to in the venue's own. */
-const languageOf = (text: string): string | undefined =>
+export const languageOf = (text: string): string | undefined =>
   LANGUAGE_NAMES.get(squeezed(text)) ?? /^([a-z]{2})([-_][a-z]{2})?$/i.exec(text)?.[1]?.toLowerCase();
 
 type Reading = { header: number; columns: Column[]; plan: PlanRow[]; today: string; first: First };

@@ -1,0 +1,57 @@
+<!-- A customer's memberships, the latest first. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { Work } from '../../parts/work.svelte';
+  import type { Profile } from '../customers/customer';
+  import Refusal from '../Refusal.svelte';
+  import Grant from './Grant.svelte';
+  import Period from './Period.svelte';
+  import { type Membership, readMembershipsOf, type Scheme } from './read';
+  import SellMembership from './SellMembership.svelte';
+  import { word } from './words';
+
+  let { customer, schemes, onchange }: { customer: Profile; schemes: Scheme[]; onchange: () => Promise<void> } =
+    $props();
+  const work = new Work();
+  let memberships: Membership[] | undefined = $state.raw();
+  let isGranting = $state(false);
+
+  const load = () => work.do(async () => (memberships = (await readMembershipsOf(customer.id)).reverse()));
+  // The page reads its customer again after every change, such as a merge.
+  $effect(() => {
+    if (customer) void untrack(load);
+  });
+</script>
+
+<section class="slip" data-memberships>
+  <div class="row">
+    <h2>{word('mem.memberships')}</h2>
+    <span class="row push">
+      <button class="button" type="button" onclick={() => (isGranting = true)}>{word('mem.grant')}</button>
+      <SellMembership {schemes} {customer} />
+    </span>
+  </div>
+  {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+  {#each memberships ?? [] as membership (membership.id)}<Period {membership} {onchange} />{/each}
+  {#if memberships?.length === 0}<p class="dim">{word('mem.never')}</p>{/if}
+</section>
+{#if isGranting}
+  <Grant
+    {customer}
+    {schemes}
+    ondone={() => onchange().then(() => (isGranting = false))}
+    onno={() => (isGranting = false)}
+  />
+{/if}
+
+<style>
+  section {
+    display: grid;
+    gap: var(--s2);
+  }
+  section,
+  h2,
+  p {
+    margin-block: 0;
+  }
+</style>

@@ -1,0 +1,145 @@
+<!-- One membership: its period, its tickets, and what staff can do with it. -->
+<script lang="ts">
+  import { client, given } from '../../api/client';
+  import { hasMailServer } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { calendarDay } from '../books/format';
+  import Confirm from '../Confirm.svelte';
+  import Choose from '../customers/Choose.svelte';
+  import { printer, printOut } from '../printing/printer.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { may } from '../session.svelte';
+  import Ending from './Ending.svelte';
+  import PrintedCard from './PrintedCard.svelte';
+  import { changeMembership, type Membership, pathOf } from './read';
+  import Uses from './Uses.svelte';
+  import { word } from './words';
+
+  /** On its order's page it links to the member, and elsewhere to the order. */
+  type Props = { membership: Membership; isOnOrder?: boolean; giftUrl?: string | null; onchange: () => unknown };
+  let { membership, isOnOrder = false, giftUrl, onchange }: Props = $props();
+  const work = new Work();
+  const { id, state: is, uses, number, starts_at: starts, valid_until: until, customer, order } = $derived(membership);
+  const isRunning = $derived(is === 'active' || is === 'upcoming');
+  let asks: 'day' | 'end' | 'member' | undefined = $state();
+  let day = $state('');
+  let isSent = $state(false);
+
+  const close = () => (asks = work.problem = undefined);
+  async function change(body: Parameters<typeof changeMembership>[1]): Promise<void> {
+    await changeMembership(id, body);
+    await onchange();
+    [asks, isSent] = [undefined, false];
+  }
+  async function send(): Promise<void> {
+    isSent = false;
+    await given(client.POST('/api/v1/memberships/{membership}/emails', pathOf(id)));
+    isSent = true;
+  }
+  function print(): void {
+    const layout = printer();
+    void printOut(PrintedCard, { membership }, { ...layout, paper: layout.paper === 'roll' ? 'roll' : 'a4' });
+  }
+</script>
+
+{#snippet action(text: Parameters<typeof word>[0], onclick: () => unknown)}
+  <button type="button" disabled={work.busy} {onclick}>{word(text)}</button>
+{/snippet}
+{#snippet refusal()}{#if work.problem}<Refusal problem={work.problem} />{/if}{/snippet}
+
+<div class="period" data-membership={is}>
+  <div class="row">
+    <strong>{membership.scheme_name}</strong>
+    <span class="tag" class:ok={is === 'active'} class:warn={is === 'pending'}>{word(`mem.state.${is}`)}</span>
+    {#if starts && until}<Exact text="{calendarDay(starts)} – {calendarDay(until)}" />{/if}
+    {#if number}<span class="dim">{word('mem.number')} <Exact text={number} /></span>{/if}
+    {#if isOnOrder}
+      {#if customer && may('sell')}<a href="/admin/customer/{customer}">{membership.name || word('mem.member')}</a>{/if}
+    {:else if order}<a href="/admin/order/{order}">{word('mem.order')}</a>
+    {:else}<span class="dim">
+        {word(membership.origin === 'import' ? 'mem.origin.import' : 'mem.origin.staff')}
+      </span>{/if}
+  </div>
+  {#if is === 'gift' && giftUrl}<p class="small">
+      {word('mem.gift.link')} <a href={giftUrl} target="_blank">{giftUrl}</a>
+    </p>{/if}
+  {#if uses.length}
+    <details>
+      <summary>{word('mem.uses', { n: uses.reduce((n, use) => n + use.tickets, 0) })}</summary>
+      <Uses {uses} />
+    </details>
+  {/if}
+  {#if may('sell')}
+    <div class="acts">
+      {#if isRunning}
+        {@render action('mem.card.print', print)}
+        {#if hasMailServer()}{@render action('mem.card.send', () => work.do(send))}{/if}
+      {/if}
+      {#if isRunning || is === 'lapsed'}{@render action('mem.day', () => ([asks, day] = ['day', until ?? '']))}{/if}
+      {#if is === 'gift'}{@render action('mem.activate', () => (asks = 'member'))}
+      {:else if isRunning}{@render action('mem.end', () => (asks = 'end'))}
+      {:else if is === 'ended'}{@render action('mem.end.undo', () => work.do(() => change({ ended: false })))}{/if}
+      <span role="status">{isSent ? word('mem.card.sent') : ''}</span>
+    </div>
+  {/if}
+  {#if !asks}{@render refusal()}{/if}
+</div>
+{#if asks === 'day'}
+  <Confirm
+    title={word('mem.day')}
+    does={word('mem.day.do')}
+    busy={work.busy}
+    onyes={() => work.do(() => change({ valid_until: day }))}
+    onno={close}
+  >
+    <label class="field">
+      <span>{word('mem.last_day')}</span>
+      <input type="date" required min={starts?.slice(0, 10)} max="9999-12-31" bind:value={day} />
+      <span class="hint">{word('mem.day.hint', { day: calendarDay(until ?? '') })}</span>
+    </label>
+    {@render refusal()}
+  </Confirm>
+{:else if asks === 'end'}
+  <Confirm
+    title={word('mem.end.sure', { name: membership.scheme_name })}
+    does={word('mem.end.do')}
+    grave
+    busy={work.busy}
+    onyes={() => work.do(() => change({ ended: true }))}
+    onno={close}
+  >
+    <p>{word('mem.end.more')}{order ? ` ${word('mem.end.paid')}` : ''}</p>
+    {#if membership.renewed}<p>{word('mem.end.renewed')}</p>{/if}
+    <Ending {id} />
+    {@render refusal()}
+  </Confirm>
+{:else if asks === 'member'}
+  <Choose
+    title={word('mem.activate')}
+    does={word('mem.activate.do')}
+    hint={word('mem.activate.hint')}
+    onchosen={(one) => change({ customer: one.id })}
+    onno={close}
+  />
+{/if}
+
+<style>
+  .period {
+    display: grid;
+    gap: var(--s1);
+    padding-block: var(--s2);
+    border-block-start: 1px solid var(--hair);
+    overflow-wrap: anywhere;
+  }
+  p {
+    margin-block: 0;
+  }
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: start;
+    align-items: center;
+    gap: 0 var(--s3);
+  }
+</style>

@@ -1,0 +1,42 @@
+<!-- A member's card on paper, in the size of a bank card. -->
+<script lang="ts">
+  import { calendarDay } from '../books/format';
+  import { organizationName } from '../books/organization';
+  import type { Membership } from './read';
+  import { word } from './words';
+
+  let { membership }: { membership: Membership } = $props();
+</script>
+
+<article translate="no">
+  <div>{organizationName()}</div>
+  <div class="title">{membership.scheme_name}</div>
+  <div>{membership.name}</div>
+  <div class="number">{membership.number}</div>
+  <div>{word('mem.card.until', { day: calendarDay(membership.valid_until ?? '') })}</div>
+</article>
+
+<style>
+  article {
+    display: grid;
+    align-content: center;
+    gap: 1mm;
+    width: 85.6mm;
+    max-width: 100%;
+    min-height: 54mm;
+    padding: 5mm;
+    border: 1px solid #000;
+    border-radius: 3mm;
+    font: 10pt/1.3 var(--text);
+    overflow-wrap: anywhere;
+  }
+  .title {
+    font-size: 15pt;
+    font-weight: 700;
+  }
+  .number {
+    font:
+      650 13pt/1.4 ui-monospace,
+      monospace;
+  }
+</style>

@@ -1,0 +1,20 @@
+// Reads an organisation's schemes and memberships.
+import { client, given, type Schemas } from '../../api/client';
+import { every } from '../../api/every';
+
+export type Scheme = Schemas['MembershipScheme'];
+export type Membership = Schemas['OwnMemberships']['memberships'][number];
+
+export const readSchemes = (): Promise<Scheme[]> =>
+  every((query) => given(client.GET('/api/v1/membership-schemes', { params: { query } })));
+
+export const readMembershipsOf = (customer: string): Promise<Membership[]> =>
+  every((page) => given(client.GET('/api/v1/memberships', { params: { query: { ...page, customer } } })));
+
+export const pathOf = (membership: string) => ({ params: { path: { membership } } });
+
+export const readMembership = (id: string): Promise<Membership> =>
+  given(client.GET('/api/v1/memberships/{membership}', pathOf(id)));
+
+export const changeMembership = (id: string, body: Schemas['MembershipChange']): Promise<Membership> =>
+  given(client.PATCH('/api/v1/memberships/{membership}', { ...pathOf(id), body }));
