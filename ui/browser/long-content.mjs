@@ -131,14 +131,21 @@ async function addLines(call, { event, showtime }) {
   const name = 'Restaurierung des historischen Bühnenvorhangs';
   const { id: fund } = await call('POST', '/funds', { name, amounts: [500, 2_500, 100_000] });
   const hold = await call('POST', `/showtimes/${showtime}/holds`, { best_available: { quantity: 2 } });
+  const { id: scheme } = await call('POST', '/membership-schemes', {
+    name: 'Freundeskreis des Großen Hauses',
+    price: euros(120),
+    discount: { basis_points: 1_500 },
+    waives_fees: true,
+  });
   const { id: linesOrder } = await call('POST', '/orders', {
     holds: [hold.id],
     extras: [{ id: extra, variant, quantity: 2 }],
     donations: [{ fund, amount: 2_500 }],
+    memberships: [{ scheme }],
     buyer: CUSTOMER,
     payment: { method: 'box_office', tenders: [{ method: 'card' }] },
   });
-  return { extra, linesOrder };
+  return { extra, linesOrder, scheme };
 }
 
 async function addSubscription(call, { showtime, later }) {

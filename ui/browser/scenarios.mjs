@@ -76,6 +76,7 @@ const FILES = {
   'staff-subscriptions.mjs': 'staffSubscriptions',
   'staff-renewal.mjs': 'staffRenewal',
   'staff-extras.mjs': 'staffExtras',
+  'staff-memberships.mjs': 'staffMemberships',
 };
 
 const TYPES = 'the types are those of the interface';

@@ -33,6 +33,7 @@ function allAddresses({
   seasonOrder,
   extra,
   linesOrder,
+  scheme,
 }) {
   const source = readFileSync(new URL('../src/admin/frame/places.ts', import.meta.url), 'utf8');
   const pages = [...source.matchAll(/^ {2}'?([\w/-]*)'?: \{\s+under/gm)].map(([, page]) => page);
@@ -64,6 +65,7 @@ function allAddresses({
     ...['subscriptions/new', `subscriptions/${subscription}`, `subscription/${subscription}?view=list`],
     ...['renewal', 'import', 'next', 'swaps'].map((view) => `subscription/${subscription}?view=${view}`),
     ...[`desk/${subscription}`, `order/${seasonOrder}`, `extras/${extra}`, `order/${linesOrder}`],
+    ...[`memberships/${scheme}`, `memberships/${scheme}?view=import`],
   ];
 }
 
