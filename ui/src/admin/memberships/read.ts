@@ -3,7 +3,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 
 export type Scheme = Schemas['MembershipScheme'];
-export type Membership = Schemas['OwnMemberships']['memberships'][number];
+export type Membership = Schemas['CustomerMembership'];
 
 export const readSchemes = (): Promise<Scheme[]> =>
   every((query) => given(client.GET('/api/v1/membership-schemes', { params: { query } })));
