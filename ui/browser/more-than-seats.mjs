@@ -14,7 +14,7 @@ const receiptRow = (page, name, amount) =>
   page.getByRole('row').filter({ hasText: name }).filter({ hasText: amount }).waitFor();
 
 /** Seats cost €20, red wine €6.50, white wine €7, a programme €4 and each of the two parking spaces €8. */
-async function theatre(demo) {
+export async function theatre(demo) {
   const { id, key } = await api(demo, 'POST', '/api/v1/organizations', { name: 'Corn Exchange' });
   const call = (method, path, body) => api({ ...demo, key }, method, `/api/v1${path}`, body);
   const address = { address: 'Test 1', city: 'Vienna', country: 'AT', zone: 'Europe/Vienna' };

@@ -10,6 +10,7 @@ const FILES = {
   'own-shop.mjs': 'ownShop',
   'basket.mjs': 'basket',
   'more-than-seats.mjs': 'moreThanSeats',
+  'memberships.mjs': 'memberships',
   'event-page.mjs': 'eventPage',
   'seats.mjs': 'seats',
   'wheelchair.mjs': 'wheelchair',

@@ -1,6 +1,6 @@
 //! Which files a page needs beside the first ones, and which has the words of a language. The server names them in the page's
 //! head: a browser then fetches them beside the program, and not once that has asked for them.
-const PAGES = { e: ['Event'], events: ['Event'], s: ['Seats'], q: ['queue/Queue'], c: ['Basket'], basket: ['Basket'], legal: ['Text'], withdraw: ['Withdraw'], o: ['Order'], t: ['Order'], w: ['waitlist/Join', 'waitlist/Entry'], unsubscribe: ['unsubscribe/Unsubscribe'], gift: ['gift/Shop'], donate: ['donate/Donate'], subscriptions: ['Subscriptions'], renew: ['Renew'], find: ['Find'], account: ['Account'] };
+const PAGES = { e: ['Event'], events: ['Event'], s: ['Seats'], q: ['queue/Queue'], c: ['Basket'], basket: ['Basket'], legal: ['Text'], withdraw: ['Withdraw'], o: ['Order'], t: ['Order'], w: ['waitlist/Join', 'waitlist/Entry'], unsubscribe: ['unsubscribe/Unsubscribe'], gift: ['gift/Shop'], donate: ['donate/Donate'], join: ['join/Join'], member: ['member/Member'], subscriptions: ['Subscriptions'], renew: ['Renew'], find: ['Find'], account: ['Account'] };
 const LANGUAGES = ['en', 'de', 'tr'];
 
 /** A module's file and styles, and those of all that it imports without being asked; `manifest` is Vite's. */

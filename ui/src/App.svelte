@@ -28,6 +28,8 @@
     unsubscribe: () => import('./pages/unsubscribe/Unsubscribe.svelte'),
     gift: () => import('./pages/gift/Shop.svelte'),
     donate: () => import('./pages/donate/Donate.svelte'),
+    join: () => import('./pages/join/Join.svelte'),
+    member: () => import('./pages/member/Member.svelte'),
     subscriptions: () => import('./pages/Subscriptions.svelte'),
     subscription: () => import('./pages/Subscriptions.svelte'),
     renew: () => import('./pages/Renew.svelte'),
@@ -52,7 +54,7 @@
   let main: HTMLElement | undefined = $state();
 
   /** Pages about a thing say themselves whose it is. */
-  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift', 'subscription', 'renew', 'withdraw'];
+  const ABOUT_A_THING: Route['page'][] = ['event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'unsubscribe', 'gift', 'subscription', 'renew', 'withdraw', 'member'];
   /** Pages that are as wide as the window. */
   const WHOLE: Route['page'][] = ['browse', 'event', 'seats', 'queue', 'checkout', 'basket', 'order', 'ticket', 'waitlist', 'entry', 'subscription', 'renew'];
   const whole = $derived(WHOLE.includes(route.page));
@@ -123,6 +125,7 @@
     <div class="links">
       {#if brand()?.sells_packages}<a href={subscriptionsLink()}>{say('nav.subscriptions')}</a>{/if}
       {#if brand()?.sells_gifts}<a href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
+      {#if brand()?.sells_memberships}<a href="/join{ofHouse()}">{say('nav.join')}</a>{/if}
       {#if brand()?.takes_donations}<a href="/donate{ofHouse()}">{say('nav.donate')}</a>{/if}
       <a href="/help{ofHouse()}">{say('nav.help')}</a>
       <a href="/accessibility{ofHouse()}">{say('nav.accessibility')}</a>

@@ -3,7 +3,7 @@
 import { restorePosition, savePosition } from './scroll';
 
 /** What an address names. */
-export type Route = { page: 'browse' | 'event' | 'seats' | 'queue' | 'checkout' | 'basket' | 'withdraw' | 'order' | 'ticket' | 'waitlist' | 'entry' | 'unsubscribe' | 'gift' | 'donate' | 'subscriptions' | 'subscription' | 'renew' | 'find' | 'figures' | 'consent' | 'account' | 'text' | 'admin' | 'none'; id: string };
+export type Route = { page: 'browse' | 'event' | 'seats' | 'queue' | 'checkout' | 'basket' | 'withdraw' | 'order' | 'ticket' | 'waitlist' | 'entry' | 'unsubscribe' | 'gift' | 'donate' | 'join' | 'member' | 'subscriptions' | 'subscription' | 'renew' | 'find' | 'figures' | 'consent' | 'account' | 'text' | 'admin' | 'none'; id: string };
 
 const OF_THINGS: Record<string, Route['page']> = { e: 'event', s: 'seats', q: 'queue', c: 'checkout', o: 'order', t: 'ticket', unsubscribe: 'unsubscribe', gift: 'gift' };
 const TEXTS = ['help', 'accessibility', 'terms', 'privacy', 'legal'];
@@ -22,7 +22,7 @@ export function routeOf(path: string): Route {
   if (first === 'subscriptions' && more === undefined) return { page: id ? 'subscription' : 'subscriptions', id };
   if (first === 'subscriptions' && id.startsWith('pkg_') && more === 'seats') return { page: 'seats', id };
   if (first === '') return { page: 'browse', id: '' };
-  if ((first === 'find' || first === 'figures' || first === 'consent' || first === 'account' || first === 'basket' || first === 'withdraw' || first === 'renew' || first === 'donate') && !id) return { page: first, id: '' };
+  if ((first === 'find' || first === 'figures' || first === 'consent' || first === 'account' || first === 'basket' || first === 'withdraw' || first === 'renew' || first === 'donate' || first === 'join' || first === 'member') && !id) return { page: first, id: '' };
   if (TEXTS.includes(first) && !id) return { page: 'text', id: first };
   return { page: 'none', id: '' };
 }

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { date, list, money, time } from '../i18n/format';
-  import { say } from '../i18n/words.svelte';
+  import { say, sayIf } from '../i18n/words.svelte';
   import Ask from '../pages/waitlist/Ask.svelte';
   import { inLanguage } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -182,6 +182,7 @@
                   >
                     <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
                   </button>
+                  {#if ticket.member_benefit}<p class="small">{sayIf(`benefit.${ticket.member_benefit}`)}</p>{/if}
                   {#if seatNotes(ticket)}<p class="small">{seatNotes(ticket)}</p>{/if}
                 </li>
               {/each}

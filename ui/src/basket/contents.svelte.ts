@@ -222,19 +222,28 @@ export class BasketContents {
     });
   }
 
-  /** Returns a refusal instead of showing it on the line, because the extras are elsewhere on the page. */
-  async changeExtras(line: Line, change: (held: Extras) => Extras): Promise<Problem | undefined> {
+  changeExtras(line: Line, change: (held: Extras) => Extras): Promise<Problem | undefined> {
+    return this.changeBesideTickets(line, () => ({ extras: change(extrasOf(line.hold.extras)) }));
+  }
+
+  /** An empty `scheme` takes the membership's benefits away. */
+  setJoining(line: Line, scheme: string): Promise<Problem | undefined> {
+    return this.changeBesideTickets(line, () => ({ joining: scheme }));
+  }
+
+  /** Returns a refusal instead of showing it on the line, because what it is about is elsewhere on the page. */
+  private async changeBesideTickets(line: Line, more: () => Schemas['HoldBody']): Promise<Problem | undefined> {
     let refusal: Problem | undefined;
     await this.change(line, async () => {
-      refusal = await this.holdExtras(line, change(extrasOf(line.hold.extras)));
+      refusal = await this.holdWith(line, more());
       if (refusal) await this.read();
     });
     return refusal;
   }
 
-  private async holdExtras(line: Line, extras: Extras): Promise<Problem | undefined> {
+  private async holdWith(line: Line, more: Schemas['HoldBody']): Promise<Problem | undefined> {
     try {
-      line.hold = await changeHold(line.item, { ...requestFor(line.tickets), extras });
+      line.hold = await changeHold(line.item, { ...requestFor(line.tickets), ...more });
       return undefined;
     } catch (error) {
       return problemOf(error);
@@ -245,7 +254,7 @@ export class BasketContents {
   private async holdExtrasAgain(line: Line, before: Schemas['OrderLine'][]): Promise<void> {
     line.lostExtras = [];
     for (const extra of before)
-      if (await this.holdExtras(line, extrasOf([...(line.hold.extras ?? []), extra])))
+      if (await this.holdWith(line, { extras: extrasOf([...(line.hold.extras ?? []), extra]) }))
         line.lostExtras = [...line.lostExtras, extra.name];
   }
 
@@ -270,10 +279,14 @@ export class BasketContents {
   holdAgain(line: Line, similar = false): Promise<boolean> {
     return this.change(line, async () => {
       if (line.isActive) return;
-      const [{ showtime, renewal }, { voucher, extras = [] }, { season }] = [line.item, line.hold, line];
+      const [{ showtime, renewal }, { voucher, joining, extras = [] }, { season }] = [line.item, line.hold, line];
       const same = season?.places ?? requestFor(line.tickets);
       const best = similar ? alike(season?.seats ?? line.hold.places) : undefined;
-      const body = { ...(best ? { best_available: best, areas: same.areas } : same), ...(voucher ? { voucher } : {}) };
+      const body = {
+        ...(best ? { best_available: best, areas: same.areas } : same),
+        ...(voucher ? { voucher } : {}),
+        ...(joining ? { joining } : {}),
+      };
       if (line.unanswered.body !== JSON.stringify(body)) line.unanswered = { body: JSON.stringify(body), key: drawn() };
       try {
         const hold = await (renewal

@@ -4,6 +4,7 @@ import { client, given } from '../api/client';
 import { allWaiting, type Buyer, isSignedIn, type KeptRenewal, rememberBuyer, rememberedBuyer } from '../api/kept';
 import { store, stored, visit } from '../api/storage';
 import { ofEntry } from '../api/waitlist';
+import { memberToken } from '../members/proof';
 import type { Answers } from '../parts/questions';
 
 const FORM = 'usher.form';
@@ -32,7 +33,7 @@ export class Details {
     });
   }
 
-  /** Fills in what is still empty from the buyer's renewal, their place on a waitlist for these performances, or their account. */
+  /** Fills in what is still empty from the buyer's renewal, their place on a waitlist for these performances, their membership or their account. */
   async prefill(showtimes: string[], renewal: KeptRenewal | undefined): Promise<void> {
     if (this.buyer.name && this.buyer.email) return;
     const waiting = allWaiting().find(({ showtime }) => showtimes.includes(showtime));
@@ -41,7 +42,9 @@ export class Details {
         ? await (await import('../subscriptions/renewal/api')).readRight(renewal.code)
         : waiting
           ? (await given(client.GET('/api/v1/waitlist/{entry}', ofEntry(waiting.entry, waiting.token)))).buyer
-          : isSignedIn() && (await given(client.GET('/api/v1/account')));
+          : memberToken()
+            ? await (await import('../members/api')).readMember(undefined)
+            : isSignedIn() && (await given(client.GET('/api/v1/account')));
       if (!known) return;
       this.buyer.name ||= known.name ?? '';
       this.buyer.email ||= known.email ?? '';

@@ -40,7 +40,10 @@ export class MoreThanSeats {
   /** What is sent with an order of these holds. */
   linesFor(lines: Line[]): WantedLines {
     const [all, dates] = [this.wanted.lines, datesOf(lines)];
-    return { ...all, extras: all.extras.filter((extra) => dates.some(({ showtime }) => showtime === extra.showtime)) };
+    const extras = all.extras.filter((extra) => dates.some(({ showtime }) => showtime === extra.showtime));
+    const schemes = lines.flatMap(({ hold }) => hold.joining ?? []);
+    const memberships = schemes.filter((scheme, at) => schemes.indexOf(scheme) === at).map((scheme) => ({ scheme }));
+    return { ...all, extras, memberships };
   }
 
   async explain(problem: Problem, active: Line[]): Promise<Shortfall | undefined> {

@@ -4,6 +4,7 @@ import { client, given, type Schemas } from '../api/client';
 import { cluster } from '../api/clock';
 import { allKept, forget, holdToken, keep, type Kept, type KeptRenewal, queueTicket, renewalCode } from '../api/kept';
 import { problemOf } from '../api/problem';
+import { asMember } from '../members/proof';
 import { peopleIn } from './tickets';
 
 export type Hold = Schemas['Hold'];
@@ -34,6 +35,10 @@ export const basketItems = (): BasketItem[] =>
 export const itemFor = (showtime: string): BasketItem | undefined =>
   basketItems().find((item) => item.showtime === showtime && (item.expiresAt ?? Infinity) > cluster.now());
 
+/** The scheme whose membership is being bought with an organization's tickets. */
+export const joiningAt = (organization: string): string | undefined =>
+  basketItems().find((item) => item.joining && item.organization === organization && itemFor(item.showtime))?.joining;
+
 /** Who is coming to the performance that was added last. Ids sort by time. */
 export const lastParty = (): string[] | undefined =>
   basketItems().sort((a, b) => (a.hold < b.hold ? 1 : -1))[0]?.people;
@@ -59,6 +64,7 @@ export function saveItem(item: BasketItem, hold: Hold): void {
       currency: hold.total.currency,
       hasSeats: hold.places.length > 0,
       tickets: ticketCount(hold),
+      joining: hold.joining ?? undefined,
       ...(hold.state === 'active' ? { people: peopleIn(hold) } : {}),
       ...(order ? { order } : {}),
     });
@@ -123,10 +129,13 @@ export const wantedPlaces = (hold: Hold) => ({
 });
 
 /** Asks for a hold. `id` is that of a performance or of a subscription. */
-export const requestHold = (id: string, body: Schemas['HoldBody'], headers: Record<string, string>): Promise<Hold> =>
-  id.startsWith('pkg_')
-    ? given(client.POST('/api/v1/packages/{package}/holds', { params: { path: { package: id } }, headers, body }))
-    : given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: id } }, headers, body }));
+export const requestHold = (id: string, body: Schemas['HoldBody'], more: Record<string, string>): Promise<Hold> =>
+  asMember((proof) => {
+    const headers = { ...more, ...proof };
+    return id.startsWith('pkg_')
+      ? given(client.POST('/api/v1/packages/{package}/holds', { params: { path: { package: id } }, headers, body }))
+      : given(client.POST('/api/v1/showtimes/{showtime}/holds', { params: { path: { showtime: id } }, headers, body }));
+  });
 
 /** Holds the seats that are kept for a subscriber. Asking again returns the same hold. */
 export const holdRenewal = ({ right, code }: KeptRenewal): Promise<Hold> =>
@@ -141,7 +150,9 @@ export const holdRenewal = ({ right, code }: KeptRenewal): Promise<Hold> =>
 export async function changeHold(item: BasketItem, body: Schemas['HoldBody']): Promise<Hold> {
   // A hold from before a queue was switched on needs a turn in order to grow.
   const headers = { ...holdToken(item.token), ...queueTicket(item.showtime) };
-  const hold = await given(client.PATCH('/api/v1/holds/{hold}', { ...request(item), headers, body }));
+  const hold = await asMember((proof) =>
+    given(client.PATCH('/api/v1/holds/{hold}', { ...request(item), headers: { ...headers, ...proof }, body })),
+  );
   saveItem(item, hold);
   return hold;
 }

@@ -8,14 +8,16 @@ export type WantedLines = {
   extras: Schemas['WantedExtra'][];
   donations: Schemas['NewDonation'][];
   gift: Schemas['WantedGift'] | null;
+  /** Never stored, because the holds say which memberships they need. */
+  memberships?: Schemas['WantedMembership'][];
 };
 type Stored = Record<string, { holds: string[]; lines: WantedLines }>;
 
 export const WANTED = 'usher.wanted';
 export const NO_LINES: WantedLines = { extras: [], donations: [], gift: null };
 
-export const isEmpty = ({ extras, donations, gift }: WantedLines): boolean =>
-  !extras.length && !donations.length && !gift;
+export const isEmpty = ({ extras, donations, gift, memberships }: WantedLines): boolean =>
+  !extras.length && !donations.length && !gift && !memberships?.length;
 
 /** An order has one organization and one currency, so only holds with the same seller are paid together. */
 export const sellerOf = (organization = '', currency = ''): string => `${organization} ${currency}`;
@@ -44,7 +46,7 @@ export class Wanted {
   }
 
   change(changed: Partial<WantedLines>): void {
-    this.lines = { ...this.lines, ...changed };
+    this.lines = { ...this.lines, ...changed, memberships: [] };
     if (isEmpty(this.lines)) this.forget();
     else store(WANTED, { ...readAll(), [this.seller]: { holds: holdsOf(this.seller), lines: this.lines } });
   }

@@ -13,8 +13,9 @@
     /** Empty if the page has named the performance already. */
     performanceOf: (showtime: string) => string;
     linkTo: (addition: Schemas['OrderAddition']) => string;
+    isForBuyer?: boolean;
   };
-  let { order, performanceOf, linkTo }: Props = $props();
+  let { order, performanceOf, linkTo, isForBuyer = false }: Props = $props();
 </script>
 
 {#snippet row(line: Schemas['OrderLine'], state: string, addition?: Schemas['OrderAddition'])}
@@ -39,6 +40,10 @@
           <div class="small"><Filled text={tell('lines.balance')} sum={money(balance)} /></div>
         {/if}
         {#if message}<div class="small dim message" translate="no">{message}</div>{/if}
+      {/if}
+      {#if line.membership && !status && isForBuyer}
+        {@const { membership } = line}
+        {#await import('../members/Bought.svelte') then { default: Bought }}<Bought {membership} />{/await}
       {/if}
       {#if addition}
         <a class="small" href={linkTo(addition)}>

@@ -22,7 +22,7 @@
 </script>
 
 <h2 class="rule" id="lines" tabindex="-1">{isDonation ? tell('lines.donation') : headingOf(order)}</h2>
-<List {order} {performanceOf} linkTo={(addition) => orderLink(addition.order, addition.token ?? '')} />
+<List isForBuyer {order} {performanceOf} linkTo={(addition) => orderLink(addition.order, addition.token ?? '')} />
 {#if hasOpenExtras}<p class="small dim">{tell('lines.collect')}</p>{/if}
 {#if withdrawal}
   {#await import('../legal/WithdrawalLink.svelte') then { default: WithdrawalLink }}

@@ -1,4 +1,4 @@
-// What an order sells beside places: extras, donations and a gift voucher.
+// What an order sells beside places: extras, donations, memberships and a gift voucher.
 import type { Schemas } from '../api/client';
 import { say } from '../i18n/words.svelte';
 
@@ -17,8 +17,14 @@ export const hasOnlyLines = (order: Order & Pick<Schemas['Order'], 'items'>): bo
 export const giftLineOf = (order: Order): Line | undefined =>
   linesOf(order).find(({ kind }) => kind === 'gift_voucher');
 
-export function lineName({ kind, name, quantity }: Pick<Line, 'kind' | 'name' | 'quantity'>): string {
+export function lineName({
+  kind,
+  name,
+  quantity,
+  membership,
+}: Pick<Line, 'kind' | 'name' | 'quantity' | 'membership'>): string {
   if (kind === 'gift_voucher') return say('gift');
+  if (kind === 'membership') return say(membership?.gift ? 'membership.gift' : 'membership', { scheme: name });
   return kind === 'donation' ? say('donation', { fund: name }) : `${quantity} × ${name}`;
 }
 

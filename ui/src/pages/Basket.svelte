@@ -58,6 +58,7 @@
   const more = $derived(seller && organization ? untrack(() => new MoreThanSeats(seller, organization)) : undefined);
   const provider = $derived(seller ? new PaymentMethod() : undefined);
   const holdStates = $derived(lines.map(({ hold }) => `${hold.id} ${hold.state}`).join());
+  const hasMemberships = $derived(brand()?.sells_memberships || active.some(({ hold }) => hold.joining));
   let inBasket: { finish: () => boolean } | undefined = $state();
 
   $effect(() => {
@@ -130,6 +131,11 @@
           </p>
           <!-- A house that takes no payments online gives only free tickets here. -->
           {#if more && organization && !provider?.isMissing}
+            {#if hasMemberships}
+              {#await import('../members/InBasket.svelte') then { default: Memberships }}
+                {#key more}<Memberships {contents} lines={active} {organization} />{/key}
+              {/await}
+            {/if}
             {#if more.parts}
               {#key more}
                 <more.parts.InBasket

@@ -218,7 +218,8 @@
     {:else if s.state === 'on_sale' && s.on_sale_from && opensIn(s) > 0}
       {@const from = s.on_sale_from}
       <span class="row">{#await import('./alert/SaleAlert.svelte') then { default: SaleAlert }}<SaleAlert showtime={s} {from} />{:catch}{/await}
-        <button class="button quiet small" type="button" onclick={() => remind(s, from)}>{say('calendar')}</button></span>{/if}
+        <button class="button quiet small" type="button" onclick={() => remind(s, from)}>{say('calendar')}</button></span>
+      {#if s.presales?.length}{#await import('../members/Presale.svelte') then { default: Presale }}<Presale sale={s} zone={zone(s)} />{:catch}{/await}{/if}{/if}
   </li>
 {/snippet}
 

@@ -8,9 +8,10 @@
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
   import { askWhetherItSells } from '../api/sells.svelte';
-  import { itemFor } from '../basket/store.svelte';
+  import { type Hold, itemFor, joiningAt } from '../basket/store.svelte';
   import { day, dayShort, time, yourTime } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import { mayBeMember } from '../members/proof';
   import { wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
@@ -66,6 +67,15 @@
     return problem || paused || (isSeason && !makeFeed) ? undefined : untrack(() => live.follow(makeFeed));
   });
 
+  async function loadAccess(showtime: Schemas['Showtime'], hold: Hold | undefined) {
+    const isBeforeSale = Date.parse(showtime.on_sale_from ?? '') > now();
+    const hasBenefits = !isSeason && (mayBeMember() || joiningAt(showtime.organization));
+    if (!hasBenefits && !(isBeforeSale && showtime.presales?.length)) return undefined;
+    const access = new (await import('../members/seats')).SeatAccess(showtime, hold);
+    await access.load();
+    return access;
+  }
+
   async function load(): Promise<void> {
     problem = undefined;
     try {
@@ -79,20 +89,22 @@
       // Whoever holds seats has had their turn, and may still see and change them after it.
       if (showtime.queue && (queued(id).until ?? 0) <= Date.now() && !own.hold && !own.unpaid.length)
         return go(`/q/${id}`, true);
-      const [geometry, of] = await Promise.all([
+      const [geometry, of, access] = await Promise.all([
         given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } })),
         sale?.event ?? given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } })),
+        loadAccess(showtime, own.hold),
         loadSeatWords(),
       ]);
       event = of;
       void wear(of.organization);
-      const house = new House(geometry, sale?.tiers ?? tiersOf(showtime), showtime);
+      const house = new House(geometry, sale?.tiers ?? access?.tiers ?? tiersOf(showtime), showtime);
       sale?.attach(house);
-      const made = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas), sale);
+      const made = new Selection(showtime, house, live, (seats, areas) => map?.frame(seats, areas), sale, access);
       const saved = savedSelection(id);
       made.voucher = own.hold?.voucher ?? (own.hold && saved.hadVoucher ? '' : saved.voucher) ?? '';
+      if (!own.hold) made.voucher ||= access?.chosen.code ?? '';
       // Before the saved seats, which the code may have opened. If it is refused now, "Add to basket" will say so.
-      if (made.voucher) await (await import('./seats/later')).applyPromoCode(made).catch(() => undefined);
+      if (made.voucher && !sale) await (await import('./seats/later')).applyPromoCode(made).catch(() => undefined);
       made.setHold(own.hold);
       made.unpaid = own.unpaid;
       made.restore(saved);

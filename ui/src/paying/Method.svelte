@@ -4,7 +4,7 @@
   import Filled from '../parts/Filled.svelte';
   import { tell } from './words';
 
-  type Props = { byTransfer: boolean; takesCards: boolean; payBy: string; zone: string; buying: 'tickets' | 'gift' | 'donation' };
+  type Props = { byTransfer: boolean; takesCards: boolean; payBy: string; zone: string; buying: 'tickets' | 'gift' | 'donation' | 'membership' };
   let { byTransfer = $bindable(), takesCards, payBy, zone, buying }: Props = $props();
 </script>
 

@@ -48,6 +48,11 @@
         <p class="price"><b><Exact text={priceLine(offer)} /></b> <span class="small">{savingLine(offer)}</span></p>
       {/if}
       {#if isOpen}{@render choose()}{:else}<p><Opening {offer} /></p>{/if}
+      {#if offer.sale === 'not_yet' && offer.presales?.length}
+        {#await import('../members/Presale.svelte') then { default: Presale }}
+          <Presale sale={offer} zone={offer.dates[0]?.zone ?? 'UTC'} isMain />
+        {/await}
+      {/if}
       <p class="small" data-renews>{renewalRule(offer)}</p>
     </div>
   </div>

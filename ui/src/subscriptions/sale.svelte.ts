@@ -33,6 +33,7 @@ export class SeasonSale {
       id,
       state: sale === 'open' || sale === 'not_yet' ? 'on_sale' : 'draft',
       on_sale_from: offer.on_sale_from ?? null,
+      presales: offer.presales ?? [],
       on_sale_until: offer.on_sale_until ?? null,
       max_places_per_order: offer.max_places_per_order,
       queue: false,

@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { client, given, meta, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
+  import { linkToPlaced } from '../../lines/buying/placed';
   import { tell } from '../../lines/buying/words';
   import { readFunds } from '../../lines/offers.svelte';
   import { home, houseName } from '../../parts/brand.svelte';
@@ -11,7 +12,6 @@
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
   import DonationForm from './DonationForm.svelte';
-  import { linkToPlaced } from './placed';
 
   let { id: _ }: { id: string } = $props();
   const query = new URLSearchParams(here.query);

@@ -49,6 +49,11 @@
       {/if}
     </p>
     <div class="row">
+      {#if next.state === 'on_sale' && next.presales?.length && opensIn(next, now()) > 0}
+        {#await import('../../members/Presale.svelte') then { default: Presale }}
+          <Presale sale={next} zone={zone(next)} isMain />
+        {/await}
+      {/if}
       {#if next.timed_entry}
         <a class="button main" href="#showtimes" onclick={showDates}>
           {say(sells ? 'choose.tickets' : 'next.details')}

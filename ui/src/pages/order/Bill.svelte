@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { priceOf } from '../../basket/tickets';
   import { money } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
+  import { say, sayIf } from '../../i18n/words.svelte';
   import { hasOnlyLines, receiptLines } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
   import Receipt from '../../parts/Receipt.svelte';
@@ -33,7 +33,8 @@
   function explain(ticket: Schemas['PricedTicket']): string {
     const hasExtras = ticket.fees.amount || ticket.tax?.amount;
     const key = ticket.discount?.amount ? (hasExtras ? 'both' : 'discount') : hasExtras ? 'fees' : undefined;
-    return key ? tell(`price.${key}`, { sum: money(priceOf(ticket)) }) : '';
+    const paid = key && tell(`price.${key}`, { sum: money(priceOf(ticket)) });
+    return [sayIf(`benefit.${ticket.member_benefit}`), paid].filter(Boolean).join(' · ');
   }
 </script>
 

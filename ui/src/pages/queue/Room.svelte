@@ -7,6 +7,7 @@
   import { itemFor } from '../../basket/store.svelte';
   import { date, money, time } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
+  import type { Access } from '../../members/access.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { printOn } from '../../parts/paper.svelte';
@@ -33,9 +34,24 @@
   const seatsLink = $derived(then?.startsWith('/o/') ? then : `/s/${id}`);
   const place = new Place(id, { ticket: /^#(uqt_[\w-]+)/.exec(here.hash)?.[1], pass: new URLSearchParams(here.query).get('pass') ?? undefined });
   printOn('whole', () => image);
+  let members: { access: Access; AtQueue: typeof import('../../members/queue').AtQueue } | undefined = $state.raw();
+
+  async function loadPresale(): Promise<void> {
+    const code = showtime.presales?.length ? await import('../../members/queue').catch(() => undefined) : undefined;
+    if (!code) return;
+    const access = new code.Access(showtime);
+    // Nobody can queue on the strength of a membership that they have yet to buy.
+    access.choose({ joining: '' });
+    await access.load();
+    members = { access, AtQueue: code.AtQueue };
+  }
+  function ask(): Promise<void> {
+    place.presale = { from: members?.access.from, code: members?.access.chosen.code };
+    return place.ask();
+  }
   onMount(() => {
     // Whoever shares the page's address must not give their place away with it.
-    void place.ask().then(() => here.path === `/q/${id}` && place.queue?.ticket && rename(here.path + (then ? here.query : '')));
+    void loadPresale().then(ask).then(() => here.path === `/q/${id}` && place.queue?.ticket && rename(here.path + (then ? here.query : '')));
     return () => place.stop();
   });
 
@@ -115,6 +131,7 @@
 <p class="vh" role="status">{said}</p>
 <div class="wrap more">
   {#if stage === 'refused' || (stage === 'joining' && place.isProving)}<ByMail {id} />{/if}
+  {#if members && queue && !ticket && stage !== 'closed'}<members.AtQueue access={members.access} {zone} onchange={ask} />{/if}
   {#if queue && stage !== 'closed'}<Options {showtime} {queue} {place} />{/if}
 </div>
 

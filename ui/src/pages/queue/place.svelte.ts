@@ -4,6 +4,7 @@ import { client, drawn, given, type Schemas } from '../../api/client';
 import { Skew } from '../../api/clock';
 import { keepQueued, queued, queueTicket } from '../../api/kept';
 import { type Problem, problemOf } from '../../api/problem';
+import { asMember } from '../../members/proof';
 
 export type Queue = Schemas['Queue'];
 
@@ -24,6 +25,16 @@ export function pauseAfter(queue: Queue, until: (at: string) => number, random =
   return next ? Math.min(usual, until(next) + 1_000 + random * SPREAD_MS) : usual;
 }
 
+/** The queue as it stands for somebody whose presale opens at `from`. Only the first group gathers for a draw. */
+export function forPresale(queue: Queue, from: string | undefined): Queue {
+  const { members_state: state, members_open_at: first, ticket, opens_at: opens, gathers_at: gathers } = queue;
+  const isInLine = ticket?.line === 'members';
+  if (!state || !first || !(isInLine || (from && !ticket))) return queue;
+  if (!isInLine && from && Date.parse(from) > Math.max(Date.parse(first), Date.parse(queue.now))) return { ...queue, state: 'early', gathers_at: from, opens_at: from };
+  const gathering = Date.parse(opens ?? '') - Date.parse(gathers ?? '') || 0;
+  return { ...queue, state, opens_at: first, gathers_at: new Date(Date.parse(first) - gathering).toISOString() };
+}
+
 /** Lower is better. */
 const rank = ({ ticket }: Queue): number => (!ticket || ticket.state === 'lapsed' ? Infinity : ticket.state === 'admitted' ? -1 : (ticket.ahead ?? Number.MAX_SAFE_INTEGER));
 
@@ -34,6 +45,8 @@ export class Place {
   /** Why the browser could not join by itself. */
   refusal: Problem | undefined = $state.raw();
   isProving = $state(false);
+  /** The visitor's own presale, and the code that it needs. */
+  presale: { from?: string | undefined; code?: string | undefined } = {};
   readonly skew = new Skew();
   private timer: ReturnType<typeof setTimeout> | undefined;
   private isAsking = false;
@@ -54,15 +67,15 @@ export class Place {
       ...(ticket ? { ticket: ticket.token, farthest: Math.max(ticket.ahead ?? 0, ticket.token === before.ticket ? (before.farthest ?? 0) : 0) } : {}),
       until: ticket?.until ? Date.now() + this.skew.until(ticket.until) : 0,
     });
-    this.queue = queue;
+    this.queue = forPresale(queue, this.presale.from);
   }
 
   /** Joins, joins again after a turn, or moves to the members' line. */
-  async join(code?: string): Promise<void> {
+  async join(code = this.presale.code): Promise<void> {
     const { showtime, link } = this;
     const ask = (pass: string | undefined, more: Record<string, string> = {}) => {
       const body = { visitor: queued(showtime).visitor ?? drawn(), ...(pass ? { pass } : {}), ...(code ? { code } : {}) };
-      return given(client.POST('/api/v1/showtimes/{showtime}/queue/tickets', { params: { path: { showtime } }, headers: { ...queueTicket(showtime), ...more }, body }));
+      return asMember((proof) => given(client.POST('/api/v1/showtimes/{showtime}/queue/tickets', { params: { path: { showtime } }, headers: { ...queueTicket(showtime), ...proof, ...more }, body })));
     };
     const prove = async (error: unknown) => {
       if (problemOf(error).code !== 'proof-required') throw error;
@@ -102,7 +115,7 @@ export class Place {
       const queue = await this.look();
       this.learn(queue);
       this.trouble = undefined;
-      const isOpen = ['gathering', 'moving', 'paused', 'all_held'].includes(queue.state);
+      const isOpen = ['gathering', 'moving', 'paused', 'all_held'].includes((this.queue ?? queue).state);
       if (isOpen && !queue.ticket && !this.refusal) await this.join();
       pause = pauseAfter(this.queue ?? queue, (at) => this.skew.until(at));
     } catch (error) {

@@ -29,7 +29,7 @@
     onadd: () => void;
   };
   let { selection, payment, selling, soldOut, onadd }: Props = $props();
-  const { showtime, hold, unpaid, lost, refusal, most, season } = $derived(selection);
+  const { showtime, hold, unpaid, lost, refusal, most, season, access } = $derived(selection);
   const zone = $derived(showtime.zone ?? 'UTC');
   const opens = $derived(
     showtime.state === 'on_sale' && Date.parse(showtime.on_sale_from ?? '') > now() && showtime.on_sale_from,
@@ -66,6 +66,8 @@
     <h2>{say('problem.no-majority')}</h2>
     <p>{say('look.not.buy')}</p>
   </div>
+{:else if opens && showtime.presales?.length && access && !selection.isEarly}
+  <!-- The presale has a notice of its own. -->
 {:else if !selling}
   <div class="note warn">
     <h2>
@@ -84,6 +86,7 @@
 {:else if payment.isMissing && costsMoney(showtime)}
   <div class="note warn" role="status"><p>{say('no.payment')}</p></div>
 {/if}
+{#if access}<access.Notice {selection} {access} />{/if}
 {#each unpaid as ordered (ordered.id)}
   <div class="note good own">
     {tell('pick.unpaid', { n: ticketCount(ordered) })}
@@ -134,6 +137,10 @@
       {@const n = refusal.max ?? most}
       <div class="note warn" role="alert">
         <h2>{n < most && selection.types.length > 1 ? tell('pick.type.limit', { n }) : say('max.reached', { n })}</h2>
+      </div>
+    {:else if refusal.code === 'not-on-sale' && refusal.from}
+      <div class="note warn" role="alert">
+        <h2><Filled text={say('state.soon')} when="{day(refusal.from, zone)}, {time(refusal.from, zone)}" /></h2>
       </div>
     {:else if season && refusal.showtime}
       <season.Refusal problem={refusal} offer={season.offer} />

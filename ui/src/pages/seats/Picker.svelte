@@ -59,7 +59,7 @@
     sells() &&
       !payment.isClosed &&
       showtime.state === 'on_sale' &&
-      !isAhead(showtime.on_sale_from) &&
+      (!isAhead(showtime.on_sale_from) || (!!showtime.presales?.length && selection.isEarly)) &&
       isAhead(showtime.starts_at) &&
       isAhead(showtime.on_sale_until ?? showtime.starts_at),
   );

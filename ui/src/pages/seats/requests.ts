@@ -26,8 +26,10 @@ import { readQuotas } from '../../seats/quotas';
 
 type Body = Schemas['HoldBody'];
 
-async function placeHold(selection: Selection, title: string, body: Body): Promise<Hold> {
+async function placeHold(selection: Selection, title: string, places: Body): Promise<Hold> {
   const { id, starts_at: startsAt, zone, organization } = selection.showtime;
+  const [voucher, joining] = [selection.voucher.trim(), selection.access?.chosen.joining];
+  const body = { ...places, ...(voucher ? { voucher } : {}), ...(joining ? { joining } : {}) };
   const text = JSON.stringify(body);
   if (selection.unanswered?.body !== text) selection.unanswered = { body: text, key: drawn() };
   const headers = { 'Idempotency-Key': selection.unanswered.key, ...queueTicket(id) };
@@ -73,7 +75,7 @@ async function hold(selection: Selection, title: string, body: Body): Promise<Ho
       selection.setHold(undefined);
     }
   }
-  return placeHold(selection, title, voucher ? { ...body, voucher } : body);
+  return placeHold(selection, title, body);
 }
 
 /** A code that is refused may be a gift voucher's, which is then kept for the basket. */
@@ -136,7 +138,7 @@ export async function addToBasket(
 
 /** Asks which seats and ticket types the code opens, and shows them. Returns what to tell the buyer. */
 export async function applyPromoCode(selection: Selection): Promise<string> {
-  const { house, showtime, live } = selection;
+  const { house, showtime, live, access } = selection;
   try {
     const opens = await given(
       client.POST('/api/v1/showtimes/{showtime}/voucher', {
@@ -146,7 +148,8 @@ export async function applyPromoCode(selection: Selection): Promise<string> {
     );
     const types = (of: Pick<typeof showtime, 'price_tiers'>) =>
       of.price_tiers.flatMap((tier) => tier.ticket_types ?? []).length;
-    house.offer(tiersOf({ ...showtime, ...opens }));
+    if (access) access.opens = opens;
+    house.offer(access?.tiers ?? tiersOf({ ...showtime, ...opens }));
     selection.typesChanged();
     live.opened = placesWith(
       opens.places.map((id) => house.ids.indexOf(id)),

@@ -1,10 +1,12 @@
 //! Who is coming and which places they have chosen, before that goes into the basket. It survives a reload and Back.
 /* eslint-disable svelte/prefer-svelte-reactivity -- the sets here are replaced, never changed */
 import type { Schemas } from '../../api/client';
+import { now } from '../../api/now.svelte';
 import type { Problem } from '../../api/problem';
 import { store, stored, visit } from '../../api/storage';
 import { type Hold, lastParty } from '../../basket/store.svelte';
 import { say } from '../../i18n/words.svelte';
+import type { SeatAccess } from '../../members/seats';
 import { isSame, type Line, linesOf, type Named, places, wanted } from '../../seats/cart';
 import { type Area, COMPANION, type House, type Shows, WHEELCHAIR } from '../../seats/house';
 import {
@@ -120,8 +122,15 @@ export class Selection {
     readonly show: (seats: number[], areas?: Area[]) => void,
     /** If the places are for a subscription, whose id `showtime` then has. */
     readonly season?: SeasonSale,
+    /** If there is a presale, or the buyer may be a member. */
+    readonly access?: SeatAccess,
   ) {
     this.most = Math.min(showtime.max_places_per_order ?? 10, showtime.max_places_per_buyer ?? Infinity);
+  }
+
+  /** Whether a presale has let the buyer in. */
+  get isEarly(): boolean {
+    return !!this.hold || Date.parse(this.access?.from ?? '') <= now();
   }
 
   private get basis(): string {

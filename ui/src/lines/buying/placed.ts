@@ -1,4 +1,4 @@
-// Lets the payment page lead back to a donation's order, whose id is not known yet when its return URL is set.
+// Lets the payment page lead back to an order without tickets, whose id is not known yet when its return URL is set.
 import { store, stored } from '../../api/storage';
 
 type Placed = { key: string; link: string };

@@ -1,0 +1,191 @@
+// Customers join a scheme, book in a presale, open a member's link, and give a membership.
+import assert from 'node:assert/strict';
+import { letters, until } from './demo.mjs';
+import { theatre } from './more-than-seats.mjs';
+import { checkAllViews } from './views.mjs';
+import { fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const payButton = (page, amount) => page.getByRole('button', { name: `Pay ${amount}`, disabled: false });
+const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
+const address = (name) => `${name}${Date.now()}@example.org`;
+
+/** Friends pay €30 and get 25 % off two tickets. They and the code EARLY can book `showtime`, and everybody `later`. */
+async function withFriends(demo) {
+  const house = await theatre(demo);
+  const { call, showtime, addDate } = house;
+  const price = { amount: 3_000, currency: 'EUR' };
+  const scheme = await call('POST', '/membership-schemes', {
+    name: 'Friends',
+    price,
+    discount: { basis_points: 2_500 },
+  });
+  const voucher = await call('POST', '/vouchers', { code: 'EARLY', discount: { basis_points: 1_000 } });
+  const presales = [
+    { scheme: scheme.id, from: inDays(-2) },
+    { voucher: voucher.id, from: inDays(-1) },
+  ];
+  const presale = { on_sale_from: inDays(7), presales };
+  await call('PATCH', `/showtimes/${showtime}`, presale);
+  return { ...house, presale, later: await addDate('02-10') };
+}
+
+/** The newest member's link that was sent to an address, as a path. */
+async function linkFor(demo, email, start = '/member') {
+  let link;
+  await until('the link is sent', async () => {
+    const items = await letters(demo, email);
+    link = items.flatMap(({ text }) => /\/member\S*#umt_\S+/.exec(text) ?? []).findLast((one) => one.startsWith(start));
+    return link;
+  });
+  return demo.url + link;
+}
+
+export const memberships = (demo) => ({
+  'memberships: a phone joins, books in the presale with a drink and a donation, and pays once': async () => {
+    const [house, page, email] = [await withFriends(demo), await visitor(PHONE), address('ada')];
+    await page.goto(`${demo.url}/e/${house.event}`);
+    await page.getByText('Members (Friends): booking now').waitFor();
+    await checkAllViews(page, 'event with a presale');
+    await page.getByRole('link', { name: /^Book in the presale/ }).tap();
+    await button(page, 'Get priority booking').waitFor();
+    await checkAllViews(page, 'seats in a presale');
+    await button(page, 'Get priority booking').tap();
+    await checkAllViews(page, 'ways into a presale');
+    await button(page, 'Join and book now').tap();
+    await page.getByRole('heading', { name: 'Who’s coming?' }).waitFor();
+    await page.reload();
+    await takeBest(page);
+    await payButton(page, '€60.00').waitFor();
+
+    await button(page, 'Remove membership').tap();
+    await page.getByText('The Salt Wedding isn’t on general sale yet').waitFor();
+    await checkAllViews(page, 'basket with a membership');
+    await button(page, 'Keep both').tap();
+    await page.getByRole('group', { name: 'Wine, red', exact: true }).getByRole('button').last().tap();
+    await button(page, '€5').tap();
+    // 2 × 15 for the seats, 30 for the membership, 6.50 for the wine and 5 for the fund.
+    await payButton(page, '€71.50').waitFor();
+    await page.reload();
+    await fillIn(page, 'Ada Lovelace', email);
+    await payButton(page, '€71.50').tap();
+    await pay(page);
+    await state(page, 'paid');
+    await page.locator('[data-line=membership]', { hasText: 'Your card' }).waitFor();
+    assert.equal(await page.locator('[data-total]').textContent(), '€71.50');
+    assert.match(await page.locator('.receipt').textContent(), /Member’s price.*Member’s saving\s*−€10\.00/s);
+
+    await page.goto(await linkFor(demo, email));
+    await page.locator('[data-card=active]', { hasText: 'Ada Lovelace' }).waitFor();
+    assert.equal(new URL(page.url()).hash, '');
+    await checkAllViews(page, 'member’s card');
+    await page.goto(`${demo.url}/s/${house.showtime}`);
+    await page
+      .locator('[data-allowance]', { hasText: 'you’ve used your member’s tickets' })
+      .waitFor({ state: 'attached' });
+
+    await page.goto(`${demo.url}/member`);
+    await page.getByRole('link', { name: 'Renew for €30' }).tap();
+    await payButton(page, '€30.00').tap();
+    await pay(page);
+    await state(page, 'paid');
+    await page.goto(`${demo.url}/member`);
+    await page.locator('[data-card=upcoming]').waitFor();
+    await button(page, 'Not you? Forget me').tap();
+    await button(page, 'E-mail me my link').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'memberships: a gift is activated, and only the e-mailed link lets its member in': async () => {
+    const [house, giver, page] = [await withFriends(demo), await visitor(PHONE), await visitor(PHONE)];
+    const email = address('grace');
+    await giver.goto(`${demo.url}/join?of=${house.id}`);
+    await giver.getByLabel('It’s a gift').check();
+    await fillIn(giver);
+    await checkAllViews(giver, 'joining');
+    await payButton(giver, '€30.00').tap();
+    await pay(giver);
+    const gift = new URL(await giver.locator('[data-gift-link]').textContent());
+    await page.goto(demo.url + gift.pathname + gift.hash);
+    await fillIn(page, 'Grace Hopper', email);
+    await checkAllViews(page, 'gift membership');
+    await button(page, 'Activate my membership').tap();
+    await page.getByText('Your membership is active').waitFor();
+
+    await page.goto(`${demo.url}/s/${house.later}`);
+    await takeBest(page);
+    await fillIn(page, 'Grace Hopper', email);
+    await payButton(page, '€40.00').waitFor();
+    await page.goto(`${demo.url}/s/${house.showtime}`);
+    await button(page, 'Get priority booking').tap();
+    await page.getByRole('textbox', { name: 'E-mail' }).fill(email);
+    await button(page, 'E-mail me my link').tap();
+    await page.locator('[data-sent]').waitFor();
+    await page.reload();
+    await button(page, 'Get priority booking').waitFor();
+
+    await page.goto(await linkFor(demo, email, '/member?show='));
+    await takeBest(page);
+    // The tickets that were in the basket already get the member's price too.
+    await payButton(page, '€60.00').waitFor();
+    await page.getByText('Booking as a member: Grace Hopper').waitFor();
+
+    await house.call('PUT', `/showtimes/${house.showtime}/queue/settings`, { enabled: true, per_address: 1_000 });
+    await giver.goto(await linkFor(demo, email, '/member?show='));
+    await takeBest(giver);
+    await payButton(giver, '€40.00').waitFor();
+    assert.deepEqual([...giver.complaints, ...page.complaints], []);
+  },
+
+  'memberships: the basket adds and removes one, and a code opens a presale and its queue': async () => {
+    const [house, page] = [await withFriends(demo), await visitor(PHONE)];
+    await page.goto(`${demo.url}/s/${house.later}`);
+    await takeBest(page);
+    await page.getByText('Members pay at least €10.00 less').waitFor();
+    await payButton(page, '€40.00').waitFor();
+    await checkAllViews(page, 'basket with an offer');
+    await button(page, 'Add Friends membership').tap();
+    await payButton(page, '€60.00').waitFor();
+    await page.goto(`${demo.url}/s/${house.showtime}`);
+    await takeBest(page);
+    await payButton(page, '€90.00').waitFor();
+    await button(page, 'Remove membership').tap();
+    await button(page, 'Remove membership and tickets').tap();
+    await payButton(page, '€40.00').waitFor();
+
+    await house.call('PUT', `/showtimes/${house.showtime}/queue/settings`, { enabled: true, per_address: 1_000 });
+    await page.goto(`${demo.url}/s/${house.showtime}`);
+    await page.locator('[data-stage=early]').waitFor();
+    await checkAllViews(page, 'queue with a presale');
+    await page.getByLabel('Presale code').fill('EARLY');
+    await button(page, 'Apply').tap();
+    await takeBest(page);
+    await payButton(page, '€76.00').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'memberships: a subscription’s presale takes a code, or somebody who joins': async () => {
+    const { call, later, addDate, presale } = await withFriends(demo);
+    const prices = [{ tier: 'stalls', price: { amount: 3_500, currency: 'EUR' } }];
+    const showtimes = [later, await addDate('03-17')];
+    const season = await call('POST', '/packages', { name: 'Spring', showtimes, prices, state: 'on_sale', ...presale });
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/subscriptions/${season.id}`);
+    await page.getByRole('link', { name: 'Book in the presale' }).tap();
+    await button(page, 'Get priority booking').tap();
+    await button(page, 'Join and book now').tap();
+    await takeBest(page);
+    await payButton(page, '€100.00').waitFor();
+    await button(page, 'Remove membership').tap();
+    await button(page, 'Remove membership and tickets').tap();
+    await page.getByRole('link', { name: 'See what’s on' }).waitFor();
+
+    await page.goto(`${demo.url}/subscriptions/${season.id}/seats`);
+    await button(page, 'Get priority booking').tap();
+    await page.getByLabel('Presale code').fill('EARLY');
+    await button(page, 'Apply').tap();
+    await takeBest(page);
+    await payButton(page, '€70.00').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+});

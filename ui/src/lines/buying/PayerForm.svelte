@@ -1,0 +1,166 @@
+<!-- An order without tickets, such as a donation or a membership: who pays, and how. What is ordered is the child. -->
+<script lang="ts" module>
+  export type Placing = { headers: Record<string, string>; buyer: Schemas['Buyer']; payment: Schemas['PaymentBody'] };
+</script>
+
+<script lang="ts">
+  import { onMount, type Snippet, tick, untrack } from 'svelte';
+  import { drawn, type Schemas } from '../../api/client';
+  import { rememberedBuyer } from '../../api/kept';
+  import { type Problem, problemOf, told } from '../../api/problem';
+  import { leaveFor } from '../../basket/leave';
+  import { money } from '../../i18n/format';
+  import { language, say } from '../../i18n/words.svelte';
+  import Filled from '../../parts/Filled.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import Method from '../../paying/Method.svelte';
+  import { explained } from '../../paying/words';
+  import { PaymentMethod } from '../../show/payment-method.svelte';
+  import { keepPlaced } from './placed';
+
+  type Props = {
+    organization: string;
+    /** Where the payment page leads back to. */
+    page: 'donate' | 'join';
+    /** What is ordered. A change makes it another order. */
+    wanted: unknown;
+    total: Schemas['Money'];
+    isFree?: boolean;
+    transfer: Schemas['PaymentOptions']['transfer'];
+    known?: { name: string; email: string } | undefined;
+    texts: { emailHint: string; name: string; none: string };
+    /** Says whether the child has shown a mistake, and has the focus. */
+    needsCorrection?: () => boolean;
+    /** The selector of a choice in the child that has yet to be made. */
+    findMissing?: () => string | undefined;
+    labelFor: (method: string) => string;
+    place: (placing: Placing) => Promise<Schemas['Order']>;
+    children: Snippet;
+    terms: Snippet;
+  };
+  let {
+    organization,
+    page,
+    wanted,
+    total,
+    isFree,
+    transfer,
+    known,
+    texts,
+    needsCorrection,
+    findMissing,
+    labelFor,
+    place,
+    children,
+    terms,
+  }: Props = $props();
+  type Field = 'email' | 'name';
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const provider = new PaymentMethod();
+  onMount(() => void provider.load(organization));
+
+  let form: HTMLFormElement | undefined = $state();
+  const { email = '', name = '' } = untrack(() => known) ?? rememberedBuyer() ?? {};
+  const payer = $state({ email, name });
+  let wantsTransfer = $state(false);
+  let wrong: Partial<Record<Field, string>> = $state({});
+  let refusal: Problem | undefined = $state.raw();
+  let isOrdering = $state(false);
+  /** A request that got no answer is repeated with its key, so that it stays one order. */
+  let unanswered = { body: '', key: '' };
+
+  const paidBy = $derived(transfer && (wantsTransfer || !provider.name) ? 'transfer' : provider.name);
+  const method = $derived(isFree ? 'free' : paidBy);
+
+  async function correct(found: typeof wrong, first = '[aria-invalid=true]'): Promise<void> {
+    wrong = found;
+    await tick();
+    form?.querySelector<HTMLElement>(first)?.focus();
+  }
+
+  async function order(submitted: SubmitEvent): Promise<void> {
+    submitted.preventDefault();
+    if (isOrdering || !method || needsCorrection?.()) return;
+    const missing = findMissing?.();
+    const buyer = { name: payer.name.trim(), email: payer.email.trim(), language: language() };
+    await correct(
+      {
+        ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(buyer.email) ? {} : { email: say('form.email.wrong') }),
+        ...(buyer.name ? {} : { name: say('form.name.missing') }),
+      },
+      missing,
+    );
+    if (isOrdering || missing || Object.keys(wrong).length) return;
+    [isOrdering, refusal] = [true, undefined];
+    const [text, shown] = [JSON.stringify([wanted, buyer, method]), total];
+    if (unanswered.body !== text) unanswered = { body: text, key: drawn() };
+    // The whole key would let whoever sees the URL repeat the request, and get the order's token.
+    const key = unanswered.key.slice(0, 8);
+    const return_url = `${location.origin}/${page}?of=${organization}&placed=${key}&payment={PAYMENT_STATUS_TOKEN}`;
+    try {
+      const headers = { 'Idempotency-Key': unanswered.key };
+      const placed = await place({ headers, buyer, payment: { method, return_url } });
+      keepPlaced({ key, link: `/o/${placed.id}#${placed.token}` });
+      leaveFor(placed, placed.token ?? '', shown, false);
+    } catch (error) {
+      await explain(problemOf(error));
+      isOrdering = false;
+    }
+  }
+
+  async function explain(problem: Problem): Promise<void> {
+    if (problem.status >= 400 && problem.status < 500) unanswered = { body: '', key: '' };
+    const field = /^\/buyer\/(name|email)$/.exec(problem.pointer ?? '')?.[1];
+    if (field) await correct({ [field]: told(problem) });
+    else refusal = problem.code === 'amount-too-small' ? { ...problem, code: 'gift-too-small' } : explained(problem);
+  }
+</script>
+
+{#snippet input(field: Field, text: string, hint = '')}
+  <div class="field">
+    <label for={field}>{text}</label>
+    <input
+      id={field}
+      type={field === 'email' ? 'email' : 'text'}
+      autocomplete={field}
+      maxlength="200"
+      required
+      bind:value={payer[field]}
+      oninput={() => delete wrong[field]}
+      aria-invalid={!!wrong[field]}
+      aria-describedby="{field}-about"
+    />
+    <span id="{field}-about" class={wrong[field] ? 'wrong' : hint && 'hint'}>{wrong[field] ?? hint}</span>
+  </div>
+{/snippet}
+
+<form bind:this={form} class="stack" onsubmit={order} novalidate>
+  {@render children()}
+  {@render input('email', say('account.email'), texts.emailHint)}
+  {@render input('name', texts.name)}
+  <div class="panel stack">
+    {#if transfer && !isFree}
+      <Method
+        bind:byTransfer={wantsTransfer}
+        takesCards={!!provider.name}
+        payBy={transfer.pay_by}
+        {zone}
+        buying={page === 'join' ? 'membership' : 'donation'}
+      />
+    {/if}
+    {#if refusal}<ProblemBox problem={refusal} />{/if}
+    {#if provider.test && method === provider.name}<p class="note warn"><strong>{say('pay.test')}</strong></p>{/if}
+    {#if method}
+      <button class="button main wide" disabled={isOrdering}>
+        <span><Filled text={isOrdering ? say('paying') : labelFor(method)} price={money(total)} /></span>
+      </button>
+      {@render terms()}
+    {:else}<p>{texts.none}</p>{/if}
+  </div>
+</form>
+
+<style>
+  .panel > :global(:last-child) {
+    margin-block-end: 0;
+  }
+</style>

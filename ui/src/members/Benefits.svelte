@@ -1,0 +1,48 @@
+<!-- What a scheme gives its members. -->
+<script lang="ts">
+  import { money } from '../i18n/format';
+  import { language } from '../i18n/words.svelte';
+  import { inLanguage } from '../parts/brand.svelte';
+  import type { Scheme } from './api';
+  import { tell } from './words';
+
+  let { scheme }: { scheme: Scheme } = $props();
+
+  function discountLine({ discount, tickets_per_performance: n = 2 }: Scheme): string {
+    if (!discount) return '';
+    if (discount.fixed_price) return tell('benefit.fixed', { n, amount: money(discount.fixed_price, true) });
+    const percent = new Intl.NumberFormat(language(), { style: 'percent', maximumFractionDigits: 2 });
+    const amount = discount.amount ? money(discount.amount, true) : percent.format((discount.basis_points ?? 0) / 1e4);
+    return tell('benefit.discount', { n, amount });
+  }
+  const lines = $derived(
+    [
+      discountLine(scheme),
+      scheme.discount && scheme.excluded_events?.length && tell('benefit.exclusions'),
+      scheme.ticket_types?.length && tell('benefit.types'),
+      scheme.waives_fees && tell('benefit.fees'),
+      scheme.free_companion && tell('benefit.companion'),
+    ].filter(Boolean),
+  );
+</script>
+
+{#if scheme.description}<p>{inLanguage(scheme.description)}</p>{/if}
+{#if lines.length}
+  <ul>
+    {#each lines as line (line)}<li>{line}</li>{/each}
+  </ul>
+{/if}
+
+<style>
+  p,
+  ul {
+    margin-block: var(--s2);
+    overflow-wrap: anywhere;
+  }
+  p {
+    white-space: pre-line;
+  }
+  ul {
+    padding-inline-start: 1.2em;
+  }
+</style>

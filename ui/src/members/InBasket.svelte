@@ -1,0 +1,153 @@
+<!-- Offers a membership with the tickets, or shows the one that is being bought. Only the holds say which that is. -->
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import type { Problem } from '../api/problem';
+  import type { BasketContents, Line } from '../basket/contents.svelte';
+  import { isFinal } from '../basket/quote.svelte';
+  import { list, money } from '../i18n/format';
+  import { inLanguage } from '../parts/brand.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
+  import { Access } from './access.svelte';
+  import { type Member, type PricedScheme, readMember, readSchemes } from './api';
+  import Benefits from './Benefits.svelte';
+  import Price from './Price.svelte';
+  import { currentMemberships, savingOn } from './rules';
+  import { tell } from './words';
+
+  let { contents, lines, organization }: { contents: BasketContents; lines: Line[]; organization: string } = $props();
+  let schemes: PricedScheme[] = $state.raw([]);
+  let member: Member | undefined = $state.raw();
+  let problem: Problem | undefined = $state.raw();
+  /** The performances that cannot do without the membership that the buyer wants to remove. */
+  let blocked: { scheme: string; lines: Line[]; isPresale: boolean } | undefined = $state.raw();
+  let isBusy = $state(false);
+  let section: HTMLElement | undefined = $state();
+
+  const singles = $derived(lines.filter(({ hold }) => !hold.package));
+  const joined = $derived([...new Set(lines.flatMap(({ hold }) => hold.joining ?? []))]);
+  const isMember = $derived(currentMemberships(member).length > 0);
+  const offered = $derived(
+    isMember ? [] : schemes.filter(({ price }) => price.currency === singles[0]?.hold.total.currency),
+  );
+  const saving = (scheme: PricedScheme) =>
+    singles.reduce((sum, { hold, show }) => sum + savingOn(scheme, hold, show.event.id), 0);
+
+  onMount(async () => {
+    [schemes, member] = await Promise.all([
+      readSchemes(organization).catch(() => []),
+      readMember(organization).catch(() => undefined),
+    ]);
+  });
+
+  /** The button that was pressed is gone afterwards, so the focus moves to what has replaced it. */
+  async function act(change: () => Promise<unknown>): Promise<void> {
+    if (isBusy) return;
+    [isBusy, problem] = [true, undefined];
+    await change();
+    isBusy = false;
+    await tick();
+    (section?.querySelector<HTMLElement>('[data-keep]') ?? section?.querySelector('h2'))?.focus();
+  }
+
+  async function add(scheme: string): Promise<void> {
+    for (const line of singles.filter(({ hold }) => !hold.joining))
+      problem = (await contents.setJoining(line, scheme)) ?? problem;
+  }
+
+  async function remove(scheme: string): Promise<void> {
+    const needing: Line[] = [];
+    let isPresale = true;
+    for (const line of lines.filter(({ hold, isActive }) => isActive && hold.joining === scheme)) {
+      // A subscription's hold cannot be changed, and only has a membership for the sake of a presale.
+      const refusal = line.season ? { code: 'not-on-sale', status: 409 } : await contents.setJoining(line, '');
+      if (refusal && !isFinal(refusal)) problem = refusal;
+      else if (refusal && line.isActive) {
+        needing.push(line);
+        isPresale &&= refusal.code === 'not-on-sale';
+      }
+    }
+    blocked = needing.length ? { scheme, lines: needing, isPresale } : undefined;
+    // While the membership stays in the order, all tickets keep its benefits.
+    if (blocked) await add(scheme);
+  }
+
+  async function release({ scheme, lines: needing }: NonNullable<typeof blocked>): Promise<void> {
+    for (const line of needing) {
+      if (!(await contents.remove(line))) return;
+      new Access({ id: line.item.showtime, organization }).choose({ joining: '' });
+      contents.dismiss(line);
+    }
+    await remove(scheme);
+  }
+</script>
+
+{#if joined.length || offered.length}
+  <section class="stack" aria-labelledby="basket-membership" bind:this={section}>
+    <h2 id="basket-membership" tabindex="-1">{tell(joined.length ? 'offer.added' : 'join.title')}</h2>
+    {#each joined as id (id)}
+      {@const scheme = schemes.find((one) => one.id === id)}
+      <div class="panel" data-joining>
+        {#if scheme}
+          <h3>{inLanguage(scheme.name)} · <Price {scheme} /></h3>
+          <Benefits {scheme} />
+        {/if}
+        <p class="small dim">{tell('offer.added.more')} {tell('scheme.once')}</p>
+        {#if blocked?.scheme === id}
+          {@const asked = blocked}
+          {@const titles = list([...new Set(asked.lines.map(({ title }) => title))])}
+          <div class="note warn" role="alert">
+            <p>{tell(asked.isPresale ? 'offer.needed.presale' : 'offer.needed', { titles })}</p>
+            <div class="row">
+              <button class="button small" data-keep onclick={() => act(async () => (blocked = undefined))}>
+                {tell('offer.keep')}
+              </button>
+              <button class="button quiet small" onclick={() => act(() => release(asked))}>
+                {tell('offer.release')}
+              </button>
+            </div>
+          </div>
+        {:else}
+          <div class="row">
+            {#if !isBusy && singles.some(({ hold }) => !hold.joining)}
+              <button class="button small" onclick={() => act(() => add(id))}>{tell('offer.all')}</button>
+            {/if}
+            <button class="button quiet small" onclick={() => act(() => remove(id))}>{tell('offer.remove')}</button>
+          </div>
+        {/if}
+      </div>
+    {:else}
+      {#each offered as scheme (scheme.id)}
+        {@const amount = saving(scheme)}
+        <div class="panel">
+          <h3>{inLanguage(scheme.name)} · <Price {scheme} /></h3>
+          <Benefits {scheme} />
+          {#if amount}
+            <p><strong><Filled text={tell('offer.saves')} sum={money({ ...scheme.price, amount })} /></strong></p>
+          {/if}
+          <button class="button small" onclick={() => act(() => add(scheme.id))}>
+            {tell('offer.add', { name: inLanguage(scheme.name) })}
+          </button>
+        </div>
+      {/each}
+      <p class="small">{tell('join.already')} <a href="/member?of={organization}">{tell('join.card')}</a></p>
+    {/each}
+    {#if problem}<ProblemBox {problem} />{/if}
+  </section>
+{:else if member && isMember}
+  <p class="small">
+    <a href="/member?of={organization}">{tell('offer.member', { name: member.name || member.email })}</a>
+  </p>
+{/if}
+
+<style>
+  h2 {
+    outline: none;
+  }
+  h3 {
+    font-size: var(--t-m);
+  }
+  p {
+    margin-block: var(--s2);
+  }
+</style>

@@ -1,0 +1,30 @@
+<!-- Who can book when. -->
+<script lang="ts">
+  import { now } from '../api/now.svelte';
+  import { dayAndTime } from '../i18n/format';
+  import { inLanguage } from '../parts/brand.svelte';
+  import Filled from '../parts/Filled.svelte';
+  import { hasBegun, presalesOf, type Sale } from './rules';
+  import { tell } from './words';
+
+  type Props = { sale: Sale; zone: string; namesGeneralSale?: boolean };
+  let { sale, zone, namesGeneralSale = true }: Props = $props();
+  const rows = $derived([
+    ...presalesOf(sale, now()).map(({ scheme, voucher, name, from }) => ({
+      who: tell(`presale.${voucher ? 'voucher' : scheme ? 'scheme' : 'package'}`, { name: inLanguage(name ?? '') }),
+      from,
+    })),
+    ...(namesGeneralSale && sale.on_sale_from ? [{ who: tell('presale.everyone'), from: sale.on_sale_from }] : []),
+  ]);
+  // Several codes may have a presale, and buyers cannot tell them apart.
+  const distinct = $derived(rows.filter((row) => row === rows.find(({ who }) => who === row.who)));
+</script>
+
+<ul class="plain small" data-presales>
+  {#each distinct as { who, from } (who)}
+    <li>
+      <strong>{who}:</strong>
+      <Filled text={tell(hasBegun(from, now()) ? 'presale.now' : 'presale.from')} when={dayAndTime(from, zone)} />
+    </li>
+  {/each}
+</ul>

@@ -1,0 +1,91 @@
+<!-- The ways into a presale: joining, a code, and the link of somebody who is a member or a subscriber already. -->
+<script lang="ts">
+  import { now } from '../api/now.svelte';
+  import { problemOf, told } from '../api/problem';
+  import { say } from '../i18n/words.svelte';
+  import { inLanguage } from '../parts/brand.svelte';
+  import type { PricedScheme } from './api';
+  import Benefits from './Benefits.svelte';
+  import LinkForm from './LinkForm.svelte';
+  import Price from './Price.svelte';
+  import { hasBegun, presalesOf, type Sale } from './rules';
+  import { tell } from './words';
+
+  type Props = {
+    sale: Sale;
+    /** Those that the visitor could join. */
+    schemes: PricedScheme[];
+    /** Absent where a membership cannot be bought with the tickets. */
+    onjoin?: (scheme: string) => void;
+    /** Says whether the code has a presale. */
+    oncode: (code: string) => Promise<boolean>;
+  };
+  let { sale, schemes, onjoin, oncode }: Props = $props();
+  const id = $props.id();
+  const presales = $derived(presalesOf(sale, now()));
+  let code = $state('');
+  let wrong = $state('');
+
+  async function useCode(submitted: SubmitEvent): Promise<void> {
+    submitted.preventDefault();
+    try {
+      wrong = (await oncode(code.trim())) ? '' : tell('presale.code.wrong');
+    } catch (error) {
+      wrong = told(problemOf(error));
+    }
+  }
+</script>
+
+{#each schemes as scheme (scheme.id)}
+  {@const presale = presales.find((one) => one.scheme === scheme.id)}
+  {#if presale}
+    <section>
+      <h3>{inLanguage(scheme.name)} · <Price {scheme} /></h3>
+      <Benefits {scheme} />
+      {#if onjoin && hasBegun(presale.from, now())}
+        <button class="button main" type="button" onclick={() => onjoin(scheme.id)}>{tell('presale.join')}</button>
+      {:else}
+        <p class="small">{tell('presale.join.first')}</p>
+        <a class="button" href="/join?of={sale.organization}&scheme={scheme.id}">{tell('join.title')}</a>
+      {/if}
+    </section>
+  {/if}
+{/each}
+{#if presales.some(({ voucher }) => voucher)}
+  <form class="field" onsubmit={useCode}>
+    <label for={id}>{tell('presale.code')}</label>
+    <div class="row">
+      <input
+        {id}
+        bind:value={code}
+        oninput={() => (wrong = '')}
+        aria-invalid={!!wrong}
+        aria-describedby="{id}-wrong"
+        required
+        maxlength="32"
+        autocomplete="off"
+        autocapitalize="characters"
+        spellcheck="false"
+      />
+      <button class="button">{say('voucher.use')}</button>
+    </div>
+    <span id="{id}-wrong" class:wrong role="status">{wrong}</span>
+  </form>
+{/if}
+{#if presales.some(({ voucher }) => !voucher)}
+  <section>
+    <h3>{tell('presale.already')}</h3>
+    <LinkForm organization={sale.organization} showtime={sale.id.startsWith('pkg_') ? undefined : sale.id} />
+  </section>
+{/if}
+
+<style>
+  h3 {
+    margin-block-end: var(--s2);
+    font-size: var(--t-m);
+  }
+  input {
+    flex: 1 1 8rem;
+    inline-size: 0;
+  }
+</style>

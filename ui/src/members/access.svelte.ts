@@ -1,0 +1,56 @@
+// What a visitor has for one performance or subscription as a member, as somebody who is joining, or with a presale code.
+import { client, given, type Schemas } from '../api/client';
+import { now } from '../api/now.svelte';
+import { store, stored, visit } from '../api/storage';
+import { type Member, type PricedScheme, readMember, readSchemes } from './api';
+import { asMember } from './proof';
+import { currentMemberships, earliest, presaleFor, presalesOf, type Sale } from './rules';
+
+type Chosen = { joining?: string; code?: string; codeFrom?: string | undefined };
+
+export class Access {
+  member: Member | undefined = $state.raw();
+  /** Those on sale that the visitor is not in. */
+  schemes: PricedScheme[] = $state.raw([]);
+  benefits: Schemas['MemberBenefits'] | undefined = $state.raw();
+  /** It lasts for the visit, so that it survives a reload and the way from the queue to the seats. */
+  chosen: Chosen = $state.raw({});
+
+  constructor(readonly sale: Sale) {
+    // Once everybody can book, a membership that was only chosen to get in is not put into the basket.
+    if (presalesOf(sale, now()).length) this.chosen = stored(`usher.presale.${sale.id}`, {}, visit);
+  }
+
+  /** When this visitor's presale opens, if they have one. */
+  get from(): string | undefined {
+    const { sale, member, benefits, chosen } = this;
+    return earliest([benefits ? benefits.presale_from : presaleFor(sale, member, chosen.joining), chosen.codeFrom]);
+  }
+
+  choose(changed: Chosen): void {
+    this.chosen = { ...this.chosen, ...changed };
+    store(`usher.presale.${this.sale.id}`, this.chosen, visit);
+  }
+
+  /** A failed request only hides an offer, because tickets must sell without any of this. */
+  async load(): Promise<void> {
+    const { organization } = this.sale;
+    const [member, schemes] = await Promise.all([
+      readMember(organization).catch(() => undefined),
+      readSchemes(organization).catch(() => []),
+    ]);
+    const own = currentMemberships(member).map(({ scheme }) => scheme);
+    [this.member, this.schemes] = [member, schemes.filter(({ id }) => !own.includes(id))];
+    if (own.includes(this.chosen.joining ?? '')) this.choose({ joining: '' });
+    await this.loadBenefits();
+  }
+
+  async loadBenefits(): Promise<void> {
+    const [{ id: showtime }, { joining }] = [this.sale, this.chosen];
+    const params = { path: { showtime }, query: joining ? { joining } : {} };
+    const read = (headers: Record<string, string>) =>
+      given(client.GET('/api/v1/showtimes/{showtime}/benefits', { params, headers }));
+    const hasAny = (this.member || joining) && !showtime.startsWith('pkg_');
+    this.benefits = hasAny ? await asMember(read).catch(() => undefined) : undefined;
+  }
+}

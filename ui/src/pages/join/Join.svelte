@@ -1,0 +1,73 @@
+<!-- Buying, renewing or giving a membership without tickets. The payment page leads back here, and from here to the order. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { meta } from '../../api/client';
+  import { basketItems } from '../../basket/store.svelte';
+  import { say } from '../../i18n/words.svelte';
+  import { linkToPlaced } from '../../lines/buying/placed';
+  import { type Member, type PricedScheme, readMember, readSchemes } from '../../members/api';
+  import { currentMemberships } from '../../members/rules';
+  import { tell } from '../../members/words';
+  import { home, ofHouse } from '../../parts/brand.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import Title from '../../parts/Title.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { go, here } from '../../router.svelte';
+  import JoinForm from './JoinForm.svelte';
+
+  let { id: _ }: { id: string } = $props();
+  const query = new URLSearchParams(here.query);
+  const organization = query.get('of') ?? meta('house')[0];
+  const placed = query.get('placed');
+  const link = placed && linkToPlaced(placed);
+  const work = new Work();
+  let schemes: PricedScheme[] | undefined = $state.raw();
+  let member: Member | undefined = $state.raw();
+  const hasTickets = basketItems().some((item) => item.organization === organization);
+
+  async function read(): Promise<void> {
+    [schemes, member] = await Promise.all([
+      organization ? readSchemes(organization) : [],
+      readMember(organization).catch(() => undefined),
+    ]);
+  }
+  onMount(() => {
+    if (link) go(link, true);
+    else if (!placed) void work.do(read);
+  });
+</script>
+
+{#if placed && !link}
+  {#await import('../../basket/PaymentOutcome.svelte') then { default: PaymentOutcome }}
+    <PaymentOutcome token={query.get('payment') ?? ''} buying="lines" />
+  {/await}
+{:else if schemes || work.problem}
+  {@const title = member?.memberships.length ? say('nav.join') : tell('join.title')}
+  <Title text={title} />
+  <div class="page stack">
+    <h1>{title}</h1>
+    <p>{tell('join.already')} <a href="/member{ofHouse()}">{tell('join.card')}</a></p>
+    {#if schemes?.length && organization}
+      {#if hasTickets && !currentMemberships(member).length}
+        <p class="note">{tell('join.basket')} <a href="/basket">{tell('join.basket.go')}</a></p>
+      {/if}
+      <JoinForm {organization} {schemes} {member} />
+    {:else if work.problem && work.problem.status !== 404}
+      <ProblemBox problem={work.problem} retry={() => work.do(read)} />
+    {:else}
+      <p class="say">{tell('join.none')}</p>
+      <p><a class="button quiet" href={home()}>{say('back.programme')}</a></p>
+    {/if}
+  </div>
+{:else}
+  <div class="skeleton" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>
+{/if}
+
+<style>
+  .page {
+    max-inline-size: 38rem;
+  }
+</style>

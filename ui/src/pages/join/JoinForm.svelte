@@ -1,0 +1,93 @@
+<!-- Which membership, and for whom. Both are kept in the address, so that they survive a reload. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '../../api/client';
+  import { say } from '../../i18n/words.svelte';
+  import PayerForm, { type Placing } from '../../lines/buying/PayerForm.svelte';
+  import type { Member, PricedScheme } from '../../members/api';
+  import Benefits from '../../members/Benefits.svelte';
+  import Price from '../../members/Price.svelte';
+  import { tell } from '../../members/words';
+  import { inLanguage } from '../../parts/brand.svelte';
+  import SaleTerms from '../../parts/SaleTerms.svelte';
+  import { tell as tellPaying } from '../../paying/words';
+  import { here, rename } from '../../router.svelte';
+
+  type Props = { organization: string; schemes: PricedScheme[]; member: Member | undefined };
+  let { organization, schemes, member }: Props = $props();
+  const query = $derived(new URLSearchParams(here.query));
+  const scheme = $derived(schemes.find(({ id }) => id === query.get('scheme')) ?? (schemes[0] as PricedScheme));
+  const isGift = $derived(query.has('gift'));
+  const { id } = $derived(scheme);
+  const memberships = $derived([{ scheme: id, gift: isGift }]);
+  let transfer: Schemas['PaymentOptions']['transfer'] = $state.raw();
+
+  // The price is the scheme's, so the quote is only needed to learn whether a bank transfer is offered.
+  $effect(() => {
+    const quoted = id;
+    given(client.POST('/api/v1/payment-options', { body: { memberships: [{ scheme: quoted }] } })).then(
+      (options) => quoted === id && (transfer = options.transfer),
+      () => undefined,
+    );
+  });
+
+  const choose = (chosen: string, asGift: boolean) =>
+    rename(`/join?of=${organization}&scheme=${chosen}${asGift ? '&gift' : ''}`);
+  const place = ({ headers, ...body }: Placing) =>
+    given(client.POST('/api/v1/membership-orders', { headers, body: { ...body, memberships } }));
+  const labelFor = (method: string) =>
+    method === 'free' ? tell('join.free') : method === 'transfer' ? tellPaying('pay.transfer') : say('pay');
+</script>
+
+<PayerForm
+  {organization}
+  page="join"
+  wanted={memberships}
+  total={scheme.price}
+  isFree={!scheme.price.amount}
+  {transfer}
+  known={member}
+  texts={{
+    emailHint: tell(isGift ? 'join.email.gift' : 'join.email'),
+    name: say('form.name'),
+    none: tell('join.none'),
+  }}
+  {labelFor}
+  {place}
+>
+  <fieldset class="stack">
+    <legend class="vh">{tell('join.which')}</legend>
+    {#each schemes as one (one.id)}
+      <div class="panel">
+        {#if schemes.length > 1}
+          <label class="check">
+            <input type="radio" name="scheme" checked={one === scheme} onchange={() => choose(one.id, isGift)} />
+            <strong>{inLanguage(one.name)} · <Price scheme={one} /></strong>
+          </label>
+        {:else}<h2>{inLanguage(one.name)} · <Price scheme={one} /></h2>{/if}
+        <Benefits scheme={one} />
+      </div>
+    {/each}
+  </fieldset>
+  <fieldset>
+    <legend><strong>{tell('join.for')}</strong></legend>
+    <label class="check">
+      <input type="radio" name="for" checked={!isGift} onchange={() => choose(id, false)} />
+      {tell('join.self')}
+    </label>
+    <label class="check">
+      <input type="radio" name="for" checked={isGift} onchange={() => choose(id, true)} />
+      {tell('join.gift')}
+    </label>
+    {#if isGift}<div class="small dim">{tell('join.gift.more')}</div>{/if}
+  </fieldset>
+  {#snippet terms()}
+    <p class="small dim">{tell('scheme.once')}</p>
+    <SaleTerms {organization} hasGift={false} />
+  {/snippet}
+</PayerForm>
+
+<style>
+  h2 {
+    font-size: var(--t-l);
+  }
+</style>

@@ -1,0 +1,76 @@
+<!-- A member's card, what it gives, and the way to renew it. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { date, money } from '../../i18n/format';
+  import { isOnSale, type Scheme } from '../../members/api';
+  import Benefits from '../../members/Benefits.svelte';
+  import { isValid } from '../../members/rules';
+  import { tell } from '../../members/words';
+  import { houseName, inLanguage } from '../../parts/brand.svelte';
+  import Filled from '../../parts/Filled.svelte';
+
+  type Props = { card: Schemas['CustomerMembership']; scheme: Scheme | undefined; name: string; isReminded: boolean };
+  let { card, scheme, name, isReminded }: Props = $props();
+  const isGood = $derived(isValid(card.state));
+  const until = $derived(date(card.valid_until ?? '', 'UTC', { day: 'numeric', month: 'long', year: 'numeric' }));
+</script>
+
+<section class="stack" data-card={card.state}>
+  <div class="card" class:over={!isGood}>
+    <div>
+      <div class="small">{houseName()}</div>
+      <h2>{inLanguage(card.scheme_name)}</h2>
+    </div>
+    <div>
+      <div class="small">{tell('member.number')}</div>
+      <div class="number" translate="no">{card.number}</div>
+    </div>
+    <div class="row">
+      <strong translate="no">{name}</strong>
+      <span>
+        <Filled
+          text={tell(isGood ? 'member.until' : card.state === 'lapsed' ? 'member.lapsed' : 'member.ended')}
+          day={until}
+        />
+      </span>
+    </div>
+  </div>
+  {#if scheme && isGood}<div><Benefits {scheme} /></div>{/if}
+  {#if scheme && isOnSale(scheme) && card.state !== 'upcoming'}
+    <p>
+      <a class="button" class:main={isReminded || !isGood} href="/join?of={scheme.organization}&scheme={scheme.id}">
+        <span><Filled text={tell('member.renew')} price={money(scheme.price, true)} /></span>
+      </a>
+    </p>
+    {#if isGood}<p class="small dim">{tell('member.renew.more')}</p>{/if}
+  {/if}
+</section>
+
+<style>
+  .card {
+    display: grid;
+    gap: var(--s5);
+    max-inline-size: 28rem;
+    padding: var(--s5);
+    border: 1px solid transparent;
+    border-radius: 1.25rem;
+    background: var(--accent);
+    color: var(--on-accent);
+    overflow-wrap: anywhere;
+  }
+  .over {
+    background: var(--soft);
+    color: var(--ink-2);
+  }
+  h2 {
+    margin: 0;
+    color: inherit;
+  }
+  .number {
+    font: 750 var(--t-xl) / 1.1 var(--display);
+    letter-spacing: 0.04em;
+  }
+  .row {
+    justify-content: space-between;
+  }
+</style>

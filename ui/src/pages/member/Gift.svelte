@@ -1,0 +1,62 @@
+<!-- A membership that was given as a gift. It starts when the recipient says who they are. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { language, say } from '../../i18n/words.svelte';
+  import Benefits from '../../members/Benefits.svelte';
+  import { tell } from '../../members/words';
+  import { home, inLanguage, wear } from '../../parts/brand.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import Title from '../../parts/Title.svelte';
+  import { Work } from '../../parts/work.svelte';
+
+  let { token }: { token: string } = $props();
+  const work = new Work();
+  const person = $state({ name: '', email: '' });
+  let gift: Schemas['GiftMembership'] | undefined = $state.raw();
+  let activatedFor = $state('');
+
+  async function ask(member: Schemas['Buyer'] | null = null): Promise<void> {
+    gift = await given(client.POST('/api/v1/gift-membership-activations', { body: { token, member } }));
+    activatedFor = member?.email ?? '';
+    void wear(gift.scheme.organization);
+  }
+  onMount(() => void work.do(ask));
+
+  function activate(submitted: SubmitEvent): void {
+    submitted.preventDefault();
+    void work.do(() => ask({ name: person.name.trim(), email: person.email.trim(), language: language() }));
+  }
+</script>
+
+<Title text={tell('present.title')} />
+<h1>{tell('present.title')}</h1>
+{#if gift}
+  <div class="panel">
+    <h2>{inLanguage(gift.scheme.name)}</h2>
+    <Benefits scheme={gift.scheme} />
+  </div>
+  {#if gift.open}
+    <form class="stack" onsubmit={activate}>
+      <p>{tell('present.months', { n: gift.months })}</p>
+      <label class="field">
+        <span>{say('form.name')}</span>
+        <input autocomplete="name" maxlength="200" required bind:value={person.name} />
+      </label>
+      <label class="field">
+        <span>{say('form.email')}</span>
+        <input type="email" autocomplete="email" maxlength="200" required bind:value={person.email} />
+      </label>
+      {#if work.problem}<ProblemBox problem={work.problem} />{/if}
+      <p><button class="button main" disabled={work.busy}>{tell('present.activate')}</button></p>
+      <p class="small"><a href="/privacy?of={gift.scheme.organization}" target="_blank">{say('nav.privacy')}</a></p>
+    </form>
+  {:else}
+    <p class="note" class:good={activatedFor} role="alert">
+      {activatedFor ? tell('present.done', { email: activatedFor }) : tell('present.used')}
+    </p>
+    <p><a class="button" href={home()}>{say('back.programme')}</a></p>
+  {/if}
+{:else if work.problem}
+  <ProblemBox problem={work.problem} retry={() => work.do(ask)} />
+{/if}

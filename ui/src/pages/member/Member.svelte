@@ -1,0 +1,114 @@
+<!-- Where the links in members' e-mails lead: their cards, a gift to activate, or the form that sends a new link. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given, meta } from '../../api/client';
+  import { problemOf } from '../../api/problem';
+  import { basketItems, changeHold, loadHold, wantedPlaces } from '../../basket/store.svelte';
+  import { type Member, readMember } from '../../members/api';
+  import LinkForm from '../../members/LinkForm.svelte';
+  import { keepMemberToken, memberToken } from '../../members/proof';
+  import { cardsOf, isValid } from '../../members/rules';
+  import { tell } from '../../members/words';
+  import { brand, home, ofHouse, wear } from '../../parts/brand.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import Title from '../../parts/Title.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { go, here, rename, seatsLink } from '../../router.svelte';
+  import Card from './Card.svelte';
+  import Gift from './Gift.svelte';
+
+  let { id: _ }: { id: string } = $props();
+  const query = new URLSearchParams(here.query);
+  const gift = $derived(/^#(ugm_.*)/.exec(here.hash)?.[1]);
+  const work = new Work();
+  let organization = $state(query.get('of') ?? meta('house')[0]);
+  let member: Member | undefined = $state.raw();
+  let isLoaded = $state(false);
+  let isDeadLink = $state(false);
+  let hasToken = $state(false);
+  const cards = $derived(cardsOf(member?.memberships ?? []));
+
+  /** A link that does not work must not replace one that does. */
+  async function openLink(token: string): Promise<Member | undefined> {
+    try {
+      const found = await given(client.GET('/api/v1/member', { headers: { 'X-Member-Token': token } }));
+      keepMemberToken(token);
+      await claimBasket(found.organization);
+      return found;
+    } catch (error) {
+      if (![401, 404].includes(problemOf(error).status)) throw error;
+      return undefined;
+    }
+  }
+
+  /** Tickets that were chosen before the link was opened get the member's benefits with their next change. */
+  async function claimBasket(seller: string): Promise<void> {
+    for (const item of basketItems().filter((one) => one.organization === seller)) {
+      const hold = await loadHold(item).catch(() => undefined);
+      if (hold?.state === 'active' && !hold.package) await changeHold(item, wantedPlaces(hold)).catch(() => undefined);
+    }
+  }
+
+  async function read(): Promise<void> {
+    const token = /^#(umt_[\w.-]*)/.exec(here.hash)?.[1];
+    member = token ? await openLink(token) : await readMember(organization);
+    if (here.path !== '/member') return;
+    [isDeadLink, hasToken] = [!!token && !member, !!memberToken()];
+    organization = member?.organization ?? organization;
+    const show = query.get('show');
+    if (member && show && /^\w+$/.test(show)) return go(seatsLink(show), true);
+    // Whoever shares the page's address must not give their membership away with it.
+    if (token) rename(here.path + here.query);
+    void wear(organization);
+    isLoaded = true;
+  }
+  $effect(() => {
+    if (!gift && (here.hash || !untrack(() => isLoaded))) void untrack(() => work.do(read));
+  });
+
+  function forget(): void {
+    keepMemberToken();
+    void work.do(read);
+  }
+</script>
+
+<div class="page stack">
+  {#if gift}
+    {#key gift}<Gift token={gift} />{/key}
+  {:else if isLoaded || work.problem}
+    <Title text={tell('member.title')} />
+    <h1>{tell('member.title')}</h1>
+    {#if work.problem}
+      <ProblemBox problem={work.problem} retry={() => work.do(read)} />
+    {:else}
+      {#if isDeadLink}<p class="note warn" role="alert">{tell('member.dead')}</p>{/if}
+      {#each cards as card (card.id)}
+        {@const scheme = member?.schemes.find(({ id }) => id === card.scheme)}
+        <Card {card} {scheme} name={member?.name ?? ''} isReminded={query.get('renew') === card.scheme} />
+      {/each}
+      {#if member && (member.packages.length || cards.some(({ state }) => isValid(state)))}
+        <p>{tell(cards.some(({ state }) => isValid(state)) ? 'member.device' : 'member.subscriber')}</p>
+        <p><a class="button" class:main={!query.has('renew')} href={home()}>{tell('member.book')}</a></p>
+      {:else if !cards.length}
+        {#if member}<p class="say">{tell('member.none', { email: member.email })}</p>{/if}
+        {#if organization}<LinkForm {organization} showtime={query.get('show') ?? undefined} />
+        {:else}<p class="say">{tell('member.mail')}</p>{/if}
+        {#if brand()?.sells_memberships}<p><a href="/join{ofHouse()}">{tell('join.title')}</a></p>{/if}
+      {/if}
+      {#if member && hasToken}
+        <p><button class="button quiet small" type="button" onclick={forget}>{tell('member.forget')}</button></p>
+      {/if}
+    {/if}
+  {:else}
+    <div class="skeleton" aria-hidden="true">
+      <div></div>
+      <div></div>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .page {
+    max-inline-size: 38rem;
+  }
+</style>
