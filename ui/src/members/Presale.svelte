@@ -8,7 +8,7 @@
   import { tell } from './words';
 
   type Props = {
-    sale: Sale & { queue?: boolean; starts_at?: string };
+    sale: Sale & { queue?: boolean | null; starts_at?: string };
     zone: string;
     /** Whether this is the page's main button. */
     isMain?: boolean;

@@ -59,7 +59,7 @@ export function withTypesOf(one: Prices, other: Prices): Prices {
   ];
   return {
     price_tiers: one.price_tiers.map((tier) => {
-      const more = other.price_tiers.find(({ id }) => id === tier.id)?.ticket_types;
+      const more = other.price_tiers.find(({ id }) => id === tier.id)?.ticket_types ?? [];
       return { ...tier, ticket_types: union(tier.ticket_types ?? [], more, ({ id }) => id) };
     }),
     prices: one.prices.map((prices) => {
