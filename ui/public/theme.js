@@ -1,7 +1,7 @@
 // Before anything is asked for or drawn. Tiny and blocking, so that nothing flashes. In ES5, so that any browser can read it.
 (function () {
   // Some mail filters write a link's `#` as `%23`. What stands behind it is for this page alone: no request may carry it.
-  var whole = location.href.replace(/%(?:25)*23(?=u(?:ht|tt|sl|wt)_)/, '#');
+  var whole = location.href.replace(/%(?:25)*23(?=u(?:ht|tt|sl|wt|mt|gm)_)/, '#');
   if (whole !== location.href) history.replaceState(null, '', whole);
   function kept(name) {
     try {
