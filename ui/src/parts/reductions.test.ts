@@ -6,7 +6,7 @@ const amount = { amount: 500, currency: 'EUR' };
 beforeAll(() => loadWords('en'));
 
 test('each reason is named, and an unknown one is a discount', () => {
-  const reasons = [{ reason: 'voucher', code: 'HALF' }, { reason: 'voucher' }, { reason: 'membership' }];
+  const reasons = [{ reason: 'voucher', code: 'HALF' }, { reason: 'voucher' }, { reason: 'lottery' }];
   const lines = reductionLines({ reductions: reasons.map((one) => ({ ...one, amount })), fees_waived: true });
   expect(lines.map(({ name }) => name)).toEqual(['Promo code HALF', 'Promo code', 'Discount', 'Fees waived']);
 });

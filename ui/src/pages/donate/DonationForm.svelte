@@ -15,6 +15,10 @@
   let isMissing = $state(false);
   const total = $derived({ ...options.total, amount: donations.reduce((sum, { amount }) => sum + amount, 0) });
 
+  function findMissing(): string | undefined {
+    isMissing = !total.amount;
+    return isMissing ? '[data-fund] :is(button, input)' : undefined;
+  }
   const labelFor = (method: string) =>
     total.amount ? tell(method === 'transfer' ? 'donate.transfer' : 'donate.pay') : say('nav.donate');
   const place = ({ headers, ...body }: Placing) =>
@@ -29,7 +33,7 @@
   transfer={options.transfer}
   texts={{ emailHint: tell('donate.email.hint'), name: tell('donate.name'), none: tell('donate.none') }}
   needsCorrection={() => !!amounts?.finish()}
-  findMissing={() => ((isMissing = !total.amount) ? '[data-fund] :is(button, input)' : undefined)}
+  {findMissing}
   {labelFor}
   {place}
 >
