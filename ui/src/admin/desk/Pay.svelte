@@ -65,7 +65,11 @@
     if (!hold) [naming, focusedFor] = [false, undefined];
     else if (hold !== focusedFor) {
       if (sale.total) focusedFor = hold;
-      void tick().then(() => tenders?.focus());
+      void tick().then(() => {
+        tenders?.focus();
+        // A member's prices arrive after they were picked, and the new total must not be scrolled out of sight.
+        if (hold === sale.repriced) scrollTo(0, 0);
+      });
     }
   });
   $effect(() => {

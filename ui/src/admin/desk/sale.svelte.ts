@@ -57,6 +57,8 @@ export class Sale {
   refused: Problem | undefined = $state.raw();
   /** Another date whose seats were released because time ran out. */
   expired: SaleItem | undefined = $state.raw();
+  /** This date's hold as it was when it last got another customer's prices. */
+  repriced: Hold | undefined;
   /** Milliseconds until the first hold of the sale lapses. */
   left: number | undefined = $state();
   readonly payment: Payment;
@@ -343,7 +345,7 @@ export class Sale {
         };
         const hold = { ...(await given(client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: id } }, body }))), token };
         this.member.notePriced(hold, body);
-        if (id === this.held?.id) this.#take(hold);
+        if (id === this.held?.id) this.#take((this.repriced = hold));
         else if (saleItem(item.showtime.id)?.hold.id === id) keepItem({ ...item, hold, reservation: item.reservation && { ...item.reservation, hold } });
       }
     } catch (error) {
