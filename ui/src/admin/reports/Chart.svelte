@@ -67,7 +67,7 @@
   .chart { padding: var(--s3) var(--s4); border-block-end: 1px solid var(--hair); break-inside: avoid; }
   .ranking { display: grid; grid-template-columns: fit-content(35%) minmax(0, 1fr) auto; align-items: center; gap: var(--s2) var(--s3); }
   .ranking svg { inline-size: 100%; block-size: 0.875rem; }
-  .name { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+  .name { overflow-wrap: anywhere; }
   .num { text-align: end; }
   .legend { padding-block-start: var(--s3); }
   .legend span { display: inline-flex; align-items: center; gap: var(--s2); }

@@ -11,6 +11,7 @@
   const id = $props.id();
   const columns = $derived(columnsOf(section.rows));
   const format = (column: Column, value: number) => (isCount(column) ? count(value) : amountIn(section.currency)(column === 'refunded' ? -value : value));
+  const ROOMY_MAX = 8;
 </script>
 
 {#snippet cells(figures: Figures)}
@@ -24,7 +25,7 @@
   <Chart {section} by={filter.by} title={word(`reports.title.${filter.by}`) + suffix} />
   <!-- svelte-ignore a11y_no_noninteractive_tabindex: a wide table must scroll by keyboard -->
   <div class="table-scroll" tabindex="0" role="group" aria-labelledby={id}>
-    <table class="list-table cards stacked">
+    <table class="list-table cards stacked" class:dense={columns.length > ROOMY_MAX}>
       <thead><tr><th scope="col">{word(`reports.by.${filter.by}`)}</th>{#each columns as column (column)}<th scope="col" class="n">{word(`reports.column.${column}`)}</th>{/each}</tr></thead>
       <tbody>
         {#each section.rows as row, i (i)}
@@ -39,6 +40,7 @@
 
 <style>
   .list-table .n:not(:last-child) { padding-inline: var(--s2); }
+  .dense .n:not(:last-child) { padding-inline: var(--s1); }
   thead .n { white-space: normal; }
   tr > :first-child { min-inline-size: 9rem; }
   @media screen { tr > :first-child { min-inline-size: 13rem; } }
