@@ -46,6 +46,7 @@ const ofMember = ({ code, pointer }: Problem): Key | undefined => (code === 'rul
 /** What it is called. */
 export function told(problem: Problem): string {
   if (problem.reason === 'quota-exceeded') return say('quota.exceeded');
+  if (problem.reason === 'allowance-used') return say('allowance.used');
   if (problem.reason === 'companion-without-space') return say('companion.alone');
   if (problem.code === 'conflict' && problem.reason === 'resale-price') return say('resale.price');
   const member = ofMember(problem);

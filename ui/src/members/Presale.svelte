@@ -43,4 +43,8 @@
   a {
     margin-block: var(--s2);
   }
+  :global(.next-date) a {
+    inline-size: 100%;
+    margin-block-end: 0;
+  }
 </style>

@@ -23,7 +23,7 @@
 <ul class="plain small" data-presales>
   {#each distinct as { who, from } (who)}
     <li>
-      <strong>{who}:</strong>
+      <b>{who}:</b>
       <Filled text={tell(hasBegun(from, now()) ? 'presale.now' : 'presale.from')} when={dayAndTime(from, zone)} />
     </li>
   {/each}
