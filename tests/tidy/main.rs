@@ -213,7 +213,7 @@ fn crates_import_only_what_the_layout_allows() {
         dependency_names(&manifest("booking"), "dependencies").into_iter().collect();
     assert_eq!(
         booking_dependencies,
-        ["elsa", "itertools", "serde", "sha2", "thiserror"],
+        ["elsa", "itertools", "jiff", "serde", "sha2", "thiserror"],
         "the rules need nothing else"
     );
     assert_no_violations(&violations);
@@ -502,4 +502,19 @@ fn a_patch_fits_only_whole_lines_that_occur_once() {
     let check = |file: &str, text: &str| patching::apply(&patches, &mut [(file.into(), text.to_owned())].into()).len();
     assert_eq!(check("a.rs", "\nright\n"), 0);
     assert_eq!([check("b.rs", "\nright\n"), check("a.rs", "\nbright\n"), check("a.rs", "\nright\n\nright\n")], [1; 3]);
+}
+
+/// The API's description has one list of schemas, in which the later of two with one name replaces the earlier.
+#[test]
+fn no_two_schemas_are_given_one_name() {
+    let (mut names, mut violations) = (BTreeSet::new(), Vec::new());
+    for (path, text) in sources().iter().filter(|(path, _)| path.starts_with("api/")) {
+        for rest in text.split("#[schema(as = ").skip(1) {
+            let name: String = rest.chars().take_while(char::is_ascii_alphanumeric).collect();
+            if !names.insert(name.clone()) {
+                violations.push(format!("{path}: another schema is called {name}"));
+            }
+        }
+    }
+    assert_no_violations(&violations);
 }

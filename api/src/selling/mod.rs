@@ -1,6 +1,6 @@
 //! Selling tickets and admitting their holders: availability and the live feed, queues, holds, reservations, promo
-//! codes, orders, extras, memberships, packages and their renewal, waitlists, tickets, wallet passes and scans. Also the
-//! widget, and orders imported from other systems.
+//! codes, orders, extras, memberships, packages and their renewal, waitlists, tickets, wallet passes and scans. Also
+//! the widget, and orders imported from other systems.
 
 pub(crate) mod availability;
 pub(crate) mod door;

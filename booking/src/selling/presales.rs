@@ -26,7 +26,8 @@ pub struct Presale {
     pub from_ms: u64,
 }
 
-/// Checks only the presales that were not there `before`, so that an old one never stands in the way of opening the sale.
+/// Checks only the presales that were not there `before`, so that an old one never stands in the way of opening the
+/// sale.
 pub(crate) fn check(
     state: &State,
     organization: OrganizationId,

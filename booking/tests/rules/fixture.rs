@@ -209,6 +209,7 @@ pub(crate) fn showtime_details(plan: &Plan) -> ShowtimeDetails {
         max_places_per_buyer: None,
         orphan_rule: OrphanRule::Off,
         orphan_rule_until_percent: 90,
+        presales: Added(None),
         currency: "EUR".parse().unwrap(),
         prices: Arc::new(Prices { tiers: tiers.collect(), fees: Vec::new(), taxes: Vec::new() }),
         state: ShowtimeState::OnSale,
@@ -231,6 +232,7 @@ pub(crate) fn empty_hold(id: u128, showtime: ShowtimeId, plan: PlanId) -> PlaceH
         access: Added(None),
         replaces: Added(None),
         extras: Added(None),
+        beneficiary: Added(None),
     }
 }
 
@@ -394,6 +396,7 @@ pub(crate) fn package_details(showtimes: Vec<ShowtimeId>) -> PackageDetails {
         on_sale_until_ms: None,
         exchanges: None,
         allows_resale: true,
+        presales: Vec::new(),
         is_continuing: false,
     }
 }

@@ -112,6 +112,7 @@ fn hold(n: u128, seats: Vec<u32>, areas: &[AreaQuantity], voucher: Option<&str>)
         access: Added(None),
         replaces: Added(None),
         extras: Added(None),
+        beneficiary: Added(None),
     })
 }
 

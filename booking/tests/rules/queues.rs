@@ -5,16 +5,18 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use booking::catalogue::ShowtimeDetails;
+use booking::catalogue::prices::calculation::Discount;
 use booking::command::rejection::Conflict;
 use booking::command::{
-    Access, CancelOrder, DeleteShowtime, JoinQueue, Joiner, MoveQueue, Pay, PlaceHold, ReleaseHold, SetQueue,
-    UpdateShowtime,
+    Access, CancelOrder, CreateVouchers, DeleteShowtime, JoinQueue, Joiner, MoveQueue, Pay, PlaceHold, ReleaseHold,
+    SetQueue, UpdateShowtime,
 };
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId, PlanId, RefundId, ShowtimeId, VenueId};
 use booking::selling::orders::Buyer;
+use booking::selling::presales::{Presale, PresaleGroup};
 use booking::selling::queues::{JoinOutcome, Line, Number, Phase, PositionStatus, Queue, QueuePosition, Settings};
 use booking::state::invariants;
-use booking::{Actor, Command, Loader, RecordKey, Rejection, Reply, Resource};
+use booking::{Actor, Command, Loader, Payload, RecordKey, Rejection, Reply, Resource};
 
 use crate::fixture::{
     Fixture, KEY, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS, empty_hold, place_hold, plain_order, plan, sell,
@@ -376,4 +378,31 @@ fn a_turn_keeps_its_time_when_the_time_is_set() {
     super::time::set_time(&mut room.fixture, 3_600_000);
     assert_eq!(room.status(1), PositionStatus::Admitted { until_ms: until_ms + 3_600_000 });
     room.hold(1, 1).unwrap();
+}
+
+#[test]
+fn a_presale_moves_only_the_members_line_and_keeps_the_seed_secret() {
+    let mut room = QueueFixture::new(|settings| settings.gather_ms = MINUTE);
+    let (first, details) = (booking::ids::VoucherId(1), crate::money::voucher(Discount::Share(1)));
+    let create = CreateVouchers { first, organization: SHOP, codes: vec!["EARLY".into()], details };
+    room.apply_as(Actor::Key(KEY), create.into_command()).unwrap();
+    let presale = Presale { group: PresaleGroup::Voucher(first), from_ms: MIDNIGHT_MS + MINUTE };
+    room.update_showtime(|details| *details.presales = Some([presale].into()));
+    let member = |person| Joiner { line: Line::Members, ..joiner(person) };
+    let counts =
+        |room: &QueueFixture| Line::ALL.map(|line| (room.queue().line(line).drawn, room.queue().line(line).admitted));
+    assert_eq!(room.join(vec![member(1), member(2), joiner(3)])[2], JoinOutcome::QueueFull);
+    room.advance(MINUTE + 1_000);
+    assert_eq!((counts(&room), room.phase(), room.queue().drawn_at_ms), ([(0, 0), (2, 2)], Phase::Early, None));
+
+    let entrance = QueuePosition { serial: room.queue().serial, line: Line::Members, position: 1 };
+    let hold = PlaceHold { seats: vec![0], voucher: Some("EARLY".into()), ..empty_hold(1, SHOW, PLAN) };
+    assert_eq!(room.apply(hold.clone().into_command()), Err(Conflict::QueueRequired.into()));
+    room.apply(hold.with_access(Access::Queue(entrance)).into_command()).unwrap();
+    room.advance(8 * MINUTE);
+    room.join(vec![joiner(4), joiner(5), member(6)]);
+    room.advance(2_000);
+    assert_eq!((counts(&room), room.phase()), ([(0, 0), (2, 3)], Phase::Gathering));
+    room.advance(MINUTE);
+    assert_eq!((counts(&room), room.queue().drawn_at_ms), ([(2, 2), (2, 3)], Some(OPENS_MS)));
 }

@@ -273,6 +273,7 @@ pub(crate) fn showtime(plan: PlanId, days: u64) -> ShowtimeDetails {
         max_places_per_buyer: None,
         orphan_rule: OrphanRule::Off,
         orphan_rule_until_percent: 90,
+        presales: Added(None),
         currency: "EUR".parse::<Currency>().unwrap(),
         prices: prices(2_000),
         state: ShowtimeState::OnSale,

@@ -6,6 +6,7 @@ pub(crate) mod a_follower_answers_with_the_change;
 pub(crate) mod a_hold_ends_at_its_deadline;
 pub(crate) mod a_lagging_node_returns_no_false_404;
 pub(crate) mod a_rollover_outlasts_its_leader;
+pub(crate) mod allowances_are_not_exceeded;
 pub(crate) mod extras_are_not_oversold;
 pub(crate) mod faults_at_random;
 pub(crate) mod money_and_seats_agree;

@@ -57,6 +57,7 @@ fn hold(id: HoldId, seat: u32) -> Command {
         access,
         replaces: Added(None),
         extras: Added(None),
+        beneficiary: Added(None),
     }
     .into_command()
 }

@@ -255,6 +255,7 @@ impl Client {
             access: Added(None),
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         }
     }
 

@@ -162,6 +162,7 @@ impl Cashier {
             access: Added(None),
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         };
         self.submit(Command::PlaceHold(hold)).await?;
         let (holds, id, organization) = (vec![id], OrderId(self.id()), pay.is_at_desk().then_some(SHOP));

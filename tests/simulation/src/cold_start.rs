@@ -216,6 +216,7 @@ impl Script {
             access,
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         };
         self.propose(Command::PlaceHold(hold)).await
     }

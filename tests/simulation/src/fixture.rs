@@ -87,6 +87,7 @@ fn showtime() -> ShowtimeDetails {
         max_places_per_buyer: None,
         orphan_rule: OrphanRule::Off,
         orphan_rule_until_percent: 90,
+        presales: Added(None),
         currency: "EUR".parse().unwrap(),
         prices: Arc::new(Prices {
             tiers: vec![PriceTier {

@@ -255,6 +255,8 @@ impl Oracle {
                 | Reply::Package(_)
                 | Reply::Extra(_)
                 | Reply::Fund(_)
+                | Reply::Scheme(_)
+                | Reply::Membership(_)
                 | Reply::Lines(_)
                 | Reply::Credit(_),
             )

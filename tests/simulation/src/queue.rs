@@ -111,6 +111,7 @@ impl QueueClient {
             access: Added(None),
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         };
         let entrance = QueuePosition { serial, line: Line::Public, position };
         match self.submit(Command::PlaceHold(hold.with_access(Access::Queue(entrance)))).await?.outcome {

@@ -150,6 +150,7 @@ impl StaffClient {
             access,
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         };
         self.submit(Command::PlaceHold(hold)).await?.outcome.ok()?;
         let online = Pay::Online { id: PaymentId(id), return_url: None, token: None };

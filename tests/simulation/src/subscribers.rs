@@ -72,6 +72,7 @@ impl SubscriberClient {
             on_sale_until_ms: None,
             exchanges: None,
             allows_resale: true,
+            presales: Vec::new(),
             is_continuing: false,
         };
         self.submit(Command::CreatePackage(CreatePackage { id: PACKAGE, organization: SHOP, details }.into())).await
@@ -90,6 +91,7 @@ impl SubscriberClient {
             access: Added(None),
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         }
     }
 

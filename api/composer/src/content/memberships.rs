@@ -75,7 +75,7 @@ pub(super) fn content(
         (own.card.subject, own.card.text, own.card.button, String::new())
     };
     let card = [customer.details.name.to_string(), fill(own.number, &values), fill(own.valid_until, &values)];
-    let lines = card.into_iter().filter(|line| !line.is_empty()).chain(benefit_lines(
+    let details = card.into_iter().filter(|line| !line.is_empty()).chain(benefit_lines(
         &scheme.details.benefits,
         texts,
         formatter,
@@ -84,7 +84,7 @@ pub(super) fn content(
         subject: fill(subject, &values),
         banner: Banner { title: name.to_owned(), ..Banner::default() },
         before: vec![fill(text, &values)],
-        cards: vec![Card { title: name.to_owned(), lines: lines.collect(), ..Card::default() }],
+        cards: vec![Card { title: name.to_owned(), lines: details.collect(), ..Card::default() }],
         link: Some((button, link(&query))),
         ..content
     })

@@ -1,4 +1,5 @@
-//! `/api/v1/membership-schemes/{scheme}/imports`. The staff pages read the CSV or Excel file, and send its rows as JSON.
+//! `/api/v1/membership-schemes/{scheme}/imports`. The staff pages read the CSV or Excel file, and send its rows as
+//! JSON.
 
 use axum::extract::State as AxumState;
 use booking::command::{ImportMembers, Payload as _};

@@ -77,11 +77,13 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let numbered = query.code.as_ref().map(|code| state.memberships_numbered(organization, code).collect::<Vec<_>>());
     let own = customer.map(|id| state.memberships_of_customer(id).collect::<Vec<_>>());
-    let mut few = match (own, numbered) {
+    let mut few: Option<Vec<_>> = match (own, numbered) {
         (Some(own), Some(numbered)) => Some(own.into_iter().filter(|one| numbered.contains(one)).collect()),
         (own, numbered) => own.or(numbered),
     };
-    few.iter_mut().for_each(|few: &mut Vec<_>| few.sort_by_key(|one| one.id));
+    if let Some(few) = &mut few {
+        few.sort_by_key(|one| one.id);
+    }
     let every = few.is_none().then(|| state.memberships_of(organization, after.unwrap_or_default()));
     let all = few.into_iter().flatten().chain(every.into_iter().flatten()).filter(|one| {
         one.organization == organization

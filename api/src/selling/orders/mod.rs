@@ -85,7 +85,8 @@ const POLL_INTERVAL_MAX: Duration = Duration::from_millis(64);
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct OrderBody {
-    /// Holds for one or more showtimes of an organization. Empty for a donation or a membership alone, or with `adds_to`.
+    /// Holds for one or more showtimes of an organization. Empty for a donation or a membership alone, or with
+    /// `adds_to`.
     #[serde(default)]
     // Generated clients take the required fields by position, so programs rely on this one being among them.
     #[schema(value_type = Vec<String>, max_items = 20, required = true)]

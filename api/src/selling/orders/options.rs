@@ -112,7 +112,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
     let to_problem = |rejection| Problem::rejected(&rejection, None);
     let voucher = voucher_code(voucher)?;
     let buys_gift = gift.is_some();
-    let (wanted, _) = LinesBody { extras, donations, memberships, gift, adds_to }.parse(&app, &request, &holds).await?;
+    let (wanted, _) = LinesBody { memberships, extras, donations, gift, adds_to }.parse(&app, &request, &holds).await?;
     if buys_gift && !gift_vouchers.is_empty() {
         return Err(to_problem(Violation::GiftBoughtWithGift.into()));
     }

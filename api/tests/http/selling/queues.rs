@@ -16,6 +16,7 @@ use tokio::sync::oneshot;
 
 use crate::identity::accounts::register;
 use crate::selling::live::serve;
+use crate::selling::memberships;
 use crate::support::{Fixture, Node, SECRET, TestResponse, id};
 
 const NOW_MS: u64 = 1_800_000_000_000;
@@ -393,4 +394,41 @@ async fn a_browser_without_scripts_queues_on_a_page_that_refreshes_itself() {
         text.contains("your turn until") && text.contains("#uqt_") && response.header("refresh").is_empty(),
         "{text}"
     );
+}
+
+#[tokio::test]
+async fn the_members_line_takes_each_group_in_its_presale() {
+    let room = QueueFixture::new(json!({"enabled": true, "gather_minutes": 2, "members_code": "CLUB"})).await;
+    let (node, friends) = (&room.node, memberships::create_friends(&room.node).await);
+    memberships::grant(node, &friends, "bea@example.org").await;
+    let token = memberships::mailed_token(node, "Your membership card").await;
+    let code =
+        node.staff("POST", "/api/v1/vouchers", &json!({"code": "EARLY", "unlocks_hidden": true})).await.expect(201);
+    let presales = json!([{"scheme": friends, "from": "2027-01-15T08:01:00Z"}, {"voucher": id(&code), "from": "2027-01-15T08:05:00Z"}]);
+    node.staff("PATCH", &room.path(""), &json!({"presales": presales})).await.expect(200);
+    let with_code = async |code: &str| room.join(&[], &json!({"visitor": "a visitor with a code", "code": code})).await;
+
+    let proof = ("x-member-token", token.as_str());
+    let joined = room.join(&[proof], &visitor(1)).await.expect(200);
+    assert_eq!(
+        json!([joined["state"], joined["members_state"], joined["ticket"]["line"]]),
+        json!(["early", "gathering", "members"])
+    );
+    assert_eq!(
+        room.join(&[proof], &visitor(2)).await.expect(200)["ticket"],
+        joined["ticket"],
+        "a member has one position"
+    );
+    room.join(&[], &visitor(3)).await.problem(409, "conflict");
+    with_code("early").await.problem(409, "not-on-sale");
+
+    room.advance_until_admitted(MINUTE_MS, 1).await;
+    let ticket = ("x-queue-ticket", ticket_token(&joined));
+    assert_eq!(room.poll(ticket.1).await["draw"]["seed"], Value::Null);
+    room.hold(&[ticket], 1).await.problem(409, "not-on-sale");
+    room.hold(&[proof], 1).await.problem(429, "queue-required");
+    room.hold(&[ticket, proof], 1).await.expect(201);
+    room.clock.advance(4 * MINUTE_MS);
+    with_code("club").await.problem(409, "not-on-sale");
+    assert_eq!(with_code("early").await.expect(200)["ticket"]["line"], "members");
 }

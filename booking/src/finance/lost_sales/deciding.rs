@@ -46,7 +46,7 @@ pub enum Obstacle {
     /// It was paid to a Stripe account that was connected after the backup.
     AccountMissing,
     ContentsUnknown,
-    /// It is an exchange of, or an addition to, an order that is lost too, or not paid yet.
+    /// It is an exchange of, or an addition to, an order that is lost too, not paid yet, or for other dates.
     OrderMissing,
     EarlierExchange,
     /// It is an exchange of tickets that the order does not have, so staff have to make it again.
@@ -407,7 +407,11 @@ impl State {
             self.package(seat.package).is_some_and(|package| package.organization == organization)
                 && self.season_ticket(seat.id).is_none_or(|known| known.order == order.id)
         };
-        let is_own_and_paid = |other: &Arc<Order>| other.organization == organization && other.was_paid();
+        // Extras for a date that only an unknown exchange has booked would be refunded without anybody being asked.
+        let can_be_added_to = |other: &Arc<Order>| {
+            let has_date = |id| other.parts.iter().any(|part| part.showtime == id);
+            other.organization == organization && other.was_paid() && order.each_showtime().all(has_date)
+        };
         let is_own_showtime = |id| self.showtime(id).is_some_and(|showtime| showtime.organization == organization);
         let mut showtimes = order.each_showtime().filter_map(|id| self.showtime(id));
         if order.payee.is_some_and(|number| self.merchant_account(AccountId { organization, number }).is_none()) {
@@ -418,7 +422,7 @@ impl State {
             Some(obstacle)
         } else if lost.priced_parts().next().is_none() && lost.gift_sold().is_none() && order.lines.is_none() {
             Some(Obstacle::ContentsUnknown)
-        } else if order.adds_to.is_some_and(|id| !self.order(id).is_some_and(is_own_and_paid)) {
+        } else if order.adds_to.is_some_and(|id| !self.order(id).is_some_and(can_be_added_to)) {
             Some(Obstacle::OrderMissing)
         } else if lost.priced_parts().enumerate().any(|(nth, part)| prices_for(self, lost, nth, part).is_none())
             || !order.season_seats().iter().all(can_be_booked)

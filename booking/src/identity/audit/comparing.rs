@@ -70,7 +70,7 @@ pub fn showtime(old: &ShowtimeDetails, new: &ShowtimeDetails) -> Vec<FieldChange
         .value("extensions", |s| number(s.max_extensions))
         .value("places_per_order", |s| number(s.max_places_per_order))
         .value("places_per_buyer", |s| s.max_places_per_buyer.map(number))
-        .fact("presales", |s| s.presales())
+        .fact("presales", ShowtimeDetails::presales)
         .fact("plan", |s| s.plan)
         .fact("single_seat_rule", |s| (s.orphan_rule, s.orphan_rule_until_percent))
         .fact("currency", |s| s.currency)

@@ -34,8 +34,9 @@ impl State {
         self.is_money_settled(order)
             && (!order.is_undated() || is_gift_settled())
             && order.each_showtime().all(|id| self.showtime(id).is_some_and(|one| !self.has_job(one)))
-            // The stock counts only orders in memory, and an addition follows the order that it adds to.
-            && order.extras().all(|(.., extra)| self.are_extras_over(extra.showtime))
+            // Stock and allowances count only orders in memory, and an addition follows the order that it adds to.
+            && order.parts.iter().all(|part| !part.places.has_member_terms() || self.is_over_for_staff(part.showtime))
+            && order.extras().all(|(.., extra)| self.is_over_for_staff(extra.showtime))
             && self.additions_of(order.id).next().is_none()
             && order.tickets.iter().all(is_ticket_settled)
             && order.season_seats().iter().all(|seat| self.passes_of_ticket(TicketId(seat.id.0)).next().is_none())

@@ -56,7 +56,7 @@ impl State {
             for (position, line, sold) in own.extras() {
                 let quantity = own.left_of_line(position);
                 // An addition for a past showtime may be in the archive, so none of them follows any more.
-                let follows = own.id == order.id || !self.are_extras_over(sold.showtime);
+                let follows = own.id == order.id || !self.is_over_for_staff(sold.showtime);
                 let Some(to) =
                     destination(sold.showtime).filter(|_| follows && quantity > 0 && sold.collected.is_none())
                 else {

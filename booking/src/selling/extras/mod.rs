@@ -283,8 +283,8 @@ impl State {
         self.extras.all.get(&id)
     }
 
-    /// Whether even staff can no longer sell extras for a showtime.
-    pub(crate) fn are_extras_over(&self, showtime: ShowtimeId) -> bool {
+    /// Whether even staff can no longer sell anything for a showtime.
+    pub(crate) fn is_over_for_staff(&self, showtime: ShowtimeId) -> bool {
         let cutoff_ms = self.now_ms().saturating_sub(limits::SHOWTIME_OVER_AFTER_MS);
         self.showtime(showtime).is_none_or(|showtime| showtime.was_over_at(cutoff_ms))
     }

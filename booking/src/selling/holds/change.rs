@@ -61,6 +61,34 @@ impl Places {
     }
 }
 
+fn check_beneficiary(
+    state: &State,
+    showtime: &Showtime,
+    hold: &Hold,
+    who: Beneficiary,
+    is_seller: bool,
+) -> Result<(), Rejection> {
+    if who != hold.beneficiary() {
+        who.check(state, (showtime.organization, hold.places.currency), is_seller)?;
+    }
+    if who.joining.is_some() && state.reservation(hold.id).is_some() {
+        return Err(Violation::JoiningWithoutMembership.into());
+    }
+    Ok(())
+}
+
+/// Applies the waiver of the hold's reservation to its new places, if it has one.
+fn with_waiver(state: &State, hold: &Hold, places: PricedPlaces, may_waive: bool) -> Result<PricedPlaces, Rejection> {
+    let Some(waiver) = Waiver::of_reservations(state, [hold.id]) else { return Ok(places) };
+    if !may_waive {
+        return Err(Violation::WaiverNeedsDesk.into());
+    }
+    let count = places.count();
+    let mut part = OrderPart { places: places.into(), ..placing::part_from_hold(hold) };
+    waiver.for_at_most(count).apply(state, std::slice::from_mut(&mut part))?;
+    Ok(PricedPlaces::clone(&part.places))
+}
+
 pub(crate) fn change(
     state: &mut State,
     cx: &mut Context,
@@ -86,12 +114,7 @@ pub(crate) fn change(
     let who = wanted.beneficiary.as_deref().copied().unwrap_or_else(|| hold.beneficiary());
     let basis = sale_basis(state, (&showtime, overrides), &hold, (wanted, who), cx.now_ms)?;
     let is_seller = state.may(actor, showtime.organization, Scope::Sell);
-    if who != hold.beneficiary() {
-        who.check(state, (showtime.organization, hold.places.currency), is_seller)?;
-    }
-    if who.joining.is_some() && state.reservation(hold.id).is_some() {
-        return Err(Violation::JoiningWithoutMembership.into());
-    }
+    check_beneficiary(state, &showtime, &hold, who, is_seller)?;
     let entitled = if wanted.replaces.is_some() || hold.replaces.is_some() { Beneficiary::default() } else { who };
     let entitlements = state.entitlements(&showtime, entitled, &[&hold], cx.now_ms);
 
@@ -136,14 +159,7 @@ pub(crate) fn change(
     };
     let mut choice = chooser.choose_within_quotas(state, &showtime, wanted, Some(&hold))?;
     let count = choice.places.count();
-    if let Some(waiver) = Waiver::of_reservations(state, [hold.id]) {
-        if adds_places && c.organization.is_none() && !chooser.is_seller {
-            return Err(Violation::WaiverNeedsDesk.into());
-        }
-        let mut part = OrderPart { places: choice.places.into(), ..placing::part_from_hold(&hold) };
-        waiver.for_at_most(count).apply(state, std::slice::from_mut(&mut part))?;
-        choice.places = PricedPlaces::clone(&part.places);
-    }
+    choice.places = with_waiver(state, &hold, choice.places, !adds_places || c.organization.is_some() || is_seller)?;
     // An offer lasts for hours, so it must not grow.
     if offer.is_some() && count > held_count {
         return Err(Rejection::TooManyPlaces { max: held_count });

@@ -1,5 +1,5 @@
-//! Gives the tickets of a hold or an exchange a member's terms. Each benefit goes to the tickets on which it saves most,
-//! so that no exchange can lead to a lower price than buying directly.
+//! Gives the tickets of a hold or an exchange a member's terms. Each benefit goes to the tickets on which it saves
+//! most, so that no exchange can lead to a lower price than buying directly.
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -114,7 +114,9 @@ impl State {
             return Vec::new();
         }
         let mut allowances = Allowances::new(self, who.customer);
-        replacing.iter().for_each(|hold| allowances.give_back(hold.showtime, &hold.places));
+        for hold in replacing {
+            allowances.give_back(hold.showtime, &hold.places);
+        }
         let own = replacing.iter().filter(|hold| hold.beneficiary().customer == who.customer);
         let kept = own.flat_map(|hold| hold.places.member_terms()).map(|(terms, _)| terms);
         let kept =
@@ -184,7 +186,9 @@ impl Granting<'_> {
             }
         }
         if let Some(one) = all.iter().find(|one| one.terms.waives_fees) {
-            units.iter_mut().for_each(|unit| unit.terms.member.get_or_insert(one.terms).waives_fees = true);
+            for unit in &mut *units {
+                unit.terms.member.get_or_insert(one.terms).waives_fees = true;
+            }
         }
         Ok(())
     }
@@ -199,7 +203,9 @@ pub(crate) fn carry_over(state: &State, old: &Hold, new: &Hold, parts: &mut [Ord
     let entitlements = state.entitlements(showtime, old.beneficiary(), &[old, new], state.now_ms());
     let mut drafts = PartDraft::all(state, parts);
     for PartDraft { prices, units, .. } in &mut drafts {
-        units.iter_mut().for_each(|unit| unit.terms.member = None);
+        for unit in &mut *units {
+            unit.terms.member = None;
+        }
         Granting { showtime, prices, entitlements: &entitlements, is_open: &|_| true }.apply(units)?;
     }
     PartDraft::price(state, &mut drafts, &[]);

@@ -98,7 +98,8 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order, f
         // A restored order comes from the provider, whose account's owner could have named any membership.
         if new.origin != origin {
             continue;
-        } else if customer.is_some() && new.customer.is_some() && new.customer == former {
+        }
+        if customer.is_some() && new.customer.is_some() && new.customer == former {
             new.customer = customer;
         }
         let is_paid = order.state != OrderState::Pending;

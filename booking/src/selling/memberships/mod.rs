@@ -155,7 +155,8 @@ impl Membership {
         self.state == MembershipState::Active && (self.starts_at_ms..self.ends_at_ms).contains(&now_ms)
     }
 
-    /// Whether it was stopped before its time. Tickets keep their price, but an exchange no longer hands on their terms.
+    /// Whether it was stopped before its time. Tickets keep their price, but an exchange no longer hands on their
+    /// terms.
     pub const fn is_withdrawn(&self) -> bool {
         matches!(self.state, MembershipState::Ended(_) | MembershipState::Refunded(_))
     }

@@ -1,5 +1,5 @@
-//! The uses of memberships. They are not stored: the indexes of holds and of orders count the terms of their tickets, so
-//! a hold that ends or a refund gives a use back without any code of its own.
+//! The uses of memberships. They are not stored: the indexes of holds and of orders count the terms of their tickets,
+//! so a hold that ends or a refund gives a use back without any code of its own.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -70,8 +70,8 @@ pub(crate) fn sell(state: &mut State, cx: &mut Context, order: &Order, serials: 
 }
 
 /// Whether a lapsed order can get its places back. They must all be free, within limits, on the same plan and at
-/// showtimes that still take place; its vouchers and memberships must have uses left; its extras must be in stock; and its gift
-/// vouchers must still cover their part.
+/// showtimes that still take place; its vouchers and memberships must have uses left; its extras must be in stock; and
+/// its gift vouchers must still cover their part.
 pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
     // The buyer has been told that the old tickets of a lapsed exchange stay.
     if order.exchange_order.is_some()

@@ -156,7 +156,9 @@ impl Redemption {
         if !accepts_currency(details, currency) {
             return Err(Rejection::VoucherInvalid);
         }
-        units.iter_mut().for_each(|unit| unit.covered |= self.opens_sale);
+        for unit in &mut *units {
+            unit.covered |= self.opens_sale;
+        }
         let required = units.iter().filter(|unit| unit.covered).count();
         let most = details.max_tickets.unwrap_or(u32::MAX);
         if required > most as usize {

@@ -56,8 +56,8 @@ owner!(Queues { all: Queue, arrivals: Arrivals, batches: AdmissionBatch, claims:
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Line {
     Public,
-    /// For people who enter the access code in `Settings::members_code`, and for those who have a presale. It opens with
-    /// the first presale.
+    /// For people who enter the access code in `Settings::members_code`, and for those who have a presale. It opens
+    /// with the first presale.
     Members,
 }
 

@@ -19,6 +19,8 @@ fn fault(state: &State, record: &Customer) -> Option<&'static str> {
     }
     let is_kept = customer.maintenance.maintained_at_ms.is_some()
         || state.customer_has_orders(customer.id)
+        || state.rights_keep_customer(customer.id)
+        || state.memberships_keep_customer(customer.id)
         || state.reservations_of_customer(customer.id).next().is_some();
     (!is_kept).then_some("should have been removed")
 }

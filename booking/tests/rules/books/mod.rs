@@ -19,6 +19,7 @@ mod laws;
 mod lines;
 mod lost_changes;
 mod lost_sales;
+mod memberships;
 mod months;
 mod packages;
 mod random;

@@ -13,7 +13,7 @@ use crate::fixture::SHOP;
 type Summary = (ReceiptKind, i64, Vec<(Method, i64)>);
 
 fn summary(receipt: &Receipt) -> Summary {
-    let items: i64 = receipt.lines.iter().map(|line| line.gross).sum();
+    let items: i64 = receipt.lines.iter().map(|(_, line)| line.gross).sum();
     assert!(receipt.lines.is_empty() || items == receipt.total(), "{receipt:?}");
     (receipt.kind, receipt.total(), receipt.tenders.iter().map(|tender| (tender.method, tender.amount)).collect())
 }

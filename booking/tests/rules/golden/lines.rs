@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use booking::command::{
-    CollectExtras, ExtraQuantity, LineQuantity, NewDonation, NewGift, NewLines, Pay, PlaceHold, PlaceOrder,
-    RefundOrder, SetExtra, SetFund,
+    CollectExtras, ExtraQuantity, LineQuantity, NewDonation, NewGift, NewLines, NewMembership, Pay, PlaceHold,
+    PlaceOrder, RefundOrder, SetExtra, SetFund,
 };
 use booking::finance::books::month_report::MonthFigures;
 use booking::finance::books::tills::Totals;
@@ -21,7 +21,7 @@ use booking::selling::orders::lines::{OrderLine, Product};
 use booking::selling::orders::{Buyer, Order};
 use booking::{Actor, Added, Payload, Record, RecordKey, Reply};
 
-use super::{EVENT, ORDER, ORG, PLAN, Pinned, SHOW};
+use super::{EVENT, ORDER, ORG, PLAN, Pinned, SHOW, memberships};
 use crate::fixture::{empty_hold, plain_order};
 
 const EXTRA: ExtraId = ExtraId(0x71);
@@ -67,6 +67,7 @@ fn pin_commands(pinned: &mut Pinned) {
         gift: Some((purchase(), 4)),
         adds_to: Some(ORDER),
         currency: Some(Currency::EUR),
+        memberships: vec![NewMembership { id: memberships::ID, scheme: memberships::SCHEME, is_gift: true }],
     };
     let refund = RefundOrder {
         id: RefundId(1),

@@ -60,6 +60,7 @@ mod lost_changes;
 mod lost_sales;
 mod mail_server;
 mod mailings;
+mod memberships;
 mod merchants;
 mod messages;
 mod months;
@@ -168,6 +169,7 @@ fn hold() -> Hold {
         replaces: Added(None),
         package: Added(None),
         extras: Added(None),
+        beneficiary: Added(None),
     }
 }
 
@@ -389,6 +391,7 @@ fn commands() -> Vec<Command> {
             access: Added(None),
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         }),
         Command::ExtendHold(ExtendHold { id: HOLD, organization: None }),
         Command::ReleaseHold(ReleaseHold { id: HOLD, organization: Some(ORG) }),
@@ -532,9 +535,8 @@ fn bytes_that_reach_the_disk_never_change() {
     for resource in resources() {
         pinned.pin("Resource", &resource);
     }
-    for reply in
-        replies().into_iter().chain(book_replies()).chain(bank_replies()).chain([queue_reply(), webhook_reply()])
-    {
+    let more = book_replies().into_iter().chain(bank_replies()).chain([queue_reply(), webhook_reply()]);
+    for reply in replies().into_iter().chain(more) {
         pinned.pin("Reply", &reply);
     }
     let more = account_records().into_iter().chain(issuer_records()).chain(message_records()).chain(audit_records());
@@ -554,7 +556,8 @@ fn bytes_that_reach_the_disk_never_change() {
     for record in added_fields::records().into_iter().chain(roles::records()).chain(corrections::records()) {
         pinned.pin("Record", &record);
     }
-    for pin in [archive::pin, lost_changes::pin, customers::pin, packages::pin, renewal::pin, lines::pin] {
+    let earlier = [archive::pin, lost_changes::pin, customers::pin, packages::pin, renewal::pin];
+    for pin in earlier.into_iter().chain([lines::pin, memberships::pin]) {
         pin(&mut pinned);
     }
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {

@@ -51,6 +51,7 @@ fn figures() -> MonthFigures {
         cash_without_till: 12,
         details: Added(None),
         extras: Added(None),
+        memberships: Added(None),
         donations: Added(None),
     }
 }

@@ -63,6 +63,7 @@ pub(super) fn queue_records() -> Vec<(RecordKey, Record)> {
         members: LineProgress::default(),
         health: 10,
         rate_used_until_ms: 11,
+        presale_drawn_at_ms: booking::Added(None),
     };
     let arrivals = Arrivals([Person { identity_hash: 2, address_hash: 3, number: NUMBER }].into());
     let allowance = Claim { serial: 1, admission: Some((Line::Public, 2, 3)), places: 4, is_ordered: true };

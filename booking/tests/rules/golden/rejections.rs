@@ -109,5 +109,7 @@ pub(super) fn resources() -> Vec<Resource> {
         Resource::Extra,
         Resource::Fund,
         Resource::OrderLine,
+        Resource::Scheme,
+        Resource::Membership,
     ]
 }

@@ -35,6 +35,7 @@ pub(super) fn records() -> [Record; 3] {
         waives_fees: true,
         cap: Some(PriceCap { reason, total: 6, drops_fees: true }),
         share: None,
+        member: None,
     });
     let (mut hold, mut order) = (super::hold(), super::exchanges::exchanged_order());
     (*hold.places.terms, hold.replaces) = (Some(terms.into()), replaces());

@@ -125,6 +125,7 @@ impl Generator {
             access: Added(None),
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         };
         for AreaQuantity { area, quantity } in self.areas() {
             c.areas.push(AreaTickets { area, quantity, ticket_type: money::ticket_type(&mut self.rng) });

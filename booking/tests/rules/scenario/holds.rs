@@ -71,6 +71,7 @@ impl Runner {
             access: Added(None),
             replaces: Added(None),
             extras: Added(None),
+            beneficiary: Added(None),
         }
     }
 }

@@ -447,6 +447,8 @@ impl Runner {
         let applied = self.apply(actor, command, idempotency);
         self.outcome(&applied, |runner, reply| match reply {
             Reply::Done
+            | Reply::Scheme(_)
+            | Reply::Membership(_)
             | Reply::Organization(_)
             | Reply::ApiKey(_)
             | Reply::Plan(_)

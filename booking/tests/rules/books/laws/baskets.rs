@@ -34,7 +34,7 @@ pub(super) fn worth(order: &Order, kind: ItemKind) -> i64 {
             Product::Extra(extra) => {
                 i64::from(line.quantity - back) * if extra.id == WINE { WINE_PRICE } else { PARKING_PRICE }
             }
-            Product::Donation { .. } => line.price * i64::from(1 - back),
+            Product::Donation { .. } | Product::Membership(_) => line.price * i64::from(1 - back),
             // What has been spent of it stays paid.
             Product::GiftVoucher(_) => line.price - amount,
         };
@@ -124,8 +124,11 @@ impl Story {
         self.require(6, parked.iter().all(|count| *count <= PARKING_STOCK), || format!("{parked:?} cars"));
         for old in before.iter().filter(|old| !may_name_lines && !old.parts.is_empty()) {
             let order = self.house.office.latest(old.id);
-            let stays = [ItemKind::Donation, ItemKind::GiftVoucher].map(|kind| worth(&order, kind) >= worth(old, kind));
-            self.require(4, stays == [true; 2], || "a donation or a gift voucher went back with tickets".into());
+            let stays = [ItemKind::Donation, ItemKind::GiftVoucher, ItemKind::Membership]
+                .map(|kind| worth(&order, kind) >= worth(old, kind));
+            self.require(4, stays == [true; 3], || {
+                "a donation, a gift voucher or a membership went back with tickets".into()
+            });
         }
     }
 }

@@ -4,12 +4,14 @@
 //! - `story`, `random`: customers, staff and time act, and the laws are checked after each step
 //! - `subscriptions`: the house's package, with its sale, renewal and cancellation
 //! - `baskets`: extras, donations and gift vouchers, in the houses that sell them
+//! - `members`: joining, booking as a member, and refunding the membership
 //! - `money`, `provider`, `world`: the actions that only move money, and what everybody really has
 //! - `restore`: the story goes back to a backup, and staff work through the lost sales
 //! - `examples`: single cases with their fair amounts
 
 mod baskets;
 mod examples;
+mod members;
 mod money;
 mod provider;
 mod random;

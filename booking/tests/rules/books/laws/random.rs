@@ -61,11 +61,13 @@ const WITH_BASKETS: [Action; 4] = [
 ];
 /// The houses of this seed and later ones also sell extras, and take donations.
 const FIRST_WITH_BASKETS: u64 = 1 << 32;
+/// From this seed on, they also have members.
+const FIRST_WITH_MEMBERS: u64 = 1 << 33;
 
-/// At least `count` seeds for houses that sell only tickets, and half as many for the others.
+/// At least `count` seeds for houses that sell only tickets, and half as many for each other kind.
 fn seeds(count: u64) -> impl Iterator<Item = u64> {
     let count = env_number("BOOKING_SEEDS").unwrap_or(0).max(count);
-    (FIRST_WITH_BASKETS..FIRST_WITH_BASKETS + count / 2).chain(0..count)
+    [FIRST_WITH_MEMBERS, FIRST_WITH_BASKETS].into_iter().flat_map(move |first| first..first + count / 2).chain(0..count)
 }
 
 /// Each step has a seed of its own, so that leaving one out changes the others little.
@@ -76,7 +78,9 @@ fn steps(rules: u32, seed: u64) -> Vec<Step> {
     // Half of the houses sell no subscriptions.
     let sales = &SALES[..SALES.len() - usize::from(seed.is_multiple_of(2) || rules < rules_version::PACKAGES)];
     let step = |nth| {
-        let actions: &[Action] = if nth < 2 || rng.one_in(12) {
+        let actions: &[Action] = if seed >= FIRST_WITH_MEMBERS && (nth == 0 || rng.one_in(8)) {
+            &[Action::BuyAsMember, Action::BuyAsMember, Action::RefundMembership][..if nth == 0 { 1 } else { 3 }]
+        } else if nth < 2 || rng.one_in(12) {
             sales
         } else if seed >= FIRST_WITH_BASKETS && rng.one_in(6) {
             &WITH_BASKETS
@@ -90,6 +94,9 @@ fn steps(rules: u32, seed: u64) -> Vec<Step> {
 
 fn tell(rules: u32, seed: u64, steps: &[Step]) -> Story {
     let mut story = Story::new(rules, seed >= FIRST_WITH_BASKETS, &mut Rng(seed));
+    if seed >= FIRST_WITH_MEMBERS {
+        story.add_scheme(&mut Rng::new(seed, 3));
+    }
     for (action, seed) in steps {
         story.step(*action, &mut Rng(*seed));
     }
@@ -167,8 +174,12 @@ fn the_laws_of_prices_and_money_hold() {
         }
     }
     assert!(renewed > 50 && cancelled > 10, "only {renewed} were renewed, and {cancelled} of those cancelled");
-    let later = || LATER.into_iter().chain(WITH_BASKETS);
-    let pairs = SALES.into_iter().chain(later()).flat_map(|one| later().map(move |other| (one, other)));
+    let later = || LATER.into_iter().chain(WITH_BASKETS).chain([Action::RefundMembership]);
+    let pairs = SALES
+        .into_iter()
+        .chain([Action::BuyAsMember])
+        .chain(later())
+        .flat_map(|one| later().map(move |other| (one, other)));
     assert_eq!(pairs.filter(|pair| !met.contains(pair)).collect::<Vec<_>>(), [], "these never met on one order");
 }
 

@@ -7,6 +7,24 @@ use super::{DATES, Kind};
 /// What `Code::Fiver` takes off an order. Every list price is higher.
 pub(super) const FIVER: i64 = 500;
 pub(super) const FIXED_PRICE: i64 = 1_500;
+/// What members save, in per cent, and on how many tickets for each date.
+pub(super) const MEMBERS_RATE: i64 = 30;
+pub(super) const ALLOWANCE: usize = 2;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Perk {
+    Discount,
+    Companion,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(super) struct FairMember {
+    pub(super) membership: u128,
+    pub(super) waives_fees: bool,
+    pub(super) perk: Option<Perk>,
+    /// Whether the perk counts on the ticket's date.
+    pub(super) is_used: bool,
+}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Code {
@@ -45,6 +63,7 @@ pub(super) struct Fair {
     pub(super) cap: Option<i64>,
     /// For an evening of a package, its share and the list price that the share has paid for.
     pub(super) share: Option<(i64, i64)>,
+    pub(super) member: Option<FairMember>,
 }
 
 fn percent(amount: i64, rate: i64) -> i64 {
@@ -52,7 +71,25 @@ fn percent(amount: i64, rate: i64) -> i64 {
 }
 
 impl Fair {
+    pub(super) fn perk(&self) -> Option<Perk> {
+        self.member.filter(|member| member.is_used)?.perk
+    }
+
+    /// Whether it adds nothing to the fees of its order.
+    pub(super) fn waives_fees(&self) -> bool {
+        self.has_no_fees || self.member.is_some_and(|member| member.waives_fees)
+    }
+
+    /// With the better of its code and its membership.
     pub(super) fn price(&self) -> i64 {
+        self.price_with_code().min(match self.perk() {
+            None => i64::MAX,
+            Some(Perk::Discount) => self.list - percent(self.list, MEMBERS_RATE),
+            Some(Perk::Companion) => 0,
+        })
+    }
+
+    fn price_with_code(&self) -> i64 {
         if let Some((share, paid_for)) = self.share {
             // The exception to law 1: an exchanged evening keeps its saving.
             return share + (self.list - paid_for).max(0);
@@ -113,13 +150,13 @@ impl Tariff {
     }
 
     pub(super) fn cost(&self, ticket: &Fair) -> i64 {
-        let has_fees = !ticket.is_free && !ticket.has_no_fees;
+        let has_fees = !ticket.is_free && !ticket.waives_fees() && ticket.perk() != Some(Perk::Companion);
         let fees = if has_fees { self.ticket_fee + percent(ticket.price(), self.ticket_fee_rate) } else { 0 };
         (self.with_tax(ticket.price()) + self.with_tax(fees)).min(ticket.cap.unwrap_or(i64::MAX))
     }
 
     /// What a ticket adds to the fees of its order.
     pub(super) fn order_fee_for(&self, ticket: &Fair) -> i64 {
-        if ticket.has_no_fees { 0 } else { self.with_tax(percent(ticket.price(), self.order_fee_rate)) }
+        if ticket.waives_fees() { 0 } else { self.with_tax(percent(ticket.price(), self.order_fee_rate)) }
     }
 }

@@ -276,6 +276,10 @@ impl Restored<'_> {
             let order = self.state().order(fair.id).ok_or_else(|| format!("order missing: {}", { fair.id.0 }))?;
             same("tickets", fair.id, tickets(order), tickets(fair))?;
             same("lines", fair.id, lines(order), lines(fair))?;
+            for (_, sold) in fair.memberships() {
+                let is_over = |state: &State| state.membership(sold.id).map(|one| one.is_withdrawn());
+                same("membership", fair.id, is_over(self.state()), is_over(old))?;
+            }
             same("balance", fair.id, balance(self.state(), order, has_dispute), balance(old, fair, has_dispute))?;
         }
         for fair in old.gifts_before(SHOP, GiftId(u128::MAX)).filter(|_| !has_dispute) {

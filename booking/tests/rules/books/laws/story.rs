@@ -36,6 +36,8 @@ pub(super) enum Action {
     SellToGroup,
     Reserve,
     Subscribe,
+    BuyAsMember,
+    RefundMembership,
     Exchange,
     ExchangeWithCode,
     ExchangeUnpaid,
@@ -72,6 +74,7 @@ struct Requested {
     code: Option<Code>,
     is_waived: bool,
     shown: i64,
+    refunded_memberships: Vec<u128>,
 }
 
 pub(super) struct Story {
@@ -194,9 +197,10 @@ impl Story {
             _ if uses_credit && self.house.voucher.is_none() => Vec::new(),
             Action::Money(action) => self.move_money(action, rng),
             Action::Basket(action) => self.change_basket(action, rng).into_iter().collect(),
-            Action::Buy | Action::SellToGroup | Action::Reserve | Action::BuyWithCredit => {
+            Action::Buy | Action::SellToGroup | Action::Reserve | Action::BuyWithCredit | Action::BuyAsMember => {
                 self.sell(action, rng).into_iter().collect()
             }
+            Action::RefundMembership => self.refund_membership(rng).unwrap_or_default(),
             Action::Subscribe => self.subscribe(rng).into_iter().collect(),
             Action::Cancel | Action::OfferChoice | Action::RefundEverybody | Action::Reprice | Action::Wait => {
                 let date = self.change_date(action, rng).map(showtime);
@@ -251,7 +255,11 @@ impl Story {
             }
         }
         self.house.lines = None;
-        self.check_baskets(&before, action == Action::Basket(BasketAction::RefundLine));
+        self.check_baskets(
+            &before,
+            matches!(action, Action::Basket(BasketAction::RefundLine) | Action::RefundMembership),
+        );
+        self.check_allowances();
         self.check_money(&before, sold_before);
         for old in before {
             let order = self.house.office.latest(old.id);
@@ -266,15 +274,20 @@ impl Story {
 
     fn sell(&mut self, action: Action, rng: &mut Rng) -> Result<OrderId, Rejection> {
         let (customer, code) = (rng.index(CUSTOMERS), rng.percent(70).then(|| random_code(rng)));
-        let is_online = action == Action::Buy || (action == Action::BuyWithCredit && rng.one_in(2));
+        let is_online =
+            action == Action::Buy || (matches!(action, Action::BuyWithCredit | Action::BuyAsMember) && rng.one_in(2));
         let by = if is_online { Actor::Buyer } else { CLERK };
         let has_waiver = matches!(action, Action::SellToGroup | Action::Reserve);
         let waiver = Waiver { reason: "School".into(), free_places: rng.below_u32(2), waives_fees: rng.one_in(2) };
         let (count, date) = (2 + rng.index(2), rng.index(DATES));
         let kinds = random_kinds(rng, count, code);
-        let first = self.house.wanted(date, &kinds, code.map(name).as_deref());
+        let mut first = self.house.wanted(date, &kinds, code.map(name).as_deref());
+        // While two people are one customer, they share their memberships. The hidden type gets no member's discount.
+        let is_member = action == Action::BuyAsMember && self.world.merged.is_none() && code != Some(Code::Club);
+        let member = is_member.then(|| self.as_member(customer, &mut first, rng));
         let mut holds = vec![self.house.hold(by, first)?];
         self.house.lines = self.house.state().fund(FUND).is_some().then(|| self.house.random_lines(date, rng));
+        self.house.lines.iter_mut().for_each(|lines| lines.memberships.extend(member.and_then(|(_, new)| new)));
         if action == Action::Reserve {
             self.house.apply(CLERK, self.house.reservation(holds[0], Some(waiver.clone())))?;
             if rng.one_in(2) && self.house.has_terms() {
@@ -299,13 +312,17 @@ impl Story {
         if let Some(code) = code {
             reference::enter(code, &mut fair[..order.parts[0].places.count() as usize]);
         }
+        if let Some((membership, _)) = member {
+            self.enter_member((customer, membership), &order, &mut fair[..order.parts[0].places.count() as usize]);
+        }
         // Of tickets that are equally dear, any may be the free one.
         let mut dearest_first: Vec<_> = fair.iter_mut().zip(&order.tickets).filter(|_| has_waiver).collect();
         dearest_first.sort_by_key(|(fair, ticket)| (Reverse(fair.price()), charged(&order, ticket.id)));
         for (nth, (fair, _)) in (0..).zip(dearest_first) {
             (fair.is_free, fair.has_no_fees) = (nth < waiver.free_places, waiver.waives_fees);
         }
-        let mut total = if fair[0].has_no_fees { 0 } else { self.tariff.with_tax(self.tariff.order_fee) };
+        let mut total =
+            if fair.iter().all(Fair::waives_fees) { 0 } else { self.tariff.with_tax(self.tariff.order_fee) };
         for (ticket, fair) in order.tickets.iter().zip(&fair) {
             total += self.tariff.cost(fair) + self.tariff.order_fee_for(fair);
             self.tickets.insert(ticket.id, *fair);
@@ -418,12 +435,15 @@ impl Story {
         let (quote, request) = quoted?;
         let (tariff, cancelled, shown) =
             (self.tariff.clone(), self.cancelled.clone(), quote.exchange.amounts.difference());
-        self.requested.insert(request.id, Requested { tariff, cancelled, code, is_waived, shown });
+        let refunded_memberships = self.refunded_memberships();
+        self.requested
+            .insert(request.id, Requested { tariff, cancelled, code, is_waived, shown, refunded_memberships });
         self.house.apply(by, request)?;
         if action != Action::ExchangeUnpaid {
             self.house.pay_difference(order.id);
             // A new code's tickets and a waived difference are chosen for the exchange as a whole.
-            if !is_waived && ids.len() > 1 && (code.is_none() || own_code.is_some()) {
+            // So are the tickets that get the rest of a member's allowance.
+            if !is_waived && !order.has_member_terms() && ids.len() > 1 && (code.is_none() || own_code.is_some()) {
                 self.check_one_by_one(&mut twin, order.id, code).ok();
             }
         }
@@ -451,7 +471,8 @@ impl Story {
     /// Laws 1, 2 and 5.
     fn check_exchange(&mut self, before: &Order, order: &Order) {
         let exchange = order.exchanges().last().unwrap();
-        let Requested { tariff, cancelled, code, is_waived, shown } = self.requested.remove(&exchange.id).unwrap();
+        let Requested { tariff, cancelled, code, is_waived, shown, refunded_memberships } =
+            self.requested.remove(&exchange.id).unwrap();
         let pairs: Vec<_> = exchange.new_tickets(order).zip(exchange.replaces.iter().flatten().copied()).collect();
         let inherit = |&(ticket, old_id)| {
             let (old, new): (Fair, _) = (self.tickets[&old_id], tariff.ticket(date_and_kind(order, ticket)));
@@ -466,6 +487,9 @@ impl Story {
             Some(code) if own_code.replace(code).is_none() => reference::enter(code, &mut fair),
             Some(Code::OneFree) | None => {}
             Some(_) => fair.iter_mut().for_each(|ticket| ticket.code = code),
+        }
+        for (&(ticket, old), new) in pairs.iter().zip(&mut fair) {
+            self.hand_on_member((order, ticket), &self.tickets[&old].clone(), new, &refunded_memberships);
         }
         let (amounts, sum) = (exchange.amounts, fair.iter().map(|ticket| tariff.cost(ticket)).sum::<i64>());
         self.compare(amounts.new_value, if is_waived { sum.min(amounts.old_value) } else { sum }, fair.len(), &fair);

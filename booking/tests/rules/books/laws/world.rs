@@ -306,7 +306,9 @@ impl Story {
             .map(|kind| orders.iter().map(|order| worth(order, kind)).sum::<i64>());
         let costs = orders.iter().map(|order| self.house.paid(order.id)).sum::<i64>() - donations - gifts;
         let months = [Month(office.this_month().0 - 1), office.this_month()].map(|month| office.month_figures(month));
-        let sales = months.iter().flat_map(|month| month.tickets.iter().chain(&month.fees).chain(month.extras()));
+        let sales = months
+            .iter()
+            .flat_map(|month| month.tickets.iter().chain(&month.fees).chain(month.extras()).chain(month.memberships()));
         let money = PRESENT + orders.iter().map(|order| world.money_kept(order)).sum::<i64>();
         let reported = office.report(GroupBy::Event).payments.unwrap();
         let received: i64 = reported.flows.iter().map(|flow| flow.received - flow.paid_out).sum();

@@ -1,0 +1,177 @@
+//! Memberships in the stories of a house that has a scheme.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use booking::catalogue::prices::calculation::Discount;
+use booking::catalogue::prices::terms::Benefit;
+use booking::command::{LineQuantity, NewMembership, PlaceHold, RefundOrder};
+use booking::ids::{MembershipId, OrderId};
+use booking::selling::memberships::MembershipOrigin;
+use booking::selling::memberships::benefits::Beneficiary;
+use booking::selling::orders::{Order, Ticket};
+use booking::{Added, Rejection};
+use seeded::Rng;
+
+use super::reference::{ALLOWANCE, Fair, FairMember, MEMBERS_RATE, Perk};
+use super::story::Story;
+use crate::books::CLERK;
+use crate::books::memberships::FRIENDS;
+use crate::fixture::SHOP;
+
+/// Whether the product has counted a benefit for the ticket.
+fn used(order: &Order, ticket: &Ticket) -> Option<Benefit> {
+    order.part_of(ticket)?.places.member_terms_of(ticket.line)?.used()
+}
+
+impl Story {
+    pub(super) fn add_scheme(&mut self, rng: &mut Rng) {
+        let (waives_fees, has_free_companion) = (rng.one_in(2), rng.one_in(3));
+        // The story's backups begin after the house has been set up.
+        let log = self.house.office.fixture.log.take();
+        self.house.office.set_scheme(FRIENDS, |scheme| {
+            let benefits = &mut scheme.benefits;
+            benefits.discount = Some(Discount::Share(u32::try_from(MEMBERS_RATE * 100).unwrap()));
+            (benefits.waives_fees, benefits.has_free_companion) = (waives_fees, has_free_companion);
+        });
+        self.house.office.fixture.log = log;
+    }
+
+    /// Makes the hold a member's. Somebody who is none joins in the same order, and some members renew in it.
+    pub(super) fn as_member(
+        &mut self,
+        customer: usize,
+        hold: &mut PlaceHold,
+        rng: &mut Rng,
+    ) -> (u128, Option<NewMembership>) {
+        let (id, now_ms) = (self.customer(customer), self.house.office.fixture.now_ms);
+        let running = id.and_then(|id| self.house.state().running_memberships(id, now_ms).next()).map(|one| one.id);
+        let new = (running.is_none() || rng.one_in(4)).then(|| NewMembership {
+            id: MembershipId(self.house.office.next_id()),
+            scheme: FRIENDS,
+            is_gift: false,
+        });
+        *hold.beneficiary = Some(Beneficiary { customer: id, joining: new.map(|new| new.scheme) }.into());
+        (running.or(new.map(|new| new.id)).unwrap().0, new)
+    }
+
+    /// How many of a customer's tickets for a date have a perk.
+    fn uses(&self, customer: usize, date: usize, perk: Perk) -> usize {
+        let own = self.bookings.iter().filter(|(_, booking)| customer == booking.customer);
+        let count = |order: &Order| {
+            let tickets =
+                order.tickets.iter().filter(|one| one.is_paid_for()).filter_map(|one| self.tickets.get(&one.id));
+            tickets.filter(|fair| fair.date == date && fair.perk() == Some(perk)).count()
+        };
+        own.map(|(id, _)| count(&self.house.office.latest(*id))).sum()
+    }
+
+    /// Gives a new hold's tickets their benefits. Where two would save the same to within rounding, either may get one.
+    pub(super) fn enter_member(&self, (customer, membership): (usize, u128), order: &Order, fair: &mut [Fair]) {
+        let (benefits, date) = (&self.house.state().scheme(FRIENDS).unwrap().details.benefits, fair[0].date);
+        // The tickets that an unpaid exchange is going to give take uses too.
+        let unpaid = |benefit| {
+            let own = self.bookings.iter().filter(|(_, booking)| booking.customer == customer);
+            let orders = own.filter_map(|(id, _)| self.house.state().pending_exchange_order(*id));
+            let parts = orders.flat_map(|one| one.parts.iter().chain(&one.exchange_order.as_ref().unwrap().retyped));
+            let terms =
+                parts.filter(|part| part.showtime == super::showtime(date)).flat_map(|part| part.places.member_terms());
+            terms.filter(|(terms, _)| terms.used() == Some(benefit)).map(|(_, count)| count as usize).sum::<usize>()
+        };
+        let member = |perk: Option<Perk>| {
+            Some(FairMember { membership, waives_fees: benefits.waives_fees, perk, is_used: perk.is_some() })
+        };
+        for (perk, benefit, most) in [
+            (Perk::Companion, Benefit::Companion, usize::from(benefits.has_free_companion && fair.len() > 1)),
+            (Perk::Discount, Benefit::Price, ALLOWANCE),
+        ] {
+            let saving = |one: &Fair| one.price() - Fair { member: member(Some(perk)), ..*one }.price();
+            let left = most.saturating_sub(self.uses(customer, date, perk) + unpaid(benefit));
+            let mut open: Vec<_> =
+                fair.iter_mut().zip(&order.tickets).filter(|(one, _)| one.member.is_none()).collect();
+            open.retain(|(one, _)| perk == Perk::Companion || saving(one) > 0);
+            open.sort_by_key(|(one, ticket)| {
+                Reverse(saving(one) + 2 * i64::from(used(order, ticket) == Some(benefit)))
+            });
+            open.into_iter().take(left).for_each(|(one, _)| one.member = member(Some(perk)));
+        }
+        for one in fair {
+            one.member = one.member.or(member(None));
+        }
+    }
+
+    /// The memberships that have been refunded.
+    pub(super) fn refunded_memberships(&self) -> Vec<u128> {
+        let orders = self.bookings.keys().map(|id| self.house.office.latest(*id));
+        let refunded = |order: &Order| -> Vec<_> {
+            let is_back =
+                |nth| order.refunds.iter().flat_map(|refund| refund.lines.iter().flatten()).any(|one| one.line == nth);
+            order.memberships().filter(|(nth, _)| is_back(*nth)).map(|(_, sold)| sold.id.0).collect()
+        };
+        orders.flat_map(|order| refunded(&order)).collect()
+    }
+
+    /// Laws 1 and 2: an exchange adds no benefit, and keeps one on the same date. Elsewhere the allowance decides.
+    pub(super) fn hand_on_member(
+        &mut self,
+        (order, ticket): (&Order, &Ticket),
+        old: &Fair,
+        new: &mut Fair,
+        refunded: &[u128],
+    ) {
+        new.member.take_if(|member| refunded.contains(&member.membership));
+        let (is_used, before) = (used(order, ticket).is_some(), *new);
+        self.require(1, !is_used || new.member.is_some_and(|member| member.perk.is_some()), || {
+            format!("{before:?} has gained a benefit")
+        });
+        let Some(member) = &mut new.member else { return };
+        member.is_used = is_used;
+        let with = Fair { member: Some(FairMember { is_used: true, ..*member }), ..before };
+        let saves = with.price() + 2 < Fair { member: None, ..before }.price();
+        let stays = old.perk() == Some(Perk::Discount)
+            && old.date == before.date
+            && order.exchanges().last().unwrap().tickets.len() == 1;
+        self.require(2, is_used || !stays || !saves, || format!("{old:?} has lost its discount"));
+    }
+
+    pub(super) fn refund_membership(&mut self, rng: &mut Rng) -> Result<Vec<OrderId>, Rejection> {
+        let running: Vec<_> = self
+            .house
+            .state()
+            .memberships_of(SHOP, MembershipId(0))
+            .filter(|one| !one.is_withdrawn())
+            .cloned()
+            .collect();
+        let Some(membership) = running.get(rng.index(running.len())) else { return Ok(Vec::new()) };
+        let MembershipOrigin::Order(id) = membership.origin else { panic!("{membership:?}") };
+        let before = self.house.office.latest(id);
+        let (line, _) = before.memberships().next().unwrap();
+        let lines = Added(Some([LineQuantity { line, quantity: None }].into()));
+        let request = RefundOrder { lines, ..self.house.refund_request(CLERK, id, &[]) };
+        self.house.apply(CLERK, request)?;
+        let back = self.house.office.latest(id).refunded_amount() - before.refunded_amount();
+        self.require(4, back == crate::books::memberships::PRICE, || format!("{back} for a membership"));
+        let has_ended = self.house.state().membership(membership.id).unwrap().is_withdrawn();
+        self.require(7, has_ended, || "a refunded membership goes on".into());
+        // It concerns all that the customer has booked.
+        let customer = self.bookings[&id].customer;
+        Ok(self.bookings.iter().filter(|(_, one)| one.customer == customer).map(|(id, _)| *id).collect())
+    }
+
+    /// Law 6.
+    pub(super) fn check_allowances(&mut self) {
+        let mut counts = BTreeMap::<_, usize>::new();
+        for (id, booking) in &self.bookings {
+            let order = self.house.office.latest(*id);
+            for ticket in order.tickets.iter().filter(|ticket| ticket.is_paid_for()) {
+                let date = order.part_of(ticket).unwrap().showtime;
+                used(&order, ticket)
+                    .inspect(|benefit| *counts.entry((booking.customer, date, *benefit)).or_default() += 1);
+            }
+        }
+        for ((.., benefit), count) in counts {
+            let most = if benefit == Benefit::Price { ALLOWANCE } else { 1 };
+            self.require(6, count <= most, || format!("{count} uses of {benefit:?}"));
+        }
+    }
+}
