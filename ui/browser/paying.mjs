@@ -365,7 +365,7 @@ export const paying = (demo) => ({
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Request a refund' }).click();
     await page.getByRole('checkbox').first().waitFor();
-    for (const ticket of await page.getByRole('checkbox').all()) await ticket.check();
+    for (const ticket of await page.getByRole('checkbox', { name: /^(?!.*donat)/i }).all()) await ticket.check();
     await page.getByRole('button', { name: /^Refund \d ticket/ }).click();
     await state(page, 'refunded');
     await page.getByRole('listitem').filter({ hasText: sum }).first().waitFor();
