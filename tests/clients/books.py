@@ -92,7 +92,7 @@ def journal(demo):
     for row in sheet(demo, f"/ledger?format=xlsx&index={report['index']}"):
         amount = cents(row["Credit"]) - cents(row["Debit"])
         entries[row["Entry"]] += amount
-        if row["Account"] in ("Tickets", "Fees"):
+        if row["Account"] in ("Tickets", "Fees", "Extras", "Memberships"):
             sold[row["Currency"]] += amount
     expect([], [entry for entry, rest in entries.items() if rest], "entries whose debits and credits differ")
     takings = {section["currency"]: section["total"]["takings"] for section in report["sections"]}
