@@ -7,6 +7,7 @@
   import { inLanguage } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import { includedReductions, reductionName } from '../parts/reductions';
+  import { taxName } from '../parts/taxes';
   import { adjustments, repeatedCodes } from './adjustments';
   import type { SummaryRow } from './quote.svelte';
   import { ticketsTotal } from './tickets';
@@ -34,8 +35,6 @@
     if (date) return `${dayShort(date.starts_at, date.zone)}, ${time(date.starts_at, date.zone)}`;
     return (rows.length > 1 && rows.find(({ hold }) => hold.showtime === showtime)?.when) || '';
   }
-  /** The server calls the tax on an extra "VAT" if no ticket has its rate. */
-  const taxName = (name: string) => (lines.length && name === 'VAT' ? say('vat') : name);
 </script>
 
 {#snippet row(name: string, amount: Schemas['Money'], style = '', more = '')}
@@ -71,9 +70,9 @@
         amount,
         'dim',
       )}{/each}
-    {#each receipt.taxes as { name, amount }, n (n)}{@render row(
-        say('including', { name: taxName(name) }),
-        amount,
+    {#each receipt.taxes as tax, n (n)}{@render row(
+        say('including', { name: taxName(tax, lines.length > 0) }),
+        tax.amount,
         'dim',
       )}{/each}
   </tbody>

@@ -7,6 +7,7 @@
   import { inLanguage } from './brand.svelte';
   import Exact from './Exact.svelte';
   import { reductionLines } from './reductions';
+  import { taxName } from './taxes';
 
   type Place = Schemas['PricedPlace'];
   type Area = Schemas['PricedArea'];
@@ -14,8 +15,6 @@
   type Group = { title?: string; places: Place[]; areas?: Area[]; typeName?: TypeName };
   /** Either `places` and `areas`, or `groups` with one for each performance. */
   let { places = [], areas = [], typeName, groups, lines = [], receipt, total, explain }: { lines?: { name: string; total: Schemas['Money'] }[]; places?: Place[]; areas?: Area[]; typeName?: TypeName; groups?: Group[]; receipt: Schemas['Receipt']; total: Schemas['Money']; explain?: (ticket: Schemas['PricedTicket']) => string } = $props();
-  /** The server calls the tax on an extra "VAT" if no ticket has its rate, so two rates may have that name. */
-  const taxName = ({ name }: { name: string }) => (lines.length && name === 'VAT' ? say('vat') : name);
   const times = (value: Schemas['Money'], n: number) => ({ ...value, amount: value.amount * n });
 </script>
 
@@ -40,6 +39,6 @@
     {#each lines as line, n (n)}<tr><th scope="row">{line.name}</th><td><Exact text={money(line.total)} /></td></tr>{/each}
     {#each receipt.taxes.filter((t) => !t.included) as tax (tax.name)}<tr><th scope="row">{tax.name}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}
     <tr class="all"><th scope="row">{say('total')}</th><td data-total><Exact text={money(total)} /></td></tr>
-    {#each receipt.taxes.filter((t) => t.included) as tax, n (n)}<tr class="small dim"><th scope="row">{say('including', { name: taxName(tax) })}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}
+    {#each receipt.taxes.filter((t) => t.included) as tax, n (n)}<tr class="small dim"><th scope="row">{say('including', { name: taxName(tax, lines.length > 0) })}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}
   </tbody>
 </table>

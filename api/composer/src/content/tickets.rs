@@ -217,12 +217,12 @@ impl OrderContext<'_> {
     pub(super) fn included_taxes(&self) -> Vec<(String, String)> {
         let taxes = Receipt::for_order(&self.order, &self.showtimes).taxes.into_iter().filter(|tax| tax.included);
         let label = |name: &str| fill(self.texts.receipt.included_tax, &[("name", name)]);
-        let has_extras = self.order.extras().next().is_some();
-        // Extras may have another rate than the tickets.
+        let has_lines = self.order.extras().next().is_some() || self.order.memberships().next().is_some();
+        // Such lines may have another rate than the tickets.
         let name = |tax: &receipt::Tax| {
-            let name = if *tax.name == *receipt::VAT && has_extras { self.texts.lines.vat } else { &tax.name };
+            let name = if *tax.name == *receipt::VAT && has_lines { self.texts.lines.vat } else { &tax.name };
             let rate = Locale::for_language(Some(self.texts.language)).rate(tax.basis_points);
-            if has_extras { format!("{name} {rate}") } else { name.to_owned() }
+            if has_lines { format!("{name} {rate}") } else { name.to_owned() }
         };
         taxes.map(|tax| (label(&name(&tax)), self.format_money(tax.amount))).collect()
     }
