@@ -1,11 +1,12 @@
 //! An amount as people type it, with a comma or a point.
 import { digitsOf } from '../i18n/format';
+import { language } from '../i18n/words.svelte';
 
-const AMOUNT_MAX = 1_000_000_000;
+export const AMOUNT_MAX = 1_000_000_000;
 
 /** Minor units of what was typed; nothing if it is no amount. The last comma or point stands before the decimals if the currency can
     have as many as follow it; one that is followed by three digits otherwise parts thousands. */
-export function amountOf(text: string, currency: string): number | undefined {
+export function amountOf(text: string, currency: string, max = AMOUNT_MAX): number | undefined {
   const digits = digitsOf(currency);
   const plain = text.replace(/[\s  '’]/g, '').replace(/^(\p{Sc}|[A-Z]{3})|(\p{Sc}|[A-Z]{3})$/gu, '').replace(/[.,][-–—]$/, '');
   const found = /^(\d{1,3}(?:([.,])\d{3})+|\d+)(?:([.,])(\d*))?$/.exec(plain);
@@ -16,7 +17,21 @@ export function amountOf(text: string, currency: string): number | undefined {
   else if (parts && (parts === point || new Set(whole.replace(/\d/g, '')).size > 1)) return undefined;
   if (decimals.length > digits) return undefined;
   const amount = Number(whole.replace(/[.,]/g, '')) * 10 ** digits + Number(decimals.padEnd(digits, '0') || 0);
-  return amount <= AMOUNT_MAX ? amount : undefined;
+  return amount <= max ? amount : undefined;
+}
+
+/** Whether the language's decimal mark is followed by three digits, which `amountOf` would take for thousands: 12.500 in English. */
+function hasTooManyDecimals(text: string, currency: string, tag: string = language()): boolean {
+  const [, mark, decimals = ''] = /([.,])(\d+)\D*$/.exec(text.replace(/[\s'’]/g, '')) ?? [];
+  return mark === (0.5).toLocaleString(tag)[1] && decimals.length > Math.max(2, digitsOf(currency));
+}
+
+/** Minor units of what a customer typed, or why it is refused. */
+export function readAmount(text: string, currency: string, tag?: string): number | 'decimals' | 'too_large' | 'wrong' {
+  if (hasTooManyDecimals(text, currency, tag)) return 'decimals';
+  const amount = amountOf(text, currency, Infinity);
+  if (amount === undefined) return 'wrong';
+  return amount > AMOUNT_MAX ? 'too_large' : amount;
 }
 
 /** Minor units as they would be typed. */

@@ -4,7 +4,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
-  import { amountOf, amountText } from '../../paying/amount';
+  import { AMOUNT_MAX, amountText, readAmount } from '../../paying/amount';
   import { tell } from './words';
 
   type Props = {
@@ -23,7 +23,8 @@
   let isWrong = $state(false);
   let field: HTMLInputElement | undefined = $state();
   const isTyping = $derived(isOther || !fund.amounts.length);
-  const typedAmount = $derived(typed.trim() ? amountOf(typed, currency) : 0);
+  const reading = $derived(typed.trim() ? readAmount(typed, currency) : 0);
+  const typedAmount = $derived(typeof reading === 'number' ? reading : undefined);
 
   // The amount also comes from the storage, after a reload or from another tab, and the field must then show it.
   $effect(() => {
@@ -90,7 +91,11 @@
         aria-invalid={isWrong}
         aria-describedby={isWrong ? `${id}-wrong` : undefined}
       />
-      {#if isWrong}<span class="wrong" id="{id}-wrong" role="alert">{tell('donation.wrong')}</span>{/if}
+      {#if isWrong && typeof reading === 'string'}
+        <span class="wrong" id="{id}-wrong" role="alert">
+          {tell(`donation.${reading}`, { max: money({ amount: AMOUNT_MAX, currency }, true) })}
+        </span>
+      {/if}
     </div>
   {/if}
 </fieldset>

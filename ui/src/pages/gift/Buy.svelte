@@ -11,7 +11,7 @@
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import SaleTerms from '../../parts/SaleTerms.svelte';
-  import { amountOf, amountText } from '../../paying/amount';
+  import { amountText, readAmount } from '../../paying/amount';
   import Method from '../../paying/Method.svelte';
   import Voucher from '../../paying/Voucher.svelte';
   import { explained, tell } from '../../paying/words';
@@ -45,15 +45,14 @@
 
   const priced = (amount: number): Schemas['Money'] => ({ amount, currency: offer.currency });
   const range = $derived({ min: money(priced(offer.min), true), max: money(priced(offer.max), true) });
-  const value = $derived.by(() => {
-    const amount = suggested ?? amountOf(own, offer.currency);
-    return amount !== undefined && amount >= offer.min && amount <= offer.max ? priced(amount) : undefined;
-  });
+  const reading = $derived(suggested ?? readAmount(own, offer.currency));
+  const value = $derived(typeof reading === 'number' && reading >= offer.min && reading <= offer.max ? priced(reading) : undefined);
+  const amountMistake = $derived(tell(reading === 'decimals' ? 'shop.amount.decimals' : 'shop.amount.wrong', range));
   const method = $derived(offer.transfer && (wantsTransfer || !paymentMethod) ? 'transfer' : paymentMethod);
 
   function mistakes(): typeof wrong {
     return {
-      ...(value ? {} : { amount: tell('shop.amount.wrong', range) }),
+      ...(value ? {} : { amount: amountMistake }),
       ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(email.trim()) ? {} : { email: say('form.email.wrong') }),
       ...(name.trim() ? {} : { name: say('form.name.missing') }),
     };
@@ -75,7 +74,7 @@
   }
 
   function addToBasket(): void {
-    if (!value) return void correct({ amount: tell('shop.amount.wrong', range) });
+    if (!value) return void correct({ amount: amountMistake });
     basket.change({ gift: { amount: value.amount, message: message.trim() } });
     go('/basket');
   }
