@@ -65,6 +65,9 @@ export const moreThanSeats = (demo) => ({
     await page.getByLabel('Amount in EUR').fill('seven');
     await payButton(page, '€62.00').click();
     await page.getByText('Enter the amount in figures').waitFor();
+    await page.getByLabel('Amount in EUR').fill('12.500');
+    await payButton(page, '€62.00').click();
+    await page.getByText('too many digits after the decimal point').waitFor();
     await page.getByLabel('Amount in EUR').fill('7,50');
     // 2 × 20 for the seats, 2 × 7 for the wine, 8 for parking and 7.50 for the fund.
     await payButton(page, '€69.50').waitFor();
@@ -146,6 +149,7 @@ export const moreThanSeats = (demo) => ({
       await pay(page);
       await state(page, 'paid');
       await page.locator('[data-line=gift_voucher] [data-code]').waitFor();
+      await page.getByText('You can withdraw from the purchase of the gift voucher until').waitFor();
 
       await page.getByRole('button', { name: /^Add drinks and extras: .*17 Mar/ }).tap();
       await more(page, 'Programme').tap();
@@ -167,6 +171,48 @@ export const moreThanSeats = (demo) => ({
       await payButton(page, '€40.00').waitFor();
       assert.deepEqual(page.complaints, []);
     },
+
+  'extras: an unpaid order goes back into the basket with all its choices, even if its seats have gone': async () => {
+    const [{ id, call, showtime, hold }, page] = [await theatre(demo), await visitor(PHONE)];
+    await call('PUT', '/gift-shop', { offered: true, currency: 'EUR', amounts: [2_500], min: 1_000, max: 9_000 });
+    await call('POST', '/vouchers', { code: 'TENTH', discount: { basis_points: 1_000 } });
+    const first = await hold(2);
+    await openBasket(page, demo, first);
+    await more(page, 'Wine, red').tap();
+    await button(page, '€5').tap();
+    await payButton(page, '€51.50').waitFor();
+    await page.goto(`${demo.url}/gift/${id}`);
+    await button(page, 'Add to basket').tap();
+    await page.getByLabel('Promo code').fill('TENTH');
+    await button(page, 'Apply').tap();
+    await fillIn(page);
+    const seats = () => page.locator('[data-ticket] strong').allInnerTexts();
+    const before = await seats();
+    // 2 × 18 for the seats, 6.50 for the wine, 5 for the fund and 25 for the voucher.
+    const payAndGoBack = async () => {
+      await payButton(page, '€72.50').click();
+      await reachPaymentPage(page);
+      await page.goBack();
+    };
+    await payAndGoBack();
+    await button(page, 'Change my order').tap();
+    await payButton(page, '€72.50').waitFor();
+    await page.reload();
+    await payButton(page, '€72.50').waitFor();
+    assert.deepEqual(await seats(), before);
+
+    await payAndGoBack();
+    await button(page, 'Cancel order').tap();
+    await state(page, 'cancelled');
+    await call('POST', `/showtimes/${showtime}/holds`, { places: [{ id: first.places[0].id }] });
+    await page.getByRole('link', { name: 'Put it back in my basket' }).tap();
+    await page.getByText('Your seats have been released').waitFor();
+    await button(page, 'Find similar').tap();
+    await payButton(page, '€72.50').click();
+    await pay(page);
+    await state(page, 'paid');
+    assert.equal(await page.evaluate(() => sessionStorage.getItem('usher.ordered')), null);
+  },
 
   'extras: a widget hands over to the checkout for wine and a donation, and shows the wine on the way back':
     async () => {

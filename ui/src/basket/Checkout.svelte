@@ -20,6 +20,7 @@
   import Lapsed from './Lapsed.svelte';
   import { leaveFor } from './leave';
   import type { MoreThanSeats } from './more.svelte';
+  import { keepOrdered } from './ordered';
   import PromoCode from './PromoCode.svelte';
   import { questionsOf } from './questions';
   import { forgetCodes, isFinal, Quote, summaryRows } from './quote.svelte';
@@ -160,6 +161,16 @@
           },
         }),
       );
+      // The seats of an offer go to the next person on the waitlist, so they cannot be held again.
+      if (byCard && !lines.some(({ isOffer }) => isOffer))
+        keepOrdered({
+          order: placed.id,
+          lines: lines.map(({ item, hold }) => ({ item, hold })),
+          wanted,
+          promo: quote.promo,
+          gifts: quote.gifts,
+          form: [details.buyer, details.answers, details.choices],
+        });
       onordered();
       markOrdered(holds, placed);
       details.finish();

@@ -7,7 +7,7 @@ import { ofEntry } from '../api/waitlist';
 import { memberToken } from '../members/proof';
 import type { Answers } from '../parts/questions';
 
-const FORM = 'usher.form';
+export const FORM = 'usher.form';
 /** `marketing` is the organisation whose box was ticked, so that the tick never counts for another. */
 type Choices = { remember: boolean; texts: boolean; transfer: boolean; marketing?: string };
 

@@ -14,7 +14,7 @@ export type Purchase = {
   headers: Record<string, string>;
 };
 export type SummaryRow = Priced & { text: string; when: string };
-const PROMO = 'usher.promo';
+export const PROMO = 'usher.promo';
 
 /** A refusal that asking again would not change. */
 export const isFinal = ({ status }: Problem) => status >= 400 && status < 500 && status !== 429;

@@ -3,6 +3,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { ofHold, tokenIn } from '../api/kept';
+  import { problemOf } from '../api/problem';
   import Checkout from '../basket/Checkout.svelte';
   import { BasketContents } from '../basket/contents.svelte';
   import Lapsed from '../basket/Lapsed.svelte';
@@ -82,12 +83,24 @@
     more.wanted.read();
     if (!isEmpty(more.wanted.lines)) void more.loadParts();
   }
+  async function start(): Promise<void> {
+    const cancelled = query.get('again');
+    try {
+      const wanted = cancelled && (await (await import('../basket/refill')).refill(contents, cancelled));
+      await contents.load();
+      if (wanted) {
+        more?.wanted.change(wanted);
+        void more?.load(lines);
+      }
+    } catch (error) {
+      contents.problem = problemOf(error);
+      return;
+    }
+    await contents.renew();
+    isRenewed = true;
+  }
   onMount(() => {
-    if (!isForeign)
-      void contents
-        .load()
-        .then(() => contents.renew())
-        .then(() => (isRenewed = true));
+    if (!isForeign) void start();
   });
 </script>
 
@@ -112,7 +125,7 @@
     <div class="wrap page columns">
       <div class="items">
         <h1>{tell('basket.title')}</h1>
-        {#if contents.problem}<ProblemBox problem={contents.problem} retry={contents.load} />{/if}
+        {#if contents.problem}<ProblemBox problem={contents.problem} retry={start} />{/if}
         {#if contents.hasDeadLink}<p class="note warn">{tell('basket.dead')}</p>{/if}
         {#each lines as line (line)}<Performance {line} {contents} />{/each}
         {#each otherSellers as other (other)}

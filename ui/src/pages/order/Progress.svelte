@@ -2,12 +2,13 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { allKept } from '../../api/kept';
+  import { basketOf, forgetOrdered } from '../../basket/ordered';
   import { money, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { here, renewalLink } from '../../router.svelte';
+  import { go, here, renewalLink } from '../../router.svelte';
   import type { OpenOrder } from './open-order.svelte';
 
   /** `again` is where the buyer can start over. */
@@ -25,6 +26,18 @@
       const request = { params: { path: { order: order.id } }, headers: open.headers, body: { reason: '' } as never };
       await open.show(await given(client.POST('/api/v1/orders/{order}/cancel', request)));
     });
+
+  const basketLink = $derived(basketOf(order.id) && `/basket?again=${order.id}`);
+  let wantsBasket = $state(false);
+  async function change(): Promise<void> {
+    await cancel();
+    wantsBasket = !work.problem;
+  }
+  // The seats can be held again only once the order has let go of them.
+  $effect(() => {
+    if (!['pending', 'cancelled', 'failed'].includes(order.state)) forgetOrdered(order.id);
+    else if (wantsBasket && basketLink && order.state !== 'pending') go(basketLink, true);
+  });
 </script>
 
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
@@ -52,6 +65,9 @@
         <a class="button main" href={payment.page}>
           <Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
         </a>
+        {#if basketLink}
+          <button class="button" type="button" disabled={work.busy} onclick={change}>{say('order.change')}</button>
+        {/if}
         <button class="button" type="button" disabled={work.busy} onclick={cancel}>{say('order.giveup')}</button>
       </p>
     {:else}
@@ -62,8 +78,9 @@
 {:else if order.state === 'failed' || order.state === 'cancelled'}
   {@const more = renewal ? (`order.${order.state}.renewal` as const) : (`order.${order.state}.more` as const)}
   <p>{onlyLines?.tell('lines.order.ended') ?? paying?.endOf(order) ?? say(more)}</p>
-  {#if !onlyLines}<p>
-      <a class="button main" href={renewal ? renewalLink(renewal.code) : again}>
+  {#if !onlyLines}<p class="row">
+      {#if basketLink && !renewal}<a class="button main" href={basketLink}>{say('order.refill')}</a>{/if}
+      <a class="button" class:main={!basketLink || renewal} href={renewal ? renewalLink(renewal.code) : again}>
         {say(renewal ? 'back.renewal' : 'choose.again')}
       </a>
     </p>{/if}
