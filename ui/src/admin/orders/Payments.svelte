@@ -66,6 +66,7 @@
     {#each order.refunds as refund (refund.id)}
       <li><span>{at(refund.asked_at)} {#if refund.state === 'failed'}<span class="tag bad">{word('owed.failed')}</span>{:else if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else if !refund.donated && refund.deducted?.amount !== refund.amount.amount}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
         {#if refund.exchange}<br />{word('order.refund.exchange')}{:else if refund.resale}<br />{word('order.resale.sold')}{:else if refund.part_of}<br />{word('order.refund.part')}{/if}
+        {#if refund.tickets.length}<br />{say('places.n', { n: refund.tickets.length })}{/if}
         {#each refundedLines(order, refund.lines) as { name }, n (n)}<br />{name}{/each}
         {#if refund.donated}<br /><Filled text={word('order.refund.donated')} amount={money(refund.donated)} />{/if}
         {#if refund.reason}<br />{refund.reason}{/if}
