@@ -1,6 +1,6 @@
 <!-- Donating without buying anything. The payment page leads back here, and from here to the order, which is the receipt. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { untrack } from 'svelte';
   import { client, given, meta, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
   import { linkToPlaced } from '../../lines/buying/placed';
@@ -15,7 +15,7 @@
 
   let { id: _ }: { id: string } = $props();
   const query = new URLSearchParams(here.query);
-  const organization = query.get('of') ?? meta('house')[0];
+  const organization = $derived(new URLSearchParams(here.query).get('of') ?? meta('house')[0]);
   const placed = query.get('placed');
   const link = placed && linkToPlaced(placed);
   const work = new Work();
@@ -29,9 +29,15 @@
     if (donations.length) options = await given(client.POST('/api/v1/payment-options', { body: { donations } }));
     funds = found;
   }
-  onMount(() => {
+  function start(): void {
+    funds = undefined;
     if (link) go(link, true);
     else if (!placed) void work.do(read);
+  }
+  // Choosing an organization changes only the query, for which the page is not made anew.
+  $effect(() => {
+    void organization;
+    untrack(start);
   });
 </script>
 
@@ -46,6 +52,10 @@
     {#if funds && options && organization}
       <p class="say">{tell('donate.lead', { house: houseName() })}</p>
       <DonationForm {organization} {funds} {options} />
+    {:else if !organization}
+      {#await import('../../lines/buying/ChooseHouse.svelte') then { default: ChooseHouse }}
+        <ChooseHouse path="/donate" offering="takes_donations" />
+      {/await}
     {:else if work.problem && work.problem.status !== 404}
       <ProblemBox problem={work.problem} retry={() => work.do(read)} />
     {:else}

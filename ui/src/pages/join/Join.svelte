@@ -1,6 +1,6 @@
 <!-- Buying, renewing or giving a membership without tickets. The payment page leads back here, and from here to the order. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { untrack } from 'svelte';
   import { meta } from '../../api/client';
   import { basketItems } from '../../basket/store.svelte';
   import { say } from '../../i18n/words.svelte';
@@ -17,13 +17,13 @@
 
   let { id: _ }: { id: string } = $props();
   const query = new URLSearchParams(here.query);
-  const organization = query.get('of') ?? meta('house')[0];
+  const organization = $derived(new URLSearchParams(here.query).get('of') ?? meta('house')[0]);
   const placed = query.get('placed');
   const link = placed && linkToPlaced(placed);
   const work = new Work();
   let schemes: PricedScheme[] | undefined = $state.raw();
   let member: Member | undefined = $state.raw();
-  const hasTickets = basketItems().some((item) => item.organization === organization);
+  const hasTickets = $derived(basketItems().some((item) => item.organization === organization));
 
   async function read(): Promise<void> {
     [schemes, member] = await Promise.all([
@@ -31,9 +31,15 @@
       readMember(organization).catch(() => undefined),
     ]);
   }
-  onMount(() => {
+  function start(): void {
+    schemes = undefined;
     if (link) go(link, true);
     else if (!placed) void work.do(read);
+  }
+  // Choosing an organization changes only the query, for which the page is not made anew.
+  $effect(() => {
+    void organization;
+    untrack(start);
   });
 </script>
 
@@ -52,6 +58,10 @@
         <p class="note">{tell('join.basket')} <a href="/basket">{tell('join.basket.go')}</a></p>
       {/if}
       <JoinForm {organization} {schemes} {member} />
+    {:else if !organization}
+      {#await import('../../lines/buying/ChooseHouse.svelte') then { default: ChooseHouse }}
+        <ChooseHouse path="/join" offering="sells_memberships" />
+      {/await}
     {:else if work.problem && work.problem.status !== 404}
       <ProblemBox problem={work.problem} retry={() => work.do(read)} />
     {:else}
