@@ -150,6 +150,10 @@ export const moreThanSeats = (demo) => ({
       await state(page, 'paid');
       await page.locator('[data-line=gift_voucher] [data-code]').waitFor();
       await page.getByText('You can withdraw from the purchase of the gift voucher until').waitFor();
+      await page.getByRole('link', { name: 'View and print the gift voucher' }).tap();
+      await page.locator('[data-voucher]', { hasText: 'Enjoy!' }).waitFor();
+      assert.equal(await page.locator('[data-ticket]').count(), 0);
+      await page.getByRole('link', { name: 'Back to your order' }).tap();
 
       await page.getByRole('button', { name: /^Add drinks and extras: .*17 Mar/ }).tap();
       await more(page, 'Programme').tap();
@@ -260,6 +264,9 @@ export const moreThanSeats = (demo) => ({
 
   'donations: a phone gives without buying anything, and instead of a refund': async () => {
     const [{ id, call, showtime }, page] = [await theatre(demo), await visitor(PHONE)];
+    await page.goto(`${demo.url}/donate`);
+    await page.locator(`main a[href="/donate?of=${id}"]`).tap();
+    await page.locator('[data-fund]').waitFor();
     await page.goto(`${demo.url}/?organization=${id}`);
     await page.getByRole('contentinfo').getByRole('link', { name: 'Donate' }).tap();
     await button(page, 'Donate').tap();
@@ -291,6 +298,9 @@ export const moreThanSeats = (demo) => ({
     await page.getByText('Your donation: €20.00').waitFor();
     await button(page, 'Give back 1 ticket and donate').tap();
     await donated.nth(1).waitFor();
+    await page.getByRole('heading', { name: 'Thank you for your donation' }).waitFor();
+    await page.getByRole('link', { name: 'My tickets' }).tap();
+    await page.getByText('Donated ·').waitFor({ state: 'attached' });
     assert.deepEqual(page.complaints, []);
   },
 });

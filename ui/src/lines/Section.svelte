@@ -3,7 +3,7 @@
   import type { Schemas } from '../api/client';
   import type { OpenOrder } from '../pages/order/open-order.svelte';
   import { orderLink } from '../pages/tickets/bookings';
-  import { giftLineOf, linesOf } from './lines';
+  import { giftLineOf, linesOf, printableGift } from './lines';
   import List from './List.svelte';
   import { statusOf } from './status';
   import { headingOf } from './title';
@@ -24,6 +24,11 @@
 <h2 class="rule" id="lines" tabindex="-1">{isDonation ? tell('lines.donation') : headingOf(order)}</h2>
 <List isForBuyer {order} {performanceOf} linkTo={(addition) => orderLink(addition.order, addition.token ?? '')} />
 {#if hasOpenExtras}<p class="small dim">{tell('lines.collect')}</p>{/if}
+{#if printableGift(order)}
+  <p class="no-print">
+    <a class="button" href="/o/{order.id}?voucher{open.token && `#${open.token}`}">{tell('lines.print')}</a>
+  </p>
+{/if}
 {#if withdrawal}
   {#await import('../legal/WithdrawalLink.svelte') then { default: WithdrawalLink }}
     <WithdrawalLink order={order.id} {withdrawal} token={open.token} />

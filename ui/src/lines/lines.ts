@@ -17,6 +17,12 @@ export const hasOnlyLines = (order: Order & Pick<Schemas['Order'], 'items'>): bo
 export const giftLineOf = (order: Order): Line | undefined =>
   linesOf(order).find(({ kind }) => kind === 'gift_voucher');
 
+/** The voucher among an order's lines, while it can be given away. */
+export function printableGift(order: Order & Pick<Schemas['Order'], 'state'>): Line | undefined {
+  const line = giftLineOf(order);
+  return line?.gift?.code && !line.refunded && ['paid', 'partly_refunded'].includes(order.state) ? line : undefined;
+}
+
 export function lineName({
   kind,
   name,
@@ -40,6 +46,12 @@ export const refundedLines = (
     const found = linesOf(order).find((one) => one.line === line);
     return found ? { name: lineName({ ...found, quantity }), amount } : [];
   });
+
+/** Whether the buyer donated the money of every refund, or of those for these tickets. */
+export function isDonated({ refunds }: Pick<Schemas['Order'], 'refunds'>, tickets?: { id: string }[]): boolean {
+  const own = refunds.filter((refund) => refund.tickets.some((id) => tickets?.some((one) => one.id === id) ?? true));
+  return own.length > 0 && own.every(({ donated }) => donated);
+}
 
 /** Whether an order has anything for the components of this folder to show. */
 export const showsLines = (order: Order & Pick<Schemas['Order'], 'additions'>): boolean =>

@@ -7,6 +7,7 @@
   import { ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
   import { lostReason } from '../api/problem';
   import { say } from '../i18n/words.svelte';
+  import { printableGift } from '../lines/lines';
   import { home, wear } from '../parts/brand.svelte';
   import Filled from '../parts/Filled.svelte';
   import { printOn } from '../parts/paper.svelte';
@@ -22,6 +23,7 @@
   import Progress from './order/Progress.svelte';
   import Refunds from './order/Refunds.svelte';
   import WholeOrder from './order/WholeOrder.svelte';
+  import { orderLink } from './tickets/bookings';
 
   let { id }: { id: string } = $props();
   /** While something is under way, the order is read again: soon at first, then less and less often. */
@@ -46,6 +48,7 @@
   const changing = $derived(
     open.showtimes[open.valid.find(({ showtime }) => showtime === query.get('change'))?.showtime ?? ''],
   );
+  const voucher = $derived(order && query.has('voucher') && printableGift(order));
   const packages = $derived([...packagesIn(order ?? {})]);
   const canChange = $derived(!ticketId && !open.isExchangePending && !open.keptAt && (options || !open.optionsProblem));
   const ordered = $derived([
@@ -122,6 +125,10 @@
   </div>
 {:else if order?.gift && paying}
   <paying.GiftOrder {order} gift={order.gift} token={open.token} {zone} {heading} {progress} {refunds} />
+{:else if voucher}
+  {#await import('../lines/PrintVoucher.svelte') then { default: PrintVoucher }}
+    <PrintVoucher line={voucher} back={orderLink(id, open.token)} />
+  {/await}
 {:else if order && open.onlyLines}
   <open.onlyLines.LinesOrder {open} {order} {heading} {progress} {refunds} />
 {:else if order && changing && canChange}

@@ -14,6 +14,7 @@
   let { open, order, zone }: { open: OpenOrder; order: Schemas['Order']; zone: string } = $props();
   const { paying, changes } = $derived(open);
   const heading = $derived.by(() => {
+    if (open.lines && order.refunds.every(({ donated }) => donated)) return open.lines.tell('lines.donation');
     if (paying?.isOnlyDeducted(order)) return paying.tell('heading.deducted');
     return paying?.isOnlyCredited(order.refunds) ? paying.tell('heading.credit') : say('refunds');
   });
@@ -53,6 +54,7 @@
                 <strong class="num"><Exact text={money(refund.donated)} /></strong>
                 {#if open.lines}<span class="tag ok">{open.lines.tell('lines.donated')}</span>{/if}
               </div>
+              {#if open.lines}<div>{open.lines.tell('lines.donated.thanks')}</div>{/if}
             {:else if paying && refund.deducted}<paying.Deducted {refund} deducted={refund.deducted} />
             {:else if paidBack(refund).amount || !total.amount}
               <div class="row">

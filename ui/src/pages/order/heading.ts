@@ -1,6 +1,7 @@
 // The heading of an order's page.
 import type { Schemas } from '../../api/client';
 import { say } from '../../i18n/words.svelte';
+import { isDonated } from '../../lines/lines';
 import type { OpenOrder } from './open-order.svelte';
 
 function whilePending(payment: Schemas['OrderPayment'] | undefined): string {
@@ -10,11 +11,15 @@ function whilePending(payment: Schemas['OrderPayment'] | undefined): string {
 }
 
 /** `headline` is what an exchange or a choice has to say. */
-export function headingOf({ order, paying, usable, onlyLines }: OpenOrder, headline: string | undefined): string {
+export function headingOf(
+  { order, paying, usable, lines, onlyLines }: OpenOrder,
+  headline: string | undefined,
+): string {
   if (!order) return say('order');
   if (order.refunds.some(({ state }) => state === 'failed')) return say('order.refund_failed');
   if (headline) return headline;
   if (order.state === 'partly_refunded' && usable.length && !order.unpaid) return say('order.tickets.yours');
+  if (lines && !usable.length && isDonated(order)) return lines.tell('lines.donated.thanks');
   if (onlyLines && order.state === 'paid') return onlyLines.tell('lines.order.paid');
   const ofPayment = paying?.headingOf(order);
   if (ofPayment) return ofPayment;

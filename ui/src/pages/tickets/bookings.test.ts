@@ -18,6 +18,7 @@ const order = (id: string, days: number[], more: object = {}) =>
     placed_at: startOf(10),
     items: days.map((day) => ({ showtime: `s${day}`, title: `${id} ${day}`, starts_at: startOf(day), zone: 'UTC' })),
     tickets: days.map((day) => ({ showtime: `s${day}`, state: 'valid' })),
+    refunds: [],
     ...more,
   }) as unknown as Schemas['Order'];
 
@@ -56,6 +57,14 @@ test('an order without valid tickets is upcoming only while it can be paid', () 
     ['upcoming', 'unpaid', 'c 14'],
     ['gifts', ''],
     ['past', 'refunded', 'cancelled'],
+  ]);
+});
+
+test('a performance whose refund was donated says so', () => {
+  const tickets = [13, 14].map((day) => ({ id: `t${day}`, showtime: `s${day}`, state: 'void' }));
+  const refunds = [{ tickets: ['t13'], donated: { amount: 2_000, currency: 'EUR' } }, { tickets: ['t14'] }];
+  expect(outline([order('a', [13, 14], { state: 'refunded', tickets, refunds })])).toEqual([
+    ['past', 'refunded', 'donated'],
   ]);
 });
 

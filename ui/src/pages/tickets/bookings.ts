@@ -2,7 +2,7 @@
 // without places.
 import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
-import { hasOnlyLines, lineName, linesOf } from '../../lines/lines';
+import { hasOnlyLines, isDonated, lineName, linesOf } from '../../lines/lines';
 import { currentItems, isOnResale, packageOf, packagesIn } from '../order/items';
 import type { Received } from './received';
 
@@ -35,7 +35,7 @@ export type Booking = {
   reference?: string;
   /** Valid tickets. */
   tickets?: number;
-  status?: 'unpaid' | 'cancelled' | 'refunded' | 'resale' | undefined;
+  status?: 'unpaid' | 'cancelled' | 'refunded' | 'donated' | 'resale' | undefined;
 };
 export type Group = 'upcoming' | 'postponed' | 'gifts' | 'other' | 'past';
 
@@ -47,9 +47,10 @@ const GROUPS: Group[] = ['upcoming', 'postponed', 'gifts', 'other', 'past'];
 export const orderLink = (order: string, token?: string, showtime?: string): string =>
   `/o/${order}${showtime ? `?show=${showtime}` : ''}${token ? `#${token}` : ''}`;
 
-function statusOf(order: Order, hasValidTickets: boolean): Booking['status'] {
+function statusOf(order: Order, hasValidTickets: boolean, tickets: Order['tickets'] = []): Booking['status'] {
   if (order.state === 'pending') return 'unpaid';
   if (order.state === 'cancelled' || order.state === 'failed') return 'cancelled';
+  if (!hasValidTickets && tickets.length && isDonated(order, tickets)) return 'donated';
   return order.state === 'refunded' || !(hasValidTickets || order.gift) ? 'refunded' : undefined;
 }
 
@@ -114,7 +115,7 @@ function fromOrder(order: Order, token?: string): Booking[] {
       zone,
       tickets,
       ...(isInSeason ? { isInSeason } : {}),
-      status: !tickets && isReselling ? 'resale' : statusOf(order, tickets > 0),
+      status: !tickets && isReselling ? 'resale' : statusOf(order, tickets > 0, all),
     };
   });
 }
@@ -136,7 +137,7 @@ function withChange(booking: Booking, performances: Performance[]): Booking {
 
 function groupOf({ giftValue, isOther, startsAt, status, change, hasChoice }: Booking, now: number): Group {
   if (hasChoice && change === 'cancelled') return 'upcoming';
-  if (status === 'cancelled' || status === 'refunded' || change === 'cancelled') return 'past';
+  if (status === 'cancelled' || status === 'refunded' || status === 'donated' || change === 'cancelled') return 'past';
   if (change === 'postponed') return 'postponed';
   if (giftValue) return 'gifts';
   if (isOther) return 'other';
