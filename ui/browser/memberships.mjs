@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { letters, until } from './demo.mjs';
 import { theatre } from './more-than-seats.mjs';
 import { checkAllViews } from './views.mjs';
-import { fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const payButton = (page, amount) => page.getByRole('button', { name: `Pay ${amount}`, disabled: false });
@@ -94,6 +94,56 @@ export const memberships = (demo) => ({
     await button(page, 'Not you? Forget me').tap();
     await button(page, 'E-mail me my link').waitFor();
     assert.deepEqual(page.complaints, []);
+  },
+
+  'memberships: joining counts for the whole basket, and is not sold twice': async () => {
+    const [house, page, email] = [await withFriends(demo), await visitor(PHONE), address('mary')];
+    const joinAndBook = async () => {
+      await page.goto(`${demo.url}/s/${house.showtime}`);
+      await button(page, 'Get priority booking').tap();
+      await button(page, 'Join and book now').tap();
+      await takeBest(page);
+    };
+    const told = page.locator('[data-joined]', { hasText: 'You have already joined' });
+    await page.goto(`${demo.url}/s/${house.later}`);
+    await takeBest(page);
+    await payButton(page, '€40.00').waitFor();
+    await joinAndBook();
+    // 4 × 15 for the seats, and 30 for the membership.
+    await payButton(page, '€90.00').waitFor();
+    await page.getByText('this adds a further period').waitFor();
+    await fillIn(page, 'Mary Somerville', email);
+    await payButton(page, '€90.00').tap();
+    await reachPaymentPage(page);
+    await page.goBack();
+    await button(page, 'Change my order').tap();
+    await payButton(page, '€90.00').tap();
+    await pay(page);
+    await state(page, 'paid');
+    await told.waitFor();
+
+    await page.goto(`${demo.url}/join?of=${house.id}`);
+    await told.waitFor();
+    assert.equal(await payButton(page, '€30.00').count(), 0);
+    await page.goto(`${demo.url}/s/${house.later}`);
+    await takeBest(page);
+    await told.waitFor();
+    await payButton(page, '€40.00').waitFor();
+    assert.equal(await button(page, 'Add Friends membership').count(), 0);
+    await page.goto(`${demo.url}/s/${house.showtime}`);
+    await page.locator('[data-presale]').getByRole('button', { name: 'E-mail me my link' }).tap();
+    await told.waitFor();
+    assert.equal(await button(page, 'Join and book now').count(), 0);
+
+    await button(page, 'Not you? Forget me').tap();
+    await joinAndBook();
+    await fillIn(page, 'Mary Somerville', email);
+    await payButton(page, '€90.00').tap();
+    await page.locator('[data-join-refused]', { hasText: 'already has this membership' }).waitFor();
+    await page.goto(await linkFor(demo, email));
+    await page.locator('[data-card=active]').waitFor();
+    await page.goto(`${demo.url}/basket`);
+    await payButton(page, '€80.00').waitFor();
   },
 
   'memberships: a gift is activated, and only the e-mailed link lets its member in': async () => {

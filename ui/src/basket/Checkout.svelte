@@ -172,6 +172,8 @@
           form: [details.buyer, details.answers, details.choices],
         });
       onordered();
+      if (placed.lines?.some(({ membership }) => membership))
+        (await import('../members/joined.svelte').catch(() => undefined))?.notePlaced(placed);
       markOrdered(holds, placed);
       details.finish();
       forgetCodes();
@@ -287,7 +289,11 @@
         onaccept={(rest) => ((refusal = shortfall = quote.problem = undefined), more.wanted.change(rest))}
       />
     {:else}
-      {#if refusal}<ProblemBox problem={refusal} />{/if}
+      {#if refusal?.reason === 'allowance-used' && wanted.memberships?.length}
+        {#await import('../members/JoinRefused.svelte') then { default: JoinRefused }}
+          <JoinRefused {organization} address={details.buyer.email} />
+        {:catch}<ProblemBox problem={refusal} />{/await}
+      {:else if refusal}<ProblemBox problem={refusal} />{/if}
       {#if quote.problem && !(ownReceipt && method)}<ProblemBox problem={quote.problem} retry={refresh} />{/if}
     {/if}
     {#if provider.test && byCard}<div class="note warn" data-test-mode>

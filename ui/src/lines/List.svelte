@@ -16,6 +16,15 @@
     isForBuyer?: boolean;
   };
   let { order, performanceOf, linkTo, isForBuyer = false }: Props = $props();
+
+  $effect(() => {
+    const shown = order;
+    if (isForBuyer && shown.lines?.some(({ membership }) => membership))
+      import('../members/joined.svelte').then(
+        ({ followOrder }) => followOrder(shown),
+        () => undefined,
+      );
+  });
 </script>
 
 {#snippet row(line: Schemas['OrderLine'], state: string, addition?: Schemas['OrderAddition'])}
@@ -43,7 +52,7 @@
       {/if}
       {#if line.membership && !status && isForBuyer}
         {@const { membership } = line}
-        {#await import('../members/Bought.svelte') then { default: Bought }}<Bought {membership} />{/await}
+        {#await import('../members/Bought.svelte') then { default: Bought }}<Bought {membership} {order} />{/await}
       {/if}
       {#if addition}
         <a class="small" href={linkTo(addition)}>

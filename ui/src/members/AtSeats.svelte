@@ -7,6 +7,7 @@
   import { inLanguage } from '../parts/brand.svelte';
   import Filled from '../parts/Filled.svelte';
   import { presaleOfCode } from './api';
+  import { hasJoined } from './joined.svelte';
   import { hasBegun, presalesOf } from './rules';
   import type { SeatAccess } from './seats';
   import Timetable from './Timetable.svelte';
@@ -19,6 +20,9 @@
   const presales = $derived(showtime.state === 'on_sale' ? presalesOf(showtime, now()) : []);
   const isWaiting = $derived(presales.length > 0 && !selection.isEarly);
   const joining = $derived(access.schemes.find(({ id }) => id === access.chosen.joining));
+  const isJoined = $derived(
+    access.schemes.some(({ id }) => hasJoined(id) && presales.some(({ scheme }) => scheme === id)),
+  );
   let dialog: HTMLDialogElement | undefined = $state();
 
   function showChanges(): void {
@@ -54,8 +58,9 @@
     </h2>
     <Timetable sale={showtime} {zone} />
     {#if access.from !== presales[0]?.from}
+      {#if isJoined}<p>{tell('joined')}</p>{/if}
       <button class="button main small" type="button" onclick={() => dialog?.showModal()}>
-        {tell('presale.ways')}
+        {tell(isJoined ? 'link.send' : 'presale.ways')}
       </button>
     {/if}
   </div>

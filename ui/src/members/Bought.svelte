@@ -2,9 +2,14 @@
 <script lang="ts">
   import type { Schemas } from '../api/client';
   import { copy } from '../parts/copy';
+  import { readMember } from './api';
+  import { hasJoined } from './joined.svelte';
+  import LinkForm from './LinkForm.svelte';
+  import { currentMemberships } from './rules';
   import { tell } from './words';
 
-  let { membership }: { membership: Schemas['BoughtMembership'] } = $props();
+  let { membership, order }: { membership: Schemas['BoughtMembership']; order: Schemas['Order'] } = $props();
+  const { organization } = $derived(order);
   let isCopied = $state(false);
 </script>
 
@@ -17,9 +22,26 @@
   </button>
 {:else}
   <div class="small dim">{tell(membership.gift ? 'bought.activated' : 'bought.card')}</div>
+  {#if !membership.gift && hasJoined(membership.scheme)}
+    {#await readMember(organization).catch(() => undefined) then member}
+      {#if !currentMemberships(member).some(({ scheme }) => scheme === membership.scheme)}
+        <div class="link" data-joined>
+          <LinkForm {organization} lead={tell('joined')} address={order.buyer.email ?? undefined} />
+        </div>
+      {/if}
+    {/await}
+  {/if}
 {/if}
 
 <style>
+  .link {
+    margin-block-start: var(--s3);
+  }
+  @media print {
+    .link {
+      display: none;
+    }
+  }
   p {
     margin-block: var(--s2);
     user-select: all;

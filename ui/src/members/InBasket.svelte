@@ -1,6 +1,6 @@
 <!-- Offers a membership with the tickets, or shows the one that is being bought. Only the holds say which that is. -->
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import type { Problem } from '../api/problem';
   import type { BasketContents, Line } from '../basket/contents.svelte';
   import { isFinal } from '../basket/quote.svelte';
@@ -9,8 +9,10 @@
   import Filled from '../parts/Filled.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Access } from './access.svelte';
+  import AlreadyJoined from './AlreadyJoined.svelte';
   import { type Member, type PricedScheme, readMember, readSchemes } from './api';
   import Benefits from './Benefits.svelte';
+  import { hasJoined } from './joined.svelte';
   import Price from './Price.svelte';
   import { currentMemberships, savingOn } from './rules';
   import { tell } from './words';
@@ -26,10 +28,12 @@
 
   const singles = $derived(lines.filter(({ hold }) => !hold.package));
   const joined = $derived([...new Set(lines.flatMap(({ hold }) => hold.joining ?? []))]);
+  const without = $derived(singles.filter(({ hold }) => !hold.joining));
   const isMember = $derived(currentMemberships(member).length > 0);
   const offered = $derived(
     isMember ? [] : schemes.filter(({ price }) => price.currency === singles[0]?.hold.total.currency),
   );
+  const isJoined = $derived(offered.some(({ id }) => hasJoined(id)));
   const saving = (scheme: PricedScheme) =>
     singles.reduce((sum, { hold, show }) => sum + savingOn(scheme, hold, show.event.id), 0);
 
@@ -40,19 +44,32 @@
     ]);
   });
 
+  /** The holds that were given the membership unasked. One that refuses it is not asked over and over. */
+  let tried: string[] = [];
+  let spreading: Promise<void> | undefined;
+  $effect(() => {
+    const [[scheme], holds] = [joined, without.map(({ hold }) => hold.id)];
+    if (!scheme || isBusy || contents.isChanging || holds.every((id) => tried.includes(id))) return;
+    tried = holds;
+    spreading = untrack(() => add(scheme));
+  });
+
   /** The button that was pressed is gone afterwards, so the focus moves to what has replaced it. */
   async function act(change: () => Promise<unknown>): Promise<void> {
     if (isBusy) return;
     [isBusy, problem] = [true, undefined];
+    await spreading;
     await change();
+    tried = [];
     isBusy = false;
     await tick();
     (section?.querySelector<HTMLElement>('[data-keep]') ?? section?.querySelector('h2'))?.focus();
   }
 
   async function add(scheme: string): Promise<void> {
-    for (const line of singles.filter(({ hold }) => !hold.joining))
-      problem = (await contents.setJoining(line, scheme)) ?? problem;
+    // All changes are queued at once, so that nobody can pay between two of them.
+    const refusals = await Promise.all(without.map((line) => contents.setJoining(line, scheme)));
+    problem = refusals.find((refusal) => refusal) ?? problem;
   }
 
   async function remove(scheme: string): Promise<void> {
@@ -84,7 +101,7 @@
 
 {#if joined.length || offered.length}
   <section class="stack" aria-labelledby="basket-membership" bind:this={section}>
-    <h2 id="basket-membership" tabindex="-1">{tell(joined.length ? 'offer.added' : 'join.title')}</h2>
+    <h2 id="basket-membership" tabindex="-1">{tell(joined.length || isJoined ? 'offer.added' : 'join.title')}</h2>
     {#each joined as id (id)}
       {@const scheme = schemes.find((one) => one.id === id)}
       <div class="panel" data-joining>
@@ -92,7 +109,13 @@
           <h3>{inLanguage(scheme.name)} · <Price {scheme} /></h3>
           <Benefits {scheme} />
         {/if}
-        <p class="small dim">{tell('offer.added.more')} {tell('scheme.once')}</p>
+        {#if without.length && !contents.isChanging}
+          <p class="note warn">
+            {tell('offer.added.some', { titles: list([...new Set(without.map(({ title }) => title))]) })}
+          </p>
+        {/if}
+        <p class="small dim">{without.length ? '' : tell('offer.added.more')} {tell('scheme.once')}</p>
+        <p class="small">{tell('scheme.further')}</p>
         {#if blocked?.scheme === id}
           {@const asked = blocked}
           {@const titles = list([...new Set(asked.lines.map(({ title }) => title))])}
@@ -109,7 +132,7 @@
           </div>
         {:else}
           <div class="row">
-            {#if !isBusy && singles.some(({ hold }) => !hold.joining)}
+            {#if !isBusy && !contents.isChanging && without.length}
               <button class="button small" onclick={() => act(() => add(id))}>{tell('offer.all')}</button>
             {/if}
             <button class="button quiet small" onclick={() => act(() => remove(id))}>{tell('offer.remove')}</button>
@@ -117,7 +140,8 @@
         {/if}
       </div>
     {:else}
-      {#each offered as scheme (scheme.id)}
+      {#if isJoined}<AlreadyJoined {organization} />{/if}
+      {#each offered.filter(({ id }) => !hasJoined(id)) as scheme (scheme.id)}
         {@const amount = saving(scheme)}
         <div class="panel">
           <h3>{inLanguage(scheme.name)} · <Price {scheme} /></h3>
@@ -130,7 +154,9 @@
           </button>
         </div>
       {/each}
-      <p class="small">{tell('join.already')} <a href="/member?of={organization}">{tell('join.card')}</a></p>
+      {#if !isJoined}<p class="small">
+          {tell('join.already')} <a href="/member?of={organization}">{tell('join.card')}</a>
+        </p>{/if}
     {/each}
     {#if problem}<ProblemBox {problem} />{/if}
   </section>

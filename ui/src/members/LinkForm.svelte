@@ -1,5 +1,6 @@
 <!-- Asks for a member's link by e-mail. The answer is the same for every address. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { client, given } from '../api/client';
   import { rememberedBuyer } from '../api/kept';
   import { language, say } from '../i18n/words.svelte';
@@ -7,9 +8,16 @@
   import { Work } from '../parts/work.svelte';
   import { tell } from './words';
 
-  let { organization, showtime }: { organization: string; showtime?: string | undefined } = $props();
+  type Props = {
+    organization: string;
+    showtime?: string | undefined;
+    lead?: string;
+    address?: string | undefined;
+    isMain?: boolean;
+  };
+  let { organization, showtime, lead, address, isMain = false }: Props = $props();
   const work = new Work();
-  let email = $state(rememberedBuyer()?.email ?? '');
+  let email = $state(untrack(() => address) ?? rememberedBuyer()?.email ?? '');
   let isSent = $state(false);
 
   async function send(submitted: SubmitEvent): Promise<void> {
@@ -22,14 +30,14 @@
 </script>
 
 <form class="stack" onsubmit={send}>
-  <p>{tell('link.lead')}</p>
+  <p>{lead ?? tell('link.lead')}</p>
   <label class="field">
     <span>{say('form.email')}</span>
     <input type="email" autocomplete="email" required bind:value={email} oninput={() => (isSent = false)} />
   </label>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
   <div class="row">
-    <button class="button">{tell('link.send')}</button>
+    <button class="button" class:main={isMain}>{tell('link.send')}</button>
     <a class="button quiet small" href="/account">{tell('link.account')}</a>
   </div>
   <div role="status">

@@ -4,8 +4,10 @@
   import { problemOf, told } from '../api/problem';
   import { say } from '../i18n/words.svelte';
   import { inLanguage } from '../parts/brand.svelte';
+  import AlreadyJoined from './AlreadyJoined.svelte';
   import type { PricedScheme } from './api';
   import Benefits from './Benefits.svelte';
+  import { hasJoined } from './joined.svelte';
   import LinkForm from './LinkForm.svelte';
   import Price from './Price.svelte';
   import { hasBegun, presalesOf, type Sale } from './rules';
@@ -23,6 +25,8 @@
   let { sale, schemes, onjoin, oncode }: Props = $props();
   const id = $props.id();
   const presales = $derived(presalesOf(sale, now()));
+  const showtime = $derived(sale.id.startsWith('pkg_') ? undefined : sale.id);
+  const isJoined = $derived(schemes.some(({ id }) => hasJoined(id) && presales.some(({ scheme }) => scheme === id)));
   let code = $state('');
   let wrong = $state('');
 
@@ -36,14 +40,17 @@
   }
 </script>
 
+{#if isJoined}<AlreadyJoined organization={sale.organization} {showtime} />{/if}
 {#each schemes as scheme (scheme.id)}
   {@const presale = presales.find((one) => one.scheme === scheme.id)}
-  {#if presale}
+  {#if presale && !hasJoined(scheme.id)}
     <section>
       <h3>{inLanguage(scheme.name)} · <Price {scheme} /></h3>
       <Benefits {scheme} />
       {#if onjoin && hasBegun(presale.from, now())}
-        <button class="button main" type="button" onclick={() => onjoin(scheme.id)}>{tell('presale.join')}</button>
+        <button class="button" class:main={!isJoined} type="button" onclick={() => onjoin(scheme.id)}>
+          {tell('presale.join')}
+        </button>
       {:else}
         <p class="small">{tell('presale.join.first')}</p>
         <a class="button" href="/join?of={sale.organization}&scheme={scheme.id}">{tell('join.title')}</a>
@@ -72,10 +79,10 @@
     <span id="{id}-wrong" class:wrong role="status">{wrong}</span>
   </form>
 {/if}
-{#if presales.some(({ voucher }) => !voucher)}
+{#if !isJoined && presales.some(({ voucher }) => !voucher)}
   <section>
     <h3>{tell('presale.already')}</h3>
-    <LinkForm organization={sale.organization} showtime={sale.id.startsWith('pkg_') ? undefined : sale.id} />
+    <LinkForm organization={sale.organization} {showtime} />
   </section>
 {/if}
 

@@ -3,6 +3,7 @@ import { client, given, type Schemas } from '../api/client';
 import { now } from '../api/now.svelte';
 import { store, stored, visit } from '../api/storage';
 import { type Member, type PricedScheme, readMember, readSchemes } from './api';
+import { hasJoined } from './joined.svelte';
 import { asMember } from './proof';
 import { currentMemberships, earliest, presaleFor, presalesOf, type Sale } from './rules';
 
@@ -19,6 +20,8 @@ export class Access {
   constructor(readonly sale: Sale) {
     // Once everybody can book, a membership that was only chosen to get in is not put into the basket.
     if (presalesOf(sale, now()).length) this.chosen = stored(`usher.presale.${sale.id}`, {}, visit);
+    // The membership may have been paid for in another tab.
+    if (hasJoined(this.chosen.joining ?? '')) this.choose({ joining: '' });
   }
 
   /** When this visitor's presale opens, if they have one. */

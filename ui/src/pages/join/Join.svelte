@@ -5,7 +5,9 @@
   import { basketItems } from '../../basket/store.svelte';
   import { say } from '../../i18n/words.svelte';
   import { linkToPlaced } from '../../lines/buying/placed';
+  import AlreadyJoined from '../../members/AlreadyJoined.svelte';
   import { type Member, type PricedScheme, readMember, readSchemes } from '../../members/api';
+  import { hasJoined } from '../../members/joined.svelte';
   import { currentMemberships } from '../../members/rules';
   import { tell } from '../../members/words';
   import { home, ofHouse } from '../../parts/brand.svelte';
@@ -23,6 +25,8 @@
   const work = new Work();
   let schemes: PricedScheme[] | undefined = $state.raw();
   let member: Member | undefined = $state.raw();
+  let wantsAnother = $state(query.has('gift'));
+  const isJoined = $derived(!currentMemberships(member).length && !!schemes?.some(({ id }) => hasJoined(id)));
   const hasTickets = $derived(basketItems().some((item) => item.organization === organization));
 
   async function read(): Promise<void> {
@@ -48,13 +52,20 @@
     <PaymentOutcome token={query.get('payment') ?? ''} buying="lines" />
   {/await}
 {:else if schemes || work.problem}
-  {@const title = member?.memberships.length ? say('nav.join') : tell('join.title')}
+  {@const title = isJoined || member?.memberships.length ? say('nav.join') : tell('join.title')}
   <Title text={title} />
   <div class="page stack">
     <h1>{title}</h1>
-    <p>{tell('join.already')} <a href="/member{ofHouse()}">{tell('join.card')}</a></p>
-    {#if schemes?.length && organization}
-      {#if hasTickets && !currentMemberships(member).length}
+    {#if isJoined && organization && !wantsAnother}<AlreadyJoined {organization} />
+    {:else}<p>{tell(isJoined ? 'joined' : 'join.already')} <a href="/member{ofHouse()}">{tell('join.card')}</a></p>{/if}
+    {#if isJoined && !wantsAnother}
+      <p>
+        <button class="button quiet small" type="button" onclick={() => (wantsAnother = true)}>
+          {tell('joined.another')}
+        </button>
+      </p>
+    {:else if schemes?.length && organization}
+      {#if hasTickets && !isJoined && !currentMemberships(member).length}
         <p class="note">{tell('join.basket')} <a href="/basket">{tell('join.basket.go')}</a></p>
       {/if}
       <JoinForm {organization} {schemes} {member} />

@@ -5,6 +5,7 @@
   import PayerForm, { type Placing } from '../../lines/buying/PayerForm.svelte';
   import type { Member, PricedScheme } from '../../members/api';
   import Benefits from '../../members/Benefits.svelte';
+  import { notePlaced } from '../../members/joined.svelte';
   import Price from '../../members/Price.svelte';
   import { tell } from '../../members/words';
   import { inLanguage } from '../../parts/brand.svelte';
@@ -32,8 +33,11 @@
 
   const choose = (chosen: string, asGift: boolean) =>
     rename(`/join?of=${organization}&scheme=${chosen}${asGift ? '&gift' : ''}`);
-  const place = ({ headers, ...body }: Placing) =>
-    given(client.POST('/api/v1/membership-orders', { headers, body: { ...body, memberships } }));
+  async function place({ headers, ...body }: Placing): Promise<Schemas['Order']> {
+    const placed = await given(client.POST('/api/v1/membership-orders', { headers, body: { ...body, memberships } }));
+    notePlaced(placed);
+    return placed;
+  }
   const labelFor = (method: string) =>
     method === 'free' ? tell('join.free') : method === 'transfer' ? tellPaying('pay.transfer') : say('pay');
 </script>
@@ -78,7 +82,9 @@
       <input type="radio" name="for" checked={isGift} onchange={() => choose(id, true)} />
       {tell('join.gift')}
     </label>
-    {#if isGift}<div class="small dim">{tell('join.gift.more')}</div>{/if}
+    {#if isGift}<div class="small dim">{tell('join.gift.more')}</div>{:else}<div class="small">
+        {tell('scheme.further')}
+      </div>{/if}
   </fieldset>
   {#snippet terms()}
     <p class="small dim">{tell('scheme.once')}</p>

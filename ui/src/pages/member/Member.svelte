@@ -5,9 +5,10 @@
   import { problemOf } from '../../api/problem';
   import { basketItems, changeHold, loadHold, wantedPlaces } from '../../basket/store.svelte';
   import { type Member, readMember } from '../../members/api';
+  import { forgetJoined } from '../../members/joined.svelte';
   import LinkForm from '../../members/LinkForm.svelte';
   import { keepMemberToken, memberToken } from '../../members/proof';
-  import { cardsOf, isValid } from '../../members/rules';
+  import { cardsOf, currentMemberships, isValid } from '../../members/rules';
   import { tell } from '../../members/words';
   import { brand, home, ofHouse, wear } from '../../parts/brand.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
@@ -33,7 +34,8 @@
     try {
       const found = await given(client.GET('/api/v1/member', { headers: { 'X-Member-Token': token } }));
       keepMemberToken(token);
-      await claimBasket(found.organization);
+      forgetJoined(found.organization);
+      await claimBasket(found);
       return found;
     } catch (error) {
       if (![401, 404].includes(problemOf(error).status)) throw error;
@@ -42,10 +44,14 @@
   }
 
   /** Tickets that were chosen before the link was opened get the member's benefits with their next change. */
-  async function claimBasket(seller: string): Promise<void> {
-    for (const item of basketItems().filter((one) => one.organization === seller)) {
+  async function claimBasket(owner: Member): Promise<void> {
+    const own = currentMemberships(owner).map(({ scheme }) => scheme);
+    for (const item of basketItems().filter((one) => one.organization === owner.organization)) {
       const hold = await loadHold(item).catch(() => undefined);
-      if (hold?.state === 'active' && !hold.package) await changeHold(item, wantedPlaces(hold)).catch(() => undefined);
+      if (hold?.state !== 'active' || hold.package) continue;
+      // A member need not buy the membership a second time.
+      const joining = own.includes(hold.joining ?? '') ? { joining: '' } : {};
+      await changeHold(item, { ...wantedPlaces(hold), ...joining }).catch(() => undefined);
     }
   }
 
@@ -68,6 +74,7 @@
 
   function forget(): void {
     keepMemberToken();
+    forgetJoined(organization);
     void work.do(read);
   }
 </script>
