@@ -256,6 +256,10 @@ export const staffMemberships = (demo) => ({
     await button(page, 'Import 2 members').click();
     await page.getByRole('link', { name: 'Show the members' }).click();
     await shows(page.locator('[data-customer] [data-member]'), 'Friends', 'Friends');
+    await page
+      .locator('[data-last-day]', { hasText: /Last day: .*\d{4}/ })
+      .first()
+      .waitFor();
     await page.getByRole('link', { name: 'Members lapsing within 30 days' }).click();
     await shows(page.locator('[data-customer] a'), 'Bo Li');
     await button(page, /^Filter/).click();

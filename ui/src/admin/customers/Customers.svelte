@@ -109,7 +109,7 @@
     {:else if !list.items}
       <div class="skeleton" aria-hidden="true"><div></div></div>
     {:else if list.items.length}
-      <Table customers={list.items} />
+      <Table customers={list.items} showsLastDays={!!(filters.lapsing_days || filters.scheme)} />
       {#if list.next}<footer>
           <button class="button" type="button" onclick={() => list.more()}>{say('more')}</button>
         </footer>{/if}

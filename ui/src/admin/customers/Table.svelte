@@ -2,11 +2,12 @@
 <script lang="ts">
   import { CHANNELS } from '../../marketing/channels';
   import Exact from '../../parts/Exact.svelte';
+  import { calendarDay } from '../books/format';
   import Badges from './Badges.svelte';
   import { type Customer, customerName, startOf } from './customer';
   import { word } from './words';
 
-  let { customers }: { customers: Customer[] } = $props();
+  let { customers, showsLastDays }: { customers: Customer[]; showsLastDays: boolean } = $props();
   const allowed = ({ consents }: Customer) =>
     CHANNELS.filter((one) => consents.some(({ channel, state }) => channel === one && state === 'granted'))
       .map((one) => word(`cus.channel.${one}`))
@@ -28,7 +29,14 @@
         <tr data-customer>
           <td class="whole">
             <a href="/admin/customer/{one.id}">{customerName(one)}</a>
-            <Badges customer={one} />
+            {#if showsLastDays}
+              {#each one.memberships ?? [] as membership (membership.scheme)}
+                <Badges customer={{ memberships: [membership] }} />
+                <span class="small" data-last-day>
+                  {word('cus.last_day', { day: calendarDay(membership.valid_until) })}
+                </span>
+              {/each}
+            {:else}<Badges customer={one} />{/if}
             {#each one.tags as tag (tag)}<span class="tag">{tag}</span>{/each}
             {#if one.access_needs}<span class="tag">{word('cus.field.access_needs')}</span>{/if}
             {#if one.totals.unpaid.length}<span class="tag warn">{word('cus.segment.unpaid')}</span>{/if}
