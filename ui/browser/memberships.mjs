@@ -93,6 +93,9 @@ export const memberships = (demo) => ({
     await page.locator('[data-card=upcoming]').waitFor();
     await button(page, 'Not you? Forget me').tap();
     await button(page, 'E-mail me my link').waitFor();
+    await page.goto(`${demo.url}/member`);
+    await page.locator('main a[href^="/member?of="]').first().tap();
+    await button(page, 'E-mail me my link').waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

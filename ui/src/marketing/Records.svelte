@@ -41,6 +41,7 @@
       .join('\n')}
   </p>
   <p class="small dim">{tell('record.change')}</p>
+  {#await import('../members/OfAccount.svelte') then { default: Membership }}<Membership {organization} />{/await}
   {#each credit as { code, balance } (code)}
     <p><Filled text={tell('record.credit')} amount={money(balance)} /> <strong><Exact text={code} /></strong></p>
   {/each}

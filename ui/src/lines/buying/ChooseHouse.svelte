@@ -7,7 +7,13 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { tell } from './words';
 
-  let { path, offering }: { path: string; offering: 'takes_donations' | 'sells_memberships' } = $props();
+  type Props = {
+    path: string;
+    /** Without it, all organizations are listed. */
+    offering?: 'takes_donations' | 'sells_memberships';
+    texts?: { choose: string; none: string };
+  };
+  let { path, offering, texts }: Props = $props();
   const EVENTS = 100;
   const PAGES_MAX = 5;
 
@@ -21,7 +27,9 @@
       cursor = found.next_cursor ?? undefined;
     }
     const houses = await Promise.all([...new Set(ids)].map(brandOf));
-    return houses.flatMap((house) => (house?.[offering] ? house : [])).sort((a, b) => a.name.localeCompare(b.name));
+    return houses
+      .flatMap((house) => (house && (!offering || house[offering]) ? house : []))
+      .sort((a, b) => a.name.localeCompare(b.name));
   }
   let reading = $state.raw(read());
 </script>
@@ -29,7 +37,8 @@
 {#await reading}
   <div class="skeleton" aria-hidden="true"><div></div></div>
 {:then houses}
-  <p class="say">{tell(houses.length ? 'houses.choose' : 'houses.none')}</p>
+  {@const text = houses.length ? 'choose' : 'none'}
+  <p class="say">{texts?.[text] ?? tell(`houses.${text}`)}</p>
   {#each houses as { id, name } (id)}<p><a class="button" href="{path}?of={id}">{name}</a></p>{/each}
   <p><a class="button quiet" href="/">{say('back.programme')}</a></p>
 {:catch error}

@@ -22,7 +22,8 @@
   const query = new URLSearchParams(here.query);
   const gift = $derived(/^#(ugm_.*)/.exec(here.hash)?.[1]);
   const work = new Work();
-  let organization = $state(query.get('of') ?? meta('house')[0]);
+  let asked = query.get('of') ?? meta('house')[0];
+  let organization = $state(asked);
   let member: Member | undefined = $state.raw();
   let isLoaded = $state(false);
   let isDeadLink = $state(false);
@@ -72,6 +73,14 @@
     if (!gift && (here.hash || !untrack(() => isLoaded))) void untrack(() => work.do(read));
   });
 
+  // Choosing an organization changes only the query, for which the page is not made anew.
+  $effect(() => {
+    const chosen = new URLSearchParams(here.query).get('of') ?? meta('house')[0];
+    if (chosen === asked) return;
+    organization = asked = chosen;
+    void untrack(() => work.do(read));
+  });
+
   function forget(): void {
     keepMemberToken();
     forgetJoined(organization);
@@ -99,7 +108,11 @@
       {:else if !cards.length}
         {#if member}<p class="say">{tell('member.none', { email: member.email })}</p>{/if}
         {#if organization}<LinkForm {organization} showtime={query.get('show') ?? undefined} />
-        {:else}<p class="say">{tell('member.mail')}</p>{/if}
+        {:else}
+          {#await import('../../lines/buying/ChooseHouse.svelte') then { default: ChooseHouse }}
+            <ChooseHouse path="/member" texts={{ choose: tell('member.house'), none: tell('member.mail') }} />
+          {/await}
+        {/if}
         {#if brand()?.sells_memberships}<p><a href="/join{ofHouse()}">{tell('join.title')}</a></p>{/if}
       {/if}
       {#if member && hasToken}
