@@ -4,6 +4,7 @@
   import { time } from '../../i18n/format';
   import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { seatsIn } from '../desk/places';
   import { has } from '../fold';
@@ -95,7 +96,7 @@
               <span>
                 {line.quantity} × {line.name}
                 {#if line.collected_at}
-                  <span class="tag ok">{word('interval.at', { time: time(line.collected_at, zone) })}</span>
+                  <span class="tag ok"><Filled text={word('interval.at')} time={time(line.collected_at, zone)} /></span>
                 {/if}
               </span>
             </label>

@@ -3,6 +3,7 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import Amount from '../books/Amount.svelte';
   import { calendarDay } from '../books/format';
   import { textOf } from '../prices/amounts';
@@ -78,7 +79,10 @@
     <div class="what">
       {scheme.name}
       <div class="small dim">
-        {word('sell.scheme', { price: money(scheme.price ?? { amount: 0, currency }), n: scheme.months ?? 12 })}
+        <Filled
+          text={word('sell.scheme', { n: scheme.months ?? 12 })}
+          price={money(scheme.price ?? { amount: 0, currency })}
+        />
         {#if until}· {word('sell.scheme.until', { day: calendarDay(until) })}{/if}
       </div>
     </div>

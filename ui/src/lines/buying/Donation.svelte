@@ -4,6 +4,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { AMOUNT_MAX, amountText, readAmount } from '../../paying/amount';
   import { tell } from './words';
 
@@ -93,7 +94,7 @@
       />
       {#if isWrong && typeof reading === 'string'}
         <span class="wrong" id="{id}-wrong" role="alert">
-          {tell(`donation.${reading}`, { max: money({ amount: AMOUNT_MAX, currency }, true) })}
+          <Filled text={tell(`donation.${reading}`)} max={money({ amount: AMOUNT_MAX, currency }, true)} />
         </span>
       {/if}
     </div>

@@ -58,7 +58,7 @@
     {#each dates as date, n (n)}
       {@const { showtime, title, starts_at: at, zone, places } = date}
       <details>
-        <summary>{title}, {dayShort(at, zone)}, {time(at, zone)}</summary>
+        <summary>{title}, {dayShort(at, zone)}, <Exact text={time(at, zone)} /></summary>
         <ExtraList
           rows={rowsOf(offers.extras[showtime] ?? [], { chosen: chosenFor(showtime), tickets: places.length })}
           onstep={(choice, by) => step(date, choice, by)}
