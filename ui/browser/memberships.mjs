@@ -105,6 +105,7 @@ export const memberships = (demo) => ({
       await page.goto(`${demo.url}/s/${house.showtime}`);
       await button(page, 'Get priority booking').tap();
       await button(page, 'Join and book now').tap();
+      await page.getByRole('heading', { name: 'Who’s coming?' }).waitFor();
       await takeBest(page);
     };
     const told = page.locator('[data-joined]', { hasText: 'You have already joined' });
@@ -227,6 +228,7 @@ export const memberships = (demo) => ({
     await page.getByRole('link', { name: 'Book in the presale' }).tap();
     await button(page, 'Get priority booking').tap();
     await button(page, 'Join and book now').tap();
+    await page.getByRole('heading', { name: 'Who’s coming?' }).waitFor();
     await takeBest(page);
     await payButton(page, '€100.00').waitFor();
     await button(page, 'Remove membership').tap();

@@ -92,6 +92,8 @@ export const staffExtras = (demo) => ({
     await look(page, 'desk-lines');
     await page.locator('.given input').press('Enter');
     const id = await page.locator('[data-sold]').getAttribute('data-sold');
+    // The tickets print by themselves, and the receipt could overtake them.
+    await printed(page, 0);
     await button(page, 'Print receipt').click();
     assert.match((await printed(page, 1)).text, /13\.00.*New roof.*2\.50.*43\.50/s);
     assert.equal(await cash(), 5_000 + 4_350);

@@ -125,6 +125,8 @@ export const staffMemberships = (demo) => ({
     await page.locator('[data-benefits]').getByText('0 of 2 left').waitFor();
     await look(page, 'desk-joining');
     const id = await sell(page);
+    // The tickets print by themselves, and the receipt could overtake them.
+    await printed(page, 0);
     await button(page, 'Print receipt').click();
     const { text } = await printed(page, 1);
     assert.match(text, /1 × Membership: Friends.*40\.00.*56\.00/s);
