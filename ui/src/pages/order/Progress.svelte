@@ -66,7 +66,9 @@
           <Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
         </a>
         {#if basketLink}
-          <button class="button" type="button" disabled={work.busy} onclick={change}>{say('order.change.basket')}</button>
+          <button class="button" type="button" disabled={work.busy} onclick={change}>
+            {say('order.change.basket')}
+          </button>
         {/if}
         <button class="button" type="button" disabled={work.busy} onclick={cancel}>{say('order.giveup')}</button>
       </p>
