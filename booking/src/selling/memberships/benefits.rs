@@ -21,7 +21,7 @@ use crate::selling::orders::OrderPart;
 use crate::selling::orders::terms::PartDraft;
 use crate::state::State;
 
-/// Whom a hold is for. The node that took the request has checked the customer's proof.
+/// The customer that a hold is for. The node that took the request has checked the customer's proof.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Beneficiary {
     pub customer: Option<CustomerId>,
@@ -138,7 +138,7 @@ impl State {
     }
 }
 
-/// What is known about the tickets of a hold beside the tickets themselves.
+/// The inputs for applying membership benefits to the tickets of a hold.
 pub(crate) struct Granting<'a> {
     pub(crate) showtime: &'a Showtime,
     pub(crate) prices: &'a Prices,

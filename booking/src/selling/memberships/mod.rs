@@ -51,7 +51,7 @@ pub enum MembershipOrigin {
     Import,
 }
 
-/// What is still to happen to a membership as time passes. Append-only.
+/// The next scheduled task for a membership. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum NextStep {
     Reminder,

@@ -92,7 +92,7 @@ impl Order {
 #[derive(Debug, Clone)]
 pub(crate) struct Allowances<'a> {
     state: &'a State,
-    /// Whose a membership is that has no record yet.
+    /// The owner of a membership that has no record yet.
     customer: Option<CustomerId>,
     changes: BTreeMap<(Sharer, ShowtimeId, Benefit), i64>,
 }

@@ -64,7 +64,7 @@
     organization = member?.organization ?? organization;
     const show = query.get('show');
     if (member && show && /^\w+$/.test(show)) return go(seatsLink(show), true);
-    // Whoever shares the page's address must not give their membership away with it.
+    // The token is removed from the URL, so that sharing the page does not share the membership.
     if (token) rename(here.path + here.query);
     void wear(organization);
     isLoaded = true;
