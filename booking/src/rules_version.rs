@@ -150,3 +150,7 @@ pub const PACKAGES: u32 = 11;
 pub const ORDER_LINES: u32 = 11;
 /// Memberships and presales.
 pub const MEMBERSHIPS: u32 = 11;
+/// The list of people to ring, tickets that wait at the box office, and blocks that release themselves.
+pub const FRONT_OF_HOUSE: u32 = 11;
+/// An order keeps the campaign whose link led to it.
+pub const CAMPAIGNS: u32 = 11;

@@ -24,6 +24,7 @@ pub fn grouping_label(by: GroupBy, locale: Locale) -> &'static str {
         GroupBy::Person => labels.person,
         GroupBy::Voucher => labels.promo_code,
         GroupBy::Reason => labels.refund_reason,
+        GroupBy::Campaign => labels.campaign,
     }
 }
 

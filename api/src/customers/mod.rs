@@ -8,6 +8,7 @@
 pub(crate) mod account;
 pub(crate) mod activity;
 pub(crate) mod bookings;
+mod called_off;
 pub(crate) mod consents;
 pub(crate) mod credit;
 pub(crate) mod export;

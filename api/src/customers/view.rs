@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::activity::{TotalsJson, UsualSeatsJson, VisitJson};
+use super::called_off::CalledOffJson;
 use super::consents::ConsentJson;
 use super::credit::{CreditJson, CreditUseJson};
 use super::separating::MergeStepJson;
@@ -197,6 +198,8 @@ pub(super) struct ProfileJson {
     next_visits: Vec<VisitJson>,
     /// The last 100, latest first. All orders are at `/api/v1/orders?customer=`.
     past_visits: Vec<VisitJson>,
+    /// The last 100 bookings for showtimes that were cancelled or postponed, latest first.
+    called_off: Vec<CalledOffJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
     usual_seats: Option<UsualSeatsJson>,
     /// The gift vouchers that make up the credit. Empty without the scope `sell`.
@@ -221,6 +224,7 @@ impl ProfileJson {
             customer: CustomerJson::with_visits(state, customer, &visits, now_ms),
             next_visits: next.iter().take(VISITS_MAX).filter_map(|visit| VisitJson::new(state, visit)).collect(),
             past_visits: past.iter().rev().take(VISITS_MAX).filter_map(|visit| VisitJson::new(state, visit)).collect(),
+            called_off: CalledOffJson::of_customer(state, customer.id, now_ms),
             usual_seats: UsualSeatsJson::new(state, &visits, now_ms),
             credit: if may_sell { CreditJson::of_customer(state, customer.id) } else { Vec::new() },
             credit_history: CreditUseJson::recent(state, customer.id),

@@ -196,6 +196,13 @@ pub(super) const PARTS: &[Part] = &[
         write: sales::reservations,
     },
     Part {
+        name: "calls.json",
+        about: "Who has been rung about a change of date, and the reservations that a cancellation has ended.",
+        kinds: &["Call"],
+        steps: |_| 1,
+        write: sales::calls,
+    },
+    Part {
         name: "waitlists.json",
         about: "The people on waitlists, with their wishes and offers.",
         kinds: &["Entry", "ExtraDate", "Invited"],

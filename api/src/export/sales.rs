@@ -4,6 +4,7 @@ use booking::State;
 use booking::catalogue::ShowtimeState;
 use booking::finance::money::Money;
 use booking::ids::{HoldId, MembershipId, OrderId, SeasonTicketId};
+use booking::messages::contacts::Channel;
 use booking::selling::orders::{Order, OrderState, Ticket, TicketPlace};
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use documents::spreadsheet::{BOM, Cell};
@@ -17,6 +18,7 @@ use crate::finance::funds::FundJson;
 use crate::finance::lost_sales;
 use crate::selling::door::history::scan_json;
 use crate::selling::extras::ExtraJson;
+use crate::selling::front_of_house::calls::CallJson;
 use crate::selling::memberships::schemes::SchemeJson;
 use crate::selling::memberships::view::MembershipJson;
 use crate::selling::orders::csv;
@@ -180,6 +182,19 @@ pub(super) fn reservations(source: &Source, output: &mut Output, name: &str) -> 
     let own = state.reservations_of(source.organization, HoldId(0));
     let mut views = own.filter_map(|one| ReservationView::load(state, one, state.hold(one.hold)?));
     output.list(name, |output| views.try_for_each(|view| output.item(&view.to_json())))
+}
+
+pub(super) fn calls(source: &Source, output: &mut Output, name: &str) -> Written {
+    let with_calls = source.showtimes().filter(|showtime| source.state.calls_at(showtime.id).next().is_some());
+    let sends_email = source.app.config.sends(&source.state, Channel::Email);
+    output.list(name, |output| {
+        source.each(with_calls, |state, showtime| {
+            let mut stored =
+                state.call_list(showtime).into_iter().filter(|one| one.rung.is_some() || one.order.is_none());
+            let more = json!({ "showtime": showtime.id });
+            stored.try_for_each(|callee| output.item(&with(CallJson::new(state, &callee, sends_email), more.clone())))
+        })
+    })
 }
 
 pub(super) fn lost_sales(source: &Source, output: &mut Output, name: &str) -> Written {

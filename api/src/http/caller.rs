@@ -265,9 +265,15 @@ impl Caller {
     }
 
     /// The role of the member who is signed in, or for whom an app acts.
-    fn role(&self) -> Option<Role> {
+    pub(crate) fn role(&self) -> Option<Role> {
         let user = self.signed_in.as_ref().map(|signed_in| &signed_in.user).or(self.delegating_user.as_ref());
         user?.role(self.organization()?)
+    }
+
+    /// Whether the request comes from a page on which somebody is signed in. A check that is newer than its route
+    /// applies only then, because a script that signs in may be older. A page cannot leave out these headers.
+    pub(crate) fn is_on_page(&self, headers: &HeaderMap) -> bool {
+        self.signed_in.is_some() && (headers.contains_key("sec-fetch-site") || headers.contains_key("origin"))
     }
 
     /// Whether the caller may see and use the till of this clerk.

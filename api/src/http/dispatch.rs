@@ -17,6 +17,7 @@ use booking::ids;
 use futures_util::TryFutureExt as _;
 
 use crate::app::App;
+use crate::http::masking;
 use crate::http::problem::{Kind, Problem};
 use crate::http::router::{Route, RouteMatch};
 use crate::json::time::Time;
@@ -39,7 +40,7 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         // Needs no authentication, because the response is the same for every caller.
         None => return not_allowed(target.routes),
     };
-    let gap = archive_gap(app, &parts);
+    let (gap, masked) = (archive_gap(app, &parts), masking::prepare(&mut parts));
     let retry_parts = may_not_be_applied(app, &parts).then(|| Box::new(parts.clone()));
     let mut response = run(handler, Request::from_parts(parts, body), app).await;
     if let Some(parts) = retry_parts.filter(|_| response.status() == StatusCode::NOT_FOUND) {
@@ -49,6 +50,9 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
             // The web UI is served anyway: the page calls the API itself and shows any error.
             Err(_) => {}
         }
+    }
+    if let Some(organization) = masked {
+        response = Box::pin(masking::apply(app, organization, response)).await;
     }
     if let Some(gap) = gap.filter(|_| response.status().is_success()) {
         response.headers_mut().insert("usher-archive-gap", gap);
@@ -65,9 +69,11 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
 /// Says which orders have been given up, if the request lists, exports or erases orders.
 fn archive_gap(app: &App, parts: &Parts) -> Option<HeaderValue> {
     let path = parts.uri.path().strip_prefix("/api/v1/")?;
-    let is_list = parts.method.is_safe() && ["orders", "orders.csv", "tickets.csv", "sales"].contains(&path);
+    let is_list =
+        parts.method.is_safe() && ["orders", "orders.csv", "tickets.csv", "sales", "unusual-refunds"].contains(&path);
     let is_affected = ["reports", "ledger", "months/", "customers"].iter().any(|start| path.starts_with(start));
-    (is_list || is_affected || path.ends_with("/erasures")).then_some(())?;
+    let is_of_one = ["/erasures", "/pace", "/occupancy", "/first-timers"].iter().any(|end| path.ends_with(end));
+    (is_list || is_affected || is_of_one).then_some(())?;
     let state = app.cluster.state();
     let gaps = || state.archive_gaps().filter(|gap| gap.orders > 0).map(|gap| &gap.time_ms);
     let (from, to) = (Time(*gaps().map(RangeInclusive::start).min()?), Time(*gaps().map(RangeInclusive::end).max()?));

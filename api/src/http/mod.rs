@@ -5,7 +5,7 @@
 //!
 //! - Who calls: `caller`, `cookies`, `tokens`, `key_usage`, `permissions`, `client_address`, `rate_limits`.
 //! - What handlers extract: `read_request`, `write_request`, `request_context`, `idempotency`, `patch`, `pagination`.
-//! - What they return: `response`, `problem`, `outcome`, `reasons`, `serde_errors`, `headers`.
+//! - What they return: `response`, `problem`, `outcome`, `masking`, `reasons`, `serde_errors`, `headers`.
 //! - Steps of the middleware: `compression`, `conditional`, `unread_body`, `metrics`.
 //! - Tools for handlers: `blocking_pool`, `public_cache`, `scan`, `ids`, `secrets`.
 //! - `error`: why the server cannot start or go on.
@@ -22,6 +22,7 @@ pub(crate) mod headers;
 pub(crate) mod idempotency;
 pub(crate) mod ids;
 pub(crate) mod key_usage;
+mod masking;
 pub(crate) mod metrics;
 pub(crate) mod middleware;
 pub(crate) mod outcome;

@@ -40,8 +40,15 @@ pub(crate) const READ_PAYMENTS: Access = Access::AnyScope(&[Scope::Sell], &[Acco
 pub(crate) const CLOSE_MONTHS: Access = Access::AnyScope(&[Scope::Catalogue], &[Accountant]);
 /// For serving one customer.
 pub(crate) const DESK: Access = Access::AnyScope(&[Scope::Sell], &[BoxOffice]);
-/// For what reaches many customers or the bank, or cannot be undone.
+/// For what reaches many customers, or cannot be undone.
 pub(crate) const SELL: Access = Access::AnyScope(&[Scope::Sell], &[]);
+/// For taking seats off sale and releasing them.
+pub(crate) const BLOCKS: Access = Access::AnyScope(&[Scope::Catalogue], &[BoxOffice]);
+/// For bank statements and the transfers in them.
+pub(crate) const BANK: Access = Access::AnyScope(&[Scope::Sell], &[Accountant]);
+/// For one order's money. The handler keeps the accountant to bank transfers.
+pub(crate) const DESK_OR_BANK: Access = Access::AnyScope(&[Scope::Sell], &[BoxOffice, Accountant]);
+pub(crate) const FRONT_OF_HOUSE: Access = Access::AnyScope(&[Scope::Scan, Scope::Sell, Scope::Read], &[BoxOffice]);
 pub(crate) const SCAN: Access = Access::AnyScope(&[Scope::Scan], &[BoxOffice]);
 pub(crate) const READ_SCANS: Access =
     Access::AnyScope(&[Scope::Scan, Scope::Sell, Scope::Read], &[BoxOffice, Accountant]);

@@ -16,6 +16,7 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::tokens::{RederivedSecret, secret_hash};
 use crate::http::write_request::WriteRequest;
+use crate::identity::accounts::confirmation;
 use crate::json::time::Time;
 
 /// What an API key is allowed to do.
@@ -161,6 +162,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
         // Callers cannot grant scopes that they do not have.
         request.caller.staff(scope.to_scope())?;
     }
+    confirmation::require(&app, &request.caller, request.headers())?;
     let mut scopes = body.scopes;
     scopes.sort_by_key(|s| s.to_scope());
     scopes.dedup();

@@ -16,6 +16,7 @@ use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
+use crate::identity::accounts::confirmation;
 use crate::identity::api_keys;
 use crate::json::time::Time;
 
@@ -69,6 +70,7 @@ pub(crate) fn create_command(app: &App, name: &str) -> CreateOrganization {
     request_body = OrganizationBody,
     responses((status = 201, description = "The organization with its first API key", body = OrganizationJson)))]
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
+    confirmation::require(&app, &request.caller, request.headers())?;
     let body: OrganizationBody = request.json()?;
     let command = create_command(&app, &body.name);
     let keyed = request.keyed_request(&app, command, |body| request.idempotency_for(body))?;

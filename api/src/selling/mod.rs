@@ -1,11 +1,13 @@
 //! Selling tickets and admitting their holders: availability and the live feed, queues, holds, reservations, promo
 //! codes, orders, extras, memberships, packages and their renewal, waitlists, tickets, wallet passes and scans. Also
-//! the widget, and orders imported from other systems.
+//! what front of house needs for an evening, the figures of an event, the widget, and orders imported from other systems.
 
 pub(crate) mod availability;
 pub(crate) mod door;
 pub(crate) mod exchanges;
 pub(crate) mod extras;
+pub(crate) mod figures;
+pub(crate) mod front_of_house;
 pub(crate) mod holds;
 pub(crate) mod imports;
 pub(crate) mod live;

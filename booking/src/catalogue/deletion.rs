@@ -12,6 +12,7 @@ use crate::command::{DeletePlan, DeleteShowtime};
 use crate::ids::{PlanId, ShowtimeId};
 use crate::messages::mailings::timetable;
 use crate::messages::sale_alerts;
+use crate::selling::calls;
 use crate::selling::holds::expire_due;
 use crate::selling::queues::purging;
 use crate::state::{Context, State};
@@ -47,6 +48,7 @@ fn deletion_conflict(state: &State, id: ShowtimeId) -> Option<Conflict> {
 pub(crate) fn remove_showtime(state: &mut State, cx: &mut Context, showtime: &Showtime) {
     let id = showtime.id;
     blocks::on_showtime_deleted(state, cx, id);
+    calls::on_showtime_deleted(state, cx, id);
     let all = PricesId { showtime: id, number: 0 }..=PricesId { showtime: id, number: u32::MAX };
     let prices: Vec<PricesId> = state.catalogue.old_prices.range(all).map(|(prices, _)| *prices).collect();
     for prices in prices {

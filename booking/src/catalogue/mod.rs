@@ -251,6 +251,8 @@ pub struct Showtime {
     pub choice: Added<Box<BuyerChoice>, 10>,
     /// Set if its last change of state ended a choice that promised a refund or credit, which buyers must be told.
     pub choice_withdrawn: Added<(), 10>,
+    /// Use [`Showtime::schedule_changed_at_ms`] to read it.
+    pub rescheduled_at_ms: Added<u64, 11>,
 }
 
 /// A change of a showtime's start time.

@@ -7,7 +7,7 @@ use crate::catalogue::plans::Plan;
 use crate::catalogue::prices::check::{check as check_prices, check_tiers_kept};
 use crate::catalogue::prices::{Prices, PricesId};
 use crate::catalogue::venues::{check_plan, store_plan, zone};
-use crate::catalogue::{Moved, Showtime, ShowtimeDetails, ShowtimeState};
+use crate::catalogue::{Moved, Showtime, ShowtimeDetails, ShowtimeState, blocks};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{CreateShowtime, ShowtimeTimes, UpdateShowtime, text};
@@ -22,9 +22,9 @@ use crate::messages::{self, sale_alerts};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::inventory::PlaceState;
 use crate::selling::waitlist::joining;
-use crate::selling::{presales, reservations};
+use crate::selling::{calls, presales, reservations};
 use crate::state::{Context, State};
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 pub(super) fn find(state: &State, id: ShowtimeId, organization: OrganizationId) -> Result<&Arc<Showtime>, Rejection> {
     state
@@ -216,6 +216,7 @@ pub(crate) fn insert(
         pending: Added(None),
         choice: Added(None),
         choice_withdrawn: Added(None),
+        rescheduled_at_ms: Added(None),
         version: cx.at.index,
         created_at_ms: cx.now_ms,
         changed_at_ms: cx.now_ms,
@@ -348,7 +349,10 @@ pub(super) fn apply_update(
     } else {
         showtime.moved
     };
+    let schedule_change = messages::showtime::schedule_change(showtime, details, cx.now_ms);
+    let has_new_call_list = schedule_change.is_some() && state.follows(rules_version::FRONT_OF_HOUSE);
     state.catalogue.showtimes.update(&mut cx.journal, id, |showtime| {
+        *showtime.rescheduled_at_ms = has_new_call_list.then_some(cx.now_ms).or(*showtime.rescheduled_at_ms);
         showtime.details = details.clone();
         showtime.tier_of_category = tier_of_category;
         showtime.was_offered |= details.state != ShowtimeState::Draft;
@@ -367,9 +371,13 @@ pub(super) fn apply_update(
     timetable::refresh_due(state, showtime.organization);
     joining::showtime_changed(state, cx, id);
     sale_alerts::reschedule(state, id);
+    blocks::release::follow_showtime(state, cx, id);
+    if has_new_call_list {
+        calls::begin_again(state, cx, id);
+    }
     reservations::showtime_changed(state, cx, showtime);
     transfers::on_showtime_changed(state, cx, showtime);
-    if let Some(schedule_change) = messages::showtime::schedule_change(showtime, details, cx.now_ms) {
+    if let Some(schedule_change) = schedule_change {
         messages::showtime::begin(state, cx, id, schedule_change);
     }
 }

@@ -65,6 +65,7 @@ pub use payloads::customers::{
 pub use payloads::desk::{ChangeGift, GiftChange, SetDeskSettings};
 pub use payloads::example::{ExampleEvent, ExampleSale, MakeExample, RemoveExample};
 pub use payloads::exchanges::{ExchangeTickets, OfferChoice, SetResale, StaffTerms};
+pub use payloads::front_of_house::{SetPickup, SetRung};
 pub use payloads::images::SetImageStyle;
 pub use payloads::imports::{ImportOrder, ImportOrders, ImportShowtime, ImportTicket, SendImported};
 pub use payloads::issuer::{
@@ -294,6 +295,7 @@ pub struct BlockPlaces {
     /// Places in areas. Each area must have enough free ones.
     pub areas: Vec<AreaQuantity>,
     pub reason: Box<str>,
+    pub release_minutes_before: Added<u32, 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

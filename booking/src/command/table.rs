@@ -51,10 +51,10 @@ use crate::operations::backups::lost_commands::{self as lost, LossTopic as T};
 use crate::operations::{backups, certificates};
 use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
-    CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, HOLD_CHANGES, HOLDER_TRANSFERS,
-    LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT, ORDER_LINES, PACKAGES,
-    PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME,
-    SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
+    CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, FRONT_OF_HOUSE, HOLD_CHANGES,
+    HOLDER_TRANSFERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT,
+    ORDER_LINES, PACKAGES, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES,
+    SET_TIME, SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::extras::{self, Extra};
@@ -1443,5 +1443,18 @@ commands! {
         since: MEMBERSHIPS, priority: New, weight: 4,
         audit: None,
         lost: Harmless,
+    }
+    /// Ticks a party off a showtime's call list, or undoes that.
+    209 SetRung(Box<SetRung>) -> () {
+        rule: crate::selling::calls::set_rung(state, cx, actor, c)?,
+        since: FRONT_OF_HOUSE, priority: New, weight: 1,
+        audit: None,
+        lost: Counted(T::OrderDetails),
+    }
+    210 SetPickup(Box<SetPickup>) -> Arc<Order> {
+        rule: orders::pickup::set(state, cx, actor, c)?,
+        since: FRONT_OF_HOUSE, priority: InProgress, weight: 1,
+        audit: None,
+        lost: Counted(T::OrderDetails),
     }
 }

@@ -10,9 +10,9 @@ use crate::ids::{CustomerId, OrganizationId};
 use crate::limits;
 use crate::operations::archive::ArchiveKey;
 use crate::selling::holds::{self, HoldState};
-use crate::selling::memberships;
 use crate::selling::orders::editing::{EraseHolders, erase_personal_data};
 use crate::selling::packages::renewal::rights;
+use crate::selling::{calls, memberships};
 use crate::state::{Context, State};
 
 /// Runs at the end of a command, because a reservation ends before the order that collects it is stored.
@@ -24,6 +24,7 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
         let (id, organization) = (customer.id, customer.organization);
         if !state.customer_has_orders(id)
             && state.reservations_of_customer(id).next().is_none()
+            && state.cancelled_reservations_of(id).next().is_none()
             && !state.rights_keep_customer(id)
             && !state.memberships_keep_customer(id)
         {
@@ -47,6 +48,7 @@ pub(crate) fn clear_maintenance(state: &mut State, cx: &mut Context, id: Custome
 
 /// Erases a bounded number of the customer's orders. `upto` is set if some are left.
 fn erase_orders(state: &mut State, cx: &mut Context, actor: Actor, id: CustomerId) -> Erased {
+    calls::erase_customer(state, cx, id);
     rights::forget_customer(state, cx, id);
     memberships::forget_customer(state, cx, id);
     if state.season_tickets_of_customer(id).next().is_some() {

@@ -80,7 +80,8 @@ pub(crate) fn relink(state: &mut State, cx: &mut Context, order: &Order, buyer: 
     let is_copy = known.maintenance.merged.is_none() && known.maintenance.maintained_at_ms.is_none();
     let is_only_source = known.archived_visits.is_empty()
         && state.orders_of_record(known.id).nth(1).is_none()
-        && state.reservations_of_record(known.id).next().is_none();
+        && state.reservations_of_record(known.id).next().is_none()
+        && state.cancelled_reservations_of(known.id).next().is_none();
     if is_copy && is_only_source && known.details == CustomerDetails::of_buyer(&order.buyer) {
         if let Some(other) = state.customer_by_email(order.organization, &buyer.email).filter(|c| c.id != known.id) {
             return Some(other.id);

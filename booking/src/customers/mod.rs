@@ -7,7 +7,7 @@
 //! - `bookings`, `former_emails`: giving upcoming bookings new contact details, and the addresses that were replaced
 //! - `consent`, `refusals`: who may be sent marketing, and the refusals that outlast their customer
 //! - `erasure`: removing a customer, on request or when nothing keeps the record
-//! - `activity`: visits and usual seats, which follow from the orders
+//! - `activity`, `first_timers`: visits, usual seats and first visits, which follow from the orders
 //!
 //! Invariant: an e-mail address belongs to at most one customer of an organization that has not been merged.
 //!
@@ -23,6 +23,7 @@ pub mod consent;
 mod details;
 pub(crate) mod editing;
 pub(crate) mod erasure;
+pub mod first_timers;
 pub mod former_emails;
 pub mod importing;
 mod index;

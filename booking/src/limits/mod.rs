@@ -3,7 +3,9 @@
 //! Unless its comment says otherwise, a command that would exceed a limit is rejected. Limits on the work of one `Tick`
 //! only split the work: the rest is done by later ticks.
 
+mod front_of_house;
 mod lines;
+pub use front_of_house::*;
 pub use lines::*;
 
 /// Places in a seating plan, counting seats and the capacity of areas.

@@ -3,6 +3,8 @@
 //! - `inventory/`: who owns each place
 //! - `best_available/`, `orphans`: choosing the best seats, and avoiding single empty seats
 //! - `holds/`, `reservations`, `orders/`: places that are kept until a deadline, kept under a name, and sold
+//! - `calls/`: whom to ring when a showtime is called off or moved, and what its buyers have chosen
+//! - `occupancy`: how full each showtime of an event is, and which are behind
 //! - `exchanges/`: swapping tickets for others within an order
 //! - `packages/`: showtimes that are sold together, and the season tickets for them
 //! - `extras/`: drinks, programmes and parking that go with tickets
@@ -22,6 +24,7 @@
 //! - `holds` → `finance`: holds and unpaid orders expire together, earliest first.
 
 pub mod best_available;
+pub mod calls;
 pub mod door;
 pub mod exchanges;
 pub mod extras;
@@ -29,6 +32,7 @@ pub mod holds;
 pub mod imports;
 pub mod inventory;
 pub mod memberships;
+pub mod occupancy;
 pub mod orders;
 pub(crate) mod orphans;
 pub mod packages;

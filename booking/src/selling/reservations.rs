@@ -1,5 +1,6 @@
 //! Reservations: holds that are kept under a buyer's name until they are collected at the box office. They are ordered,
-//! released and expired like any other hold, and the name is deleted when the hold ends.
+//! released and expired like any other hold. The name is deleted when the hold ends, unless the showtime is cancelled:
+//! it then stays on the call list (see `calls`).
 
 use std::sync::Arc;
 
@@ -15,6 +16,7 @@ use crate::customers::linking::{self, ByCustomer, EnteredBy};
 use crate::ids::{CustomerId, HoldId, OrganizationId, ShowtimeId};
 use crate::messages::showtime::{ScheduleChange, schedule_change};
 use crate::messages::{self, MessageKind};
+use crate::selling::calls::{self, Party};
 use crate::selling::holds::{self, Hold, HoldState};
 use crate::selling::memberships::benefits;
 use crate::selling::orders::new_lines::Seller;
@@ -306,15 +308,18 @@ pub(crate) fn showtime_changed(state: &mut State, cx: &mut Context, before: &Sho
         }
         notify(state, cx, reservation.hold, kind);
         if is_cancelled {
+            let places = state.hold(reservation.hold).map_or(0, |hold| hold.places.count());
             holds::end(state, cx, reservation.hold, HoldState::Released);
+            calls::keep(state, cx, &showtime, &reservation, places);
             cx.changes.push(Change::HoldReleased(reservation.hold));
         }
     }
 }
 
 pub(crate) fn hold_ended(state: &mut State, cx: &mut Context, hold: HoldId) {
-    let removed = state.reservations.all.remove(&mut cx.journal, hold);
-    cx.customers_left.extend(removed.and_then(|reservation| *reservation.customer));
+    let Some(removed) = state.reservations.all.remove(&mut cx.journal, hold) else { return };
+    cx.customers_left.extend(*removed.customer);
+    calls::remove(state, cx, (removed.showtime, Party::Reservation(hold)));
 }
 
 pub(crate) fn set_customer(state: &mut State, cx: &mut Context, hold: HoldId, customer: Option<CustomerId>) {
@@ -339,6 +344,7 @@ pub(crate) fn reassign(
 
 /// Ends the reservations of a buyer who is being erased.
 pub(crate) fn erase(state: &mut State, cx: &mut Context, organization: OrganizationId, email: &str) {
+    calls::erase_address(state, cx, organization, email);
     let all = state.reservations_of(organization, HoldId(0));
     let matching: Vec<HoldId> = all
         .filter(|reservation| text::is_same_address(&reservation.buyer.email, email))
@@ -409,6 +415,12 @@ impl State {
     pub(crate) fn reservations_of_record(&self, id: CustomerId) -> impl Iterator<Item = &Arc<Reservation>> {
         let ids = self.reservations.all.index().by_customer.range((id, HoldId(0))..=(id, HoldId(u128::MAX)));
         ids.filter_map(|((_, id), ())| self.reservation(*id))
+    }
+
+    /// The number of places in a showtime's reservations.
+    pub fn reserved_places(&self, showtime: ShowtimeId) -> u32 {
+        let holds = self.reservations_at(showtime, HoldId(0)).filter_map(|reservation| self.hold(reservation.hold));
+        holds.map(|hold| hold.places.count()).sum()
     }
 
     /// The reservations at a showtime, starting at `from`, oldest first.

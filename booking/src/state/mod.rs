@@ -119,6 +119,7 @@ pub struct State {
     pub(crate) blocks: blocks::Blocks,
     pub(crate) holds: holds::Holds,
     pub(crate) reservations: reservations::Reservations,
+    pub(crate) calls: crate::selling::calls::Calls,
     pub(crate) orders: orders::Orders,
     pub(crate) packages: packages::Packages,
     pub(crate) renewals: packages::renewal::Renewals,

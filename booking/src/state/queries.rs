@@ -1,7 +1,7 @@
 //! Queries about the state as a whole. Queries about particular records are in the module that owns those records.
 
 use super::{Meta, State};
-use crate::catalogue::example;
+use crate::catalogue::{blocks, example};
 use crate::finance::bank_transfers::{credits, reminders};
 use crate::finance::books::{order_postings, schedule, set_offs};
 use crate::finance::refunds;
@@ -9,7 +9,7 @@ use crate::identity::privacy;
 use crate::messages::sale_alerts;
 use crate::selling::orders::booking_reference;
 use crate::selling::packages::renewal;
-use crate::selling::{holds, memberships, queues, reservations, wallets};
+use crate::selling::{calls, holds, memberships, queues, reservations, wallets};
 use crate::store::record::RecordKey;
 use crate::time;
 
@@ -51,17 +51,20 @@ impl State {
         let deadline = holds::next_due(self).map(|(deadline_ms, ..)| deadline_ms);
         let (alert, mailing) = (sale_alerts::next_ms(self), self.mailings_due_ms());
         let paused_until_ms = self.leap_on_trial(self.meta.now_ms).map_or(0, |leap| leap.on_trial_until_ms);
-        let erasure = privacy::next_due_ms(self)
+        // These cannot be undone, so they wait while the clock may be wrong.
+        let irreversible = privacy::next_due_ms(self)
             .into_iter()
             .chain(credits::next_ms(self))
-            .chain(memberships::notices::next_ms(self));
+            .chain(memberships::notices::next_ms(self))
+            .chain(calls::next_ms(self))
+            .chain(blocks::release::next_ms(self));
         deadline
             .into_iter()
             .chain(list)
             .chain(entry)
             .chain(alert)
             .chain(mailing)
-            .chain(erasure.map(|due_ms| due_ms.max(paused_until_ms)))
+            .chain(irreversible.map(|due_ms| due_ms.max(paused_until_ms)))
             .chain(example::removal::next_ms(self))
             .chain(reservations::next_due_ms(self))
             .chain(wallets::next_due_ms(self))

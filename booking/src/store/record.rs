@@ -318,4 +318,5 @@ records! {
     Fund(id: FundId) => funds: crate::finance::donations::Fund,
     Scheme(id: SchemeId) => memberships: crate::selling::memberships::schemes::Scheme,
     Membership(id: MembershipId) => memberships: crate::selling::memberships::Membership,
+    Call(showtime: ShowtimeId, party: crate::selling::calls::Party) => calls: crate::selling::calls::Call,
 }

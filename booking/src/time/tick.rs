@@ -1,7 +1,7 @@
 //! The rule of the `Tick` command, which the leader proposes to run everything that depends on time.
 
 use crate::catalogue::changes::pending;
-use crate::catalogue::example;
+use crate::catalogue::{blocks, example};
 use crate::command::reply::Ticked;
 use crate::finance::bank_transfers::{credits, reminders};
 use crate::finance::books::{order_postings, schedule, set_offs};
@@ -11,7 +11,7 @@ use crate::identity::privacy;
 use crate::messages::{self, mailings, sale_alerts};
 use crate::selling::orders::booking_reference;
 use crate::selling::waitlist::{inviting, joining};
-use crate::selling::{holds, memberships, packages, queues, reservations, wallets};
+use crate::selling::{calls, holds, memberships, packages, queues, reservations, wallets};
 use crate::state::{Context, State};
 use crate::{customers, time};
 
@@ -33,6 +33,8 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
         if may_erase {
             privacy::tick(state, cx);
             memberships::notices::tick(state, cx);
+            calls::tick(state, cx);
+            blocks::release::tick(state, cx);
         }
         example::removal::tick(state, cx);
         reservations::tick(state, cx);

@@ -260,6 +260,7 @@ pub(crate) fn exchange(id: u128, order: OrderId, tickets: Vec<TicketId>, holds: 
         pay: Pay::Free,
         expected_difference: None,
         gift: NewGift { id: GiftId(id), code: format!("CREDIT{id}").into() },
+        payout_reason: Added(None),
     }
 }
 
@@ -379,6 +380,7 @@ pub(crate) fn plain_order(id: OrderId, holds: Vec<HoldId>, buyer: Buyer, pay: Pa
         customer: Added(None),
         consent: Added(None),
         lines: Added(None),
+        campaign: Added(None),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Formats Unix timestamps as dates and times in UTC.
+//! Formats Unix timestamps as dates and times.
 
 use std::time::{Duration, SystemTime};
 
@@ -16,6 +16,12 @@ pub fn now_ms() -> u64 {
 /// The UTC date `days` days after `now_s` (seconds since 1970), such as `2026-12-24`.
 pub fn date_after_days(now_s: u64, days: u64) -> String {
     utc(Duration::from_secs(now_s.saturating_add(days.saturating_mul(DAY_S)))).date().to_string()
+}
+
+/// The wall time in a zone, such as `2026-12-24T19:30`. `None` if the zone is not known.
+pub fn local_time(at_s: u64, zone: &str) -> Option<String> {
+    let zoned = jiff::Timestamp::from_second(at_s.try_into().ok()?).ok()?.in_tz(zone).ok()?;
+    Some(zoned.strftime("%Y-%m-%dT%H:%M").to_string())
 }
 
 /// Formats a time in ms since 1970 as ISO 8601, in UTC.

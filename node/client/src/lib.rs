@@ -26,7 +26,7 @@ mod rest;
 mod stream;
 
 pub use address::{Address, InvalidAddress, percent_encode};
-pub use dates::{date_after_days, now_ms, timestamp};
+pub use dates::{date_after_days, local_time, now_ms, timestamp};
 pub use headers::{InvalidHeader, append_header, append_secret_header, header_map};
 pub use http::{Connection, HttpError, Response};
 pub use hyper::{HeaderMap, Method};

@@ -48,6 +48,7 @@ fn base_fixture() -> &'static Fixture {
                 customer: Added(None),
                 consent: Added(None),
                 lines: Added(None),
+                campaign: Added(None),
             };
             fixture.must(Command::PlaceOrder(Box::new(order)));
         }

@@ -59,7 +59,16 @@ fn create_key() -> Command {
 fn block() -> Command {
     let (seats, areas) = (vec![11], vec![AreaQuantity { area: 0, quantity: 2 }]);
     let (id, reason) = (BlockId(1), "camera".into());
-    Command::BlockPlaces(BlockPlaces { id, organization: SHOP, showtime: SHOWTIME, plan: PLAN, seats, areas, reason })
+    Command::BlockPlaces(BlockPlaces {
+        id,
+        organization: SHOP,
+        showtime: SHOWTIME,
+        plan: PLAN,
+        seats,
+        areas,
+        reason,
+        release_minutes_before: Added(None),
+    })
 }
 
 /// A voucher with five uses that unlocks the block's places at half price.

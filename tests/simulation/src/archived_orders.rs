@@ -79,6 +79,7 @@ fn sell(id: OrderId, hold: HoldId) -> Command {
         customer,
         consent,
         lines: Added(None),
+        campaign: Added(None),
     }
     .into_command()
 }

@@ -286,6 +286,7 @@ impl Client {
             customer: Added(None),
             consent: Added(None),
             lines: Added(None),
+            campaign: Added(None),
         }))
     }
 

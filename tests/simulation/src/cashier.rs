@@ -211,9 +211,11 @@ impl Cashier {
         };
         self.submit(Command::RefundOrder(refund.into())).await?;
         let (gift, tendering) = (self.new_gift(), tendering_with(&[(Method::Cash, None, "")]));
-        self.submit(Command::PayOut(PayOut { organization: SHOP, order, refund: id, payment: tendering, gift }.into()))
-            .await
-            .map(drop)
+        self.submit(Command::PayOut(
+            PayOut { organization: SHOP, order, refund: id, payment: tendering, gift, reason: Added(None) }.into(),
+        ))
+        .await
+        .map(drop)
     }
 
     /// Sells on invoice, and takes part of the price in cash.

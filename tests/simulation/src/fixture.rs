@@ -219,5 +219,6 @@ pub(crate) fn plain_order(id: OrderId, holds: Vec<HoldId>, buyer: Buyer, pay: Pa
         customer: Added(None),
         consent: Added(None),
         lines: Added(None),
+        campaign: Added(None),
     }
 }

@@ -73,7 +73,8 @@ impl StaffClient {
         let first = self.rng.below(u64::from(SEATS) - 3) as u32;
         let (id, seats) = (BlockId(KEY_PREFIX | self.serial), (first..first + 3).collect());
         let (organization, plan, areas, reason) = (SHOP, PLAN, Vec::new(), "camera".into());
-        let block = BlockPlaces { id, organization, showtime, plan, seats, areas, reason };
+        let block =
+            BlockPlaces { id, organization, showtime, plan, seats, areas, reason, release_minutes_before: Added(None) };
         if let Ok(Reply::Block(block)) = &self.submit(Command::BlockPlaces(block)).await?.outcome {
             self.blocks.push((showtime, block.id));
             self.workload.machines.trace.count("blocks");
@@ -164,6 +165,7 @@ impl StaffClient {
             pay: if self.rng.one_in(3) { Pay::Cash } else { online },
             expected_difference: None,
             gift: NewGift { id: GiftId(id), code: format!("CREDIT{}", self.serial).into() },
+            payout_reason: Added(None),
         };
         self.submit(Command::ExchangeTickets(exchange.into())).await?.outcome.ok()?;
         self.workload.machines.trace.count("exchanges");

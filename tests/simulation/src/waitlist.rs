@@ -61,7 +61,16 @@ impl WaitlistClient {
         for seats in std::iter::once(never_released).chain(released.chunks(SEATS_PER_BLOCK)) {
             let (id, seats, areas) = (BlockId(KEY_PREFIX | self.serial), seats.to_vec(), Vec::new());
             let (showtime, plan, reason) = (SHOWTIME, PLAN, "subscribers".into());
-            let block = BlockPlaces { id, organization, showtime, plan, seats, areas, reason };
+            let block = BlockPlaces {
+                id,
+                organization,
+                showtime,
+                plan,
+                seats,
+                areas,
+                reason,
+                release_minutes_before: booking::Added(None),
+            };
             self.submit(Command::BlockPlaces(block)).await?.outcome.ok()?;
             self.blocks.push(id);
         }
@@ -135,6 +144,7 @@ impl WaitlistClient {
             customer: booking::Added(None),
             consent: booking::Added(None),
             lines: booking::Added(None),
+            campaign: booking::Added(None),
         };
         self.submit(Command::PlaceOrder(Box::new(order))).await?.outcome.ok()?;
         self.workload.machines.trace.count("offers taken");

@@ -87,7 +87,7 @@ export interface paths {
         put?: never;
         /**
          * Confirm your password
-         * @description For a request that was refused with the reason `password-required`: changing the bank account, the Stripe keys or mode, or retention, and exporting customers or the organization. API keys and apps need no confirmation.
+         * @description For a request that was refused with the reason `password-required`: changing the bank account, the Stripe keys or mode, or retention, exporting customers or the organization, and creating an API key or saving an app. API keys and apps need no confirmation.
          */
         post: operations["post_account_confirmation"];
         delete?: never;
@@ -1825,6 +1825,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/events/{event}/first-timers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Count an event's first-timers, and those who came back */
+        get: operations["get_events_event_first-timers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/events/{event}/jsonld": {
         parameters: {
             query?: never;
@@ -1837,6 +1854,40 @@ export interface paths {
          * @description One `Event` for each public showtime, starting with the next.
          */
         get: operations["get_events_event_jsonld"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/events/{event}/occupancy": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Compare how full an event's showtimes are */
+        get: operations["get_events_event_occupancy"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/events/{event}/pace": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Compare an event's sales with earlier ones, by days before the opening */
+        get: operations["get_events_event_pace"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3223,6 +3274,26 @@ export interface paths {
          * @description For a refund with `to_pay_out`. The tenders add up to its `amount` less `credited`, `deducted` and `charged_back`. `gift` without a code issues a new voucher. Refused while a payment of the order is disputed.
          */
         post: operations["post_orders_order_payouts"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/orders/{order}/pickup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Leave tickets at the box office, or hand them over
+         * @description The order is then on the sheet for front of house of each of its showtimes.
+         */
+        put: operations["put_orders_order_pickup"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5203,6 +5274,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/showtimes/{showtime}/calls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List whom to ring about a change of date
+         * @description Reservations that a cancellation has ended stay on the list until 30 days after the showtime.
+         */
+        get: operations["get_showtimes_showtime_calls"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/calls/{call}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Tick somebody off the list to ring
+         * @description Or undo that. All ticks are removed when the showtime's date or state changes again.
+         */
+        put: operations["put_showtimes_showtime_calls_call"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/showtimes/{showtime}/choice": {
         parameters: {
             query?: never;
@@ -5272,6 +5383,26 @@ export interface paths {
         };
         /** List a showtime's extras */
         get: operations["get_showtimes_showtime_extras"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/showtimes/{showtime}/front-of-house": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the sheet for front of house
+         * @description With only the scope `scan`, it has no phone numbers, customers, notes, reasons, amounts or blocks.
+         */
+        get: operations["get_showtimes_showtime_front-of-house"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6135,6 +6266,26 @@ export interface paths {
         };
         /** List unpaid orders on invoice */
         get: operations["get_unpaid-orders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/unusual-refunds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List unusual refunds
+         * @description Refunds and payouts by staff, for up to 366 days. Tickets for a showtime that is called off are never unusual.
+         */
+        get: operations["get_unusual-refunds"];
         put?: never;
         post?: never;
         delete?: never;
@@ -7712,12 +7863,20 @@ export interface components {
             id: string;
             places: components["schemas"]["BlockedSeat"][];
             reason: string;
+            /** Format: int32 */
+            release_minutes_before?: number | null;
+            releases_at?: components["schemas"]["Time"] | null;
             showtime: string;
         };
         BlockBody: {
             areas?: components["schemas"]["AreaBody"][];
             places?: string[];
             reason?: string;
+            /**
+             * Format: int32
+             * @description The block deletes itself this long before the showtime begins, and follows it to another date.
+             */
+            release_minutes_before?: number | null;
         };
         BlockEffect: {
             /**
@@ -7730,11 +7889,15 @@ export interface components {
              * @description How many of the seats and areas this showtime's plan does not have.
              */
             missing: number;
+            /** @description Present in a preview if places that are blocked already would get another time of release. */
+            retimed?: boolean | null;
             showtime: string;
             /** @description Seats that are not blocked, because they are held or sold. */
             taken: components["schemas"]["BlockedSeat"][];
             /** @description Places that are not blocked, because their area has too few left. */
             taken_areas: components["schemas"]["AreaBody"][];
+            /** @description Present if nothing is blocked here, because the time of release has passed. */
+            too_late?: boolean | null;
         };
         BlockEffects: {
             showtimes: components["schemas"]["BlockEffect"][];
@@ -7883,6 +8046,11 @@ export interface components {
             reason?: string;
             /** @description Puts the places back on sale where they are blocked for this reason. */
             release?: boolean;
+            /**
+             * Format: int32
+             * @description All places that are blocked for this reason go back on sale this long before their showtime begins. With null they stay blocked. By default, the time stays as it is.
+             */
+            release_minutes_before?: number | null;
             showtimes: string[];
         };
         /** @description Vouchers that only differ in their codes. */
@@ -7920,6 +8088,65 @@ export interface components {
             default: components["schemas"]["ChoiceDefault"];
             /** @description Between an hour and 365 days ahead. */
             until: components["schemas"]["Time"];
+        };
+        Call: {
+            /** @description Absent for a reservation. */
+            booking_reference?: string | null;
+            customer?: string | null;
+            email: string;
+            /** @description The ID of the order, or of the reservation's hold. */
+            id: string;
+            name: string;
+            note: string;
+            /** @description Empty for a reservation. */
+            outcomes: components["schemas"]["OutcomeCount"][];
+            /** @description The customer's present number, and the booking's if that is another. */
+            phones: string[];
+            /** Format: int32 */
+            places: number;
+            rung_at?: components["schemas"]["Time"] | null;
+            rung_by?: string | null;
+            status: components["schemas"]["CallStatus"];
+        };
+        CallBody: {
+            rung: boolean;
+        };
+        /** @description The number of orders and reservations with each status. */
+        CallCounts: {
+            by_email: number;
+            has_chosen: number;
+            no_contact: number;
+            rung: number;
+            to_ring: number;
+        };
+        CallList: {
+            changed_at?: components["schemas"]["Time"] | null;
+            counts: components["schemas"]["CallCounts"];
+            /** @description Everybody who had places then, by name. */
+            items: components["schemas"]["Call"][];
+            /** @description What has become of the tickets that were valid then. */
+            outcomes: components["schemas"]["OutcomeCount"][];
+        };
+        /**
+         * @description `to_ring`: Usher cannot e-mail them. `no_contact`: nor is there a number or an address for staff. `by_email`: they have an address and there is a mail server. `has_chosen`: they have decided about all their tickets.
+         * @enum {string}
+         */
+        CallStatus: "to_ring" | "no_contact" | "rung" | "by_email" | "has_chosen";
+        CalledOffBooking: {
+            booking_reference?: string | null;
+            called_off_at: components["schemas"]["Time"];
+            choose_until?: components["schemas"]["Time"] | null;
+            /** @description Absent for a reservation, which ended with the cancellation. */
+            order?: string | null;
+            outcomes: components["schemas"]["OutcomeCount"][];
+            /** Format: int32 */
+            places: number;
+            /** @description Otherwise it was cancelled. */
+            postponed: boolean;
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            title: string;
+            zone: string;
         };
         CancelBody: {
             /** @default  */
@@ -8512,6 +8739,8 @@ export interface components {
             valid_until?: string | null;
         };
         CustomerProfile: components["schemas"]["Customer"] & {
+            /** @description The last 100 bookings for showtimes that were cancelled or postponed, latest first. */
+            called_off: components["schemas"]["CalledOffBooking"][];
             /** @description Oldest first, with those of merged records. */
             consent_history: components["schemas"]["MarketingConsent"][];
             /** @description The gift vouchers that make up the credit. Empty without the scope `sell`. */
@@ -9060,6 +9289,15 @@ export interface components {
             /** @description ID of an uploaded image. */
             image: string;
         };
+        EventOccupancy: {
+            /**
+             * Format: int32
+             * @description Of the showtimes that are selling, if there are at least two.
+             */
+            median_permille?: number | null;
+            /** @description By start time. */
+            showtimes: components["schemas"]["ShowtimeOccupancy"][];
+        };
         /** @description Members as in `EventBody`, all optional. */
         EventPatch: {
             accessibility?: string;
@@ -9176,6 +9414,8 @@ export interface components {
             holds?: string[];
             lower_price?: components["schemas"]["LowerPrice"] | null;
             payment?: components["schemas"]["PaymentBody"] | null;
+            /** @description Why a lower price is paid out in another way than the order was paid. Only the pages must give one. */
+            reason?: string;
             /** @description Tickets that keep their place and only change their type. They need no hold. */
             ticket_types?: components["schemas"]["TicketTypeChange"][];
             /** @description The old tickets. */
@@ -9451,6 +9691,15 @@ export interface components {
             /** Format: email */
             email: string;
         };
+        FirstTimers: {
+            /** @description For those to come. */
+            booked: components["schemas"]["Visitors"];
+            /** @description At the showtimes that are over. */
+            came: components["schemas"]["Visitors"];
+            known_since?: components["schemas"]["Time"] | null;
+            /** @description By start time. */
+            showtimes: components["schemas"]["ShowtimeVisitors"][];
+        };
         Flow: {
             method: components["schemas"]["Method"];
             /** Format: int64 */
@@ -9536,6 +9785,61 @@ export interface components {
             key: string;
             /** @description ID of the first organization. */
             organization: string;
+        };
+        /** @description A party may be in several lists. `access` is in the order of the seating plan, and the others are by name. */
+        FrontOfHouse: {
+            /** @description Parties with a wheelchair space or a member's free companion, and customers with access needs. */
+            access: components["schemas"]["FrontOfHouseParty"][];
+            /** @description House seats, and other places that are off sale. */
+            blocks: components["schemas"]["Block"][];
+            briefing: string;
+            /**
+             * Format: int32
+             * @description The tickets that have been admitted.
+             */
+            came: number;
+            comps: components["schemas"]["FrontOfHouseParty"][];
+            /** @description The interval orders, and other extras to hand out. */
+            extras: components["schemas"]["OrderedExtras"];
+            /** @description Institutions, and parties of ten or more. */
+            groups: components["schemas"]["FrontOfHouseParty"][];
+            /** @description Orders whose tickets wait at the box office, or have been collected there. */
+            pickups: components["schemas"]["FrontOfHouseParty"][];
+            places: components["schemas"]["PlaceCounts"];
+            reservations: components["schemas"]["FrontOfHouseParty"][];
+            /**
+             * Format: int32
+             * @description The held places that are in reservations.
+             */
+            reserved: number;
+        };
+        /** @description Counts are of this showtime only. */
+        FrontOfHouseParty: {
+            /** @description From the customer's record. */
+            access_needs: string;
+            booking_reference?: string | null;
+            came: number;
+            /** @description The tickets for a member's free companion. */
+            companions: number;
+            comps: number;
+            customer?: string | null;
+            held_until?: components["schemas"]["Time"] | null;
+            institution: boolean;
+            name: string;
+            note?: string;
+            order?: string | null;
+            phone?: string | null;
+            pickup?: components["schemas"]["Pickup"] | null;
+            /** @description The label of each seat, and of each area once. */
+            places: string[];
+            /** @description Why places were given away. */
+            reason?: string;
+            /** @description The hold, if the places are only reserved. */
+            reservation?: string | null;
+            tickets: number;
+            to_pay?: components["schemas"]["Money"] | null;
+            /** @description The labels of those places that are wheelchair spaces. */
+            wheelchair_spaces: string[];
         };
         Fund: {
             amounts: number[];
@@ -10288,6 +10592,11 @@ export interface components {
         ListedShowtime: components["schemas"]["Showtime"] & {
             event_state: components["schemas"]["EventState"];
             places: components["schemas"]["PlaceCounts"];
+            /**
+             * Format: int32
+             * @description The held places that are in reservations. Absent if there are none, or you cannot read the showtime's orders.
+             */
+            reserved?: number | null;
             takings?: components["schemas"]["Money"] | null;
             /** @example Hamlet */
             title: string;
@@ -11077,6 +11386,9 @@ export interface components {
             buyer: components["schemas"]["Buyer"];
             donations: components["schemas"]["NewDonation"][];
             payment: components["schemas"]["PaymentBody"];
+            utm_campaign?: string | null;
+            /** @description Of the link that the buyer followed, for the report by campaign. It is stored in lower case. */
+            utm_source?: string | null;
         };
         NewExtra: {
             /** @description Sales to buyers end this many minutes before the showtime starts. Staff can sell until it is over. */
@@ -11127,6 +11439,9 @@ export interface components {
             donations?: components["schemas"]["NewDonation"][];
             memberships: components["schemas"]["WantedMembership"][];
             payment: components["schemas"]["PaymentBody"];
+            utm_campaign?: string | null;
+            /** @description Of the link that the buyer followed, for the report by campaign. It is stored in lower case. */
+            utm_source?: string | null;
         };
         NewMembershipScheme: {
             description?: string;
@@ -11438,6 +11753,7 @@ export interface components {
             payer_iban?: string | null;
             /** @description A single payment, or one for each tender. */
             payments: components["schemas"]["OrderPayment"][];
+            pickup?: components["schemas"]["Pickup"] | null;
             placed_at: components["schemas"]["Time"];
             /** @description The cost breakdown of the whole order, after its exchanges. */
             receipt: components["schemas"]["Receipt"];
@@ -11464,6 +11780,9 @@ export interface components {
             unpaid?: components["schemas"]["Money"] | null;
             /** @description When anything in the order last changed, including its tickets, refunds and scans. */
             updated_at: components["schemas"]["Time"];
+            utm_campaign?: string | null;
+            /** @description Of the link that the buyer followed; staff only. */
+            utm_source?: string | null;
             waiver?: components["schemas"]["Waiver"] | null;
         };
         /** @description An order for extras that go with this order's tickets. */
@@ -11520,6 +11839,9 @@ export interface components {
             payment: components["schemas"]["PaymentBody"];
             /** @description Also send text messages to the buyer's `phone`. If the number has no country code, the venue's country is assumed. */
             text_messages?: boolean;
+            utm_campaign?: string | null;
+            /** @description Of the link that the buyer followed, for the report by campaign. It is stored in lower case. */
+            utm_source?: string | null;
             /** @description A voucher's code, for holds without one. The order never costs more than its holds showed. */
             voucher?: string | null;
             waiver?: components["schemas"]["Waiver"] | null;
@@ -11638,7 +11960,7 @@ export interface components {
             /** @description For `reseated`: the ticket's previous place. */
             from?: string | null;
             refund?: string | null;
-            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`, `exchanged`, `exchange_failed`, `returned`, `taken_back`, `charged_back`, `appeal_won`, `credit_restored`, `reduced`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task), `note_changed`, `written_off` and `write_off_undone`. */
+            /** @description `placed`, `paid`, `declined`, `authorised`, `lapsed`, `places_taken_again`, `places_gone`, `failed`, `cancelled`, `refunding`, `refunded`, `refund_failed`, `refunded_twice`, `transferred`, `reseated`, `reissued`, `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`, `exchanged`, `exchange_failed`, `returned`, `taken_back`, `charged_back`, `appeal_won`, `credit_restored`, `reduced`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task), `note_changed`, `written_off`, `write_off_undone`, `pickup_waiting`, `picked_up` and `pickup_removed`. */
             step: string;
             ticket?: string | null;
             to?: string | null;
@@ -11679,6 +12001,16 @@ export interface components {
          * @enum {string}
          */
         OrphanRule: "off" | "aisle_ok" | "strict";
+        OutcomeCount: {
+            /**
+             * Format: int32
+             * @description An order whose tickets went different ways counts with each.
+             */
+            orders: number;
+            outcome: components["schemas"]["TicketOutcome"];
+            /** Format: int32 */
+            tickets: number;
+        };
         /**
          * @description Lets staff sell before sales open (`before_sale`), after they have ended or were closed (`after_sale`), up to 500 places regardless of the limits (`group`), or places of one block, such as house seats (`blocked`).
          * @enum {string}
@@ -11714,6 +12046,53 @@ export interface components {
             packages: string[];
             /** @description The schemes of those memberships, whether or not they are on sale. */
             schemes: components["schemas"]["MembershipScheme"][];
+        };
+        Pace: {
+            /** @description Those without showtimes are left out. */
+            others: components["schemas"]["PaceCurve"][];
+            own?: components["schemas"]["PaceCurve"] | null;
+        };
+        PaceCurve: {
+            /**
+             * Format: int64
+             * @description The places of all its showtimes.
+             */
+            capacity: number;
+            /**
+             * Format: int32
+             * @description The last showtime, in days before the opening.
+             */
+            closes: number;
+            /** @description That of the first showtime. `takings` leaves out other currencies. */
+            currency: string;
+            event: string;
+            /** @description The start of its first showtime. */
+            opens_at: components["schemas"]["Time"];
+            /** @description The days with sales or refunds, earliest first. */
+            points: components["schemas"]["PacePoint"][];
+            showtimes: number;
+            title: string;
+            /**
+             * Format: int32
+             * @description Today, in days before the opening.
+             */
+            today: number;
+            zone: string;
+        };
+        /** @description The totals at the end of a day. Refunds and exchanges count on the day that they were made. */
+        PacePoint: {
+            /**
+             * Format: int32
+             * @description Calendar days in the zone of the opening; negative after it.
+             */
+            days_before: number;
+            /**
+             * Format: int64
+             * @description In minor units, as in reports.
+             */
+            takings: number;
+            /** Format: int64 */
+            tickets: number;
         };
         Package: {
             continuing: boolean;
@@ -12176,6 +12555,8 @@ export interface components {
             state: string;
         };
         PayoutBody: {
+            /** @description Why it goes back in another way than it was paid. Only the pages must give one. Buyers do not see it. */
+            reason?: string;
             refund: string;
             tenders: components["schemas"]["TenderBody"][];
         };
@@ -12209,6 +12590,11 @@ export interface components {
          * @enum {string}
          */
         Per: "ticket" | "order";
+        /** @enum {string} */
+        Pickup: "waiting" | "collected";
+        PickupBody: {
+            pickup: components["schemas"]["Pickup"] | null;
+        };
         /** @description A place with a ticket type. */
         PlaceAsType: {
             id: string;
@@ -12759,6 +13145,8 @@ export interface components {
             paid_out?: components["schemas"]["Tender"][];
             /** @description This is the part of that refund which goes to another payment. */
             part_of?: string | null;
+            /** @description Why it was paid out as it was; staff only. */
+            payout_reason?: string | null;
             reason: string;
             /** @description True if the tickets were returned and have been sold again. */
             resale?: boolean | null;
@@ -12808,6 +13196,8 @@ export interface components {
             /** @description The lines that are in `amount`. */
             lines?: components["schemas"]["RefundedLine"][];
             returned: components["schemas"]["ExchangeReturn"];
+            /** @description For staff. On the pages, such a refund needs a `reason`. */
+            unusual?: components["schemas"]["Unusual"][];
         };
         /** @description When buyers can get a refund without asking staff. */
         RefundRule: {
@@ -12924,7 +13314,7 @@ export interface components {
             time_zone: string;
         };
         /** @enum {string} */
-        ReportBy: "event" | "showtime" | "day" | "tier" | "ticket_type" | "tax" | "method" | "channel" | "person" | "voucher" | "reason";
+        ReportBy: "event" | "showtime" | "day" | "tier" | "ticket_type" | "tax" | "method" | "channel" | "person" | "voucher" | "reason" | "campaign";
         /** @enum {string} */
         ReportEvery: "day" | "week";
         /** @description The showtime's current capacity and attendance, regardless of the report's index. */
@@ -13593,6 +13983,61 @@ export interface components {
             venue_name: string;
             zone: string;
         };
+        /** @description `sold`, `reserved`, `held`, `kept`, `blocked` and `free` add up to `capacity`. */
+        ShowtimeOccupancy: components["schemas"]["ShowtimeOfRun"] & {
+            /**
+             * Format: int32
+             * @description If it is ten percentage points or more below the median: the places that it lacks to reach that.
+             */
+            behind_by?: number | null;
+            /** Format: int32 */
+            blocked: number;
+            /** Format: int32 */
+            capacity: number;
+            /**
+             * Format: int32
+             * @description The part of `sold` that was given away.
+             */
+            comps: number;
+            /** Format: int32 */
+            free: number;
+            /**
+             * Format: int32
+             * @description In baskets and in unpaid orders.
+             */
+            held: number;
+            /**
+             * Format: int32
+             * @description For subscribers who have yet to renew.
+             */
+            kept: number;
+            /**
+             * Format: int32
+             * @description The part of `sold` from the last seven days.
+             */
+            last_week: number;
+            /**
+             * Format: int32
+             * @description `sold` and `reserved`, in thousandths of the places that are neither blocked nor kept.
+             */
+            permille: number;
+            /** Format: int32 */
+            reserved: number;
+            /** @description Whether it is on general sale and has not begun. Only these are compared. */
+            selling: boolean;
+            /** Format: int32 */
+            sold: number;
+            /**
+             * Format: int32
+             * @description The part of `sold` that is in packages.
+             */
+            subscribers: number;
+        };
+        ShowtimeOfRun: {
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            zone: string;
+        };
         /** @description Members as in `ShowtimeBody`, all optional. */
         ShowtimePatch: {
             ends_at?: components["schemas"]["Time"] | null;
@@ -13638,6 +14083,10 @@ export interface components {
          * @enum {string}
          */
         ShowtimeState: "draft" | "on_sale" | "closed" | "cancelled" | "postponed";
+        ShowtimeVisitors: components["schemas"]["ShowtimeOfRun"] & {
+            upcoming: boolean;
+            visitors: components["schemas"]["Visitors"];
+        };
         SignInBody: {
             /** @description Code from the authenticator app or a recovery code, if the account has a second factor. */
             code?: string | null;
@@ -14101,6 +14550,11 @@ export interface components {
             refund?: components["schemas"]["RefundOption"] | null;
             resale?: components["schemas"]["ResaleOption"] | null;
         };
+        /**
+         * @description `automatic`: refunded or credited with the whole showtime, without the buyer having chosen.
+         * @enum {string}
+         */
+        TicketOutcome: "undecided" | "exchanged" | "credit" | "refunded" | "donated" | "automatic";
         /** @description The current price of a ticket type. */
         TicketPrice: {
             /** @description What each further ticket costs: `total` without the fees that are charged per order. */
@@ -14375,6 +14829,30 @@ export interface components {
             bookings: components["schemas"]["BookingSinceMerge"][];
             credit: components["schemas"]["CreditSpentSinceMerge"][];
         };
+        /**
+         * @description `admitted`: a ticket had been used. `after_start`: its showtime had begun. `handed_out`: an extra had been handed out. `other_method`: it was paid out in cash or by card, but had not been paid that way.
+         * @enum {string}
+         */
+        Unusual: "admitted" | "after_start" | "handed_out" | "other_method";
+        /** @description A refund, or its payout. */
+        UnusualRefund: {
+            amount: components["schemas"]["Money"];
+            at: components["schemas"]["Time"];
+            booking_reference: string;
+            buyer: string;
+            by_name?: string | null;
+            order: string;
+            /** @description Empty if none was given. */
+            reason: string;
+            refund: string;
+            unusual: components["schemas"]["Unusual"][];
+        };
+        UnusualRefunds: {
+            /** @description How many the period has. */
+            count: number;
+            /** @description The newest 1,000, newest first. */
+            items: components["schemas"]["UnusualRefund"][];
+        };
         UpdatedBookings: {
             /** @description Those for a performance to come, and those on which money is owed either way. */
             orders: number;
@@ -14538,6 +15016,31 @@ export interface components {
             places: string[];
             /** @description The hold, if the places are only reserved. */
             reservation?: string | null;
+        };
+        /** @description Numbers of customers. Each counts once, at their first showtime of the event. Somebody who was not admitted does not count, unless no ticket was scanned at that showtime. */
+        Visitors: {
+            /**
+             * Format: int32
+             * @description First-timers who have not, but have tickets for one.
+             */
+            booked_again: number;
+            /**
+             * Format: int32
+             * @description First-timers who have been to a later showtime, of any event.
+             */
+            came_back: number;
+            /**
+             * Format: int32
+             * @description They had not been to any showtime of yours before.
+             */
+            first_timers: number;
+            /** Format: int32 */
+            returning: number;
+            /**
+             * Format: int32
+             * @description Tickets without a customer: sold without contact details, or anonymised since.
+             */
+            unknown_tickets: number;
         };
         Voucher: {
             /** @description ID of a block whose seats can be booked with the voucher. */
@@ -15684,15 +16187,22 @@ export interface components {
             };
             content?: never;
         };
-        /** @description Revoked */
+        /** @description Saved */
         "204-4": {
             headers: {
                 [name: string]: unknown;
             };
             content?: never;
         };
-        /** @description Ended */
+        /** @description Revoked */
         "204-5": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content?: never;
+        };
+        /** @description Ended */
+        "204-6": {
             headers: {
                 [name: string]: unknown;
             };
@@ -15799,6 +16309,11 @@ export interface components {
         from: components["schemas"]["Time"];
         /** @description First day */
         "from-2": string;
+        /**
+         * @description First day
+         * @example 2026-12-01
+         */
+        "from-3": string;
         /** @description ID of the fund */
         fund: string;
         /** @description ID of the gift */
@@ -15909,6 +16424,11 @@ export interface components {
         until: components["schemas"]["Time"];
         /** @description Last day */
         "until-2": string;
+        /**
+         * @description Last day
+         * @example 2026-12-31
+         */
+        "until-3": string;
         /** @description User ID */
         user: string;
         /** @description ID of the venue */
@@ -17553,13 +18073,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Saved */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
+            204: components["responses"]["204-4"];
         };
     };
     delete_cluster_mail_settings: {
@@ -18510,7 +19024,7 @@ export interface operations {
             query?: {
                 /** @description `oldest` (the default) or `newest` first */
                 sort?: components["parameters"]["sort"];
-                /** @description `open`: with an undecided dispute. `to_do`: also those with a chargeback that is not written off, and with `repaid_twice`, valid tickets for a later showtime or a gift voucher that can be spent */
+                /** @description `open`: with an undecided dispute. `to_do`: also those with a chargeback that is not written off, and with `repaid_twice`, valid tickets or extras for a later showtime, a membership, or a gift voucher that can be spent */
                 state?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
@@ -18733,6 +19247,35 @@ export interface operations {
             };
         };
     };
+    "get_events_event_first-timers": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the event */
+                event: components["parameters"]["event"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The counts */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FirstTimers"];
+                };
+            };
+        };
+    };
     get_events_event_jsonld: {
         parameters: {
             query?: {
@@ -18758,6 +19301,66 @@ export interface operations {
                 };
                 content: {
                     "application/ld+json": Record<string, never>;
+                };
+            };
+        };
+    };
+    get_events_event_occupancy: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the event */
+                event: components["parameters"]["event"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The showtimes */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EventOccupancy"];
+                };
+            };
+        };
+    };
+    get_events_event_pace: {
+        parameters: {
+            query?: {
+                /** @description Up to five events, separated by commas. By default three that opened before this one, preferably on the same plan */
+                compare?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the event */
+                event: components["parameters"]["event"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The curves */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Pace"];
                 };
             };
         };
@@ -18816,7 +19419,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-4"];
+            204: components["responses"]["204-5"];
         };
     };
     get_events_event_showtimes: {
@@ -19823,7 +20426,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-4"];
+            204: components["responses"]["204-5"];
         };
     };
     get_ledger: {
@@ -21135,6 +21738,28 @@ export interface operations {
             201: components["responses"]["201-5"];
         };
     };
+    put_orders_order_pickup: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PickupBody"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-5"];
+        };
+    };
     get_orders_order_receipts: {
         parameters: {
             query?: {
@@ -21847,7 +22472,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-4"];
+            204: components["responses"]["204-5"];
         };
     };
     get_organizations_organization_members: {
@@ -23398,12 +24023,12 @@ export interface operations {
                  * @description First day
                  * @example 2026-12-01
                  */
-                from: string;
+                from: components["parameters"]["from-3"];
                 /**
                  * @description Last day
                  * @example 2026-12-31
                  */
-                until: string;
+                until: components["parameters"]["until-3"];
                 /** @description IANA name; UTC by default */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description Only of this event */
@@ -23896,7 +24521,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-5"];
+            204: components["responses"]["204-6"];
         };
     };
     post_sessions_challenge: {
@@ -24003,7 +24628,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-5"];
+            204: components["responses"]["204-6"];
         };
     };
     "get_showtime-changes": {
@@ -24494,6 +25119,61 @@ export interface operations {
             200: components["responses"]["200-34"];
         };
     };
+    get_showtimes_showtime_calls: {
+        parameters: {
+            query?: {
+                /** @description Leave `items` empty */
+                counts_only?: boolean;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The list */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CallList"];
+                };
+            };
+        };
+    };
+    put_showtimes_showtime_calls_call: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+                /** @description ID of the call */
+                call: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CallBody"];
+            };
+        };
+        responses: {
+            204: components["responses"]["204-4"];
+        };
+    };
     put_showtimes_showtime_choice: {
         parameters: {
             query?: never;
@@ -24606,6 +25286,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OfferedExtras"];
+                };
+            };
+        };
+    };
+    "get_showtimes_showtime_front-of-house": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the showtime */
+                showtime: components["parameters"]["showtime-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The sheet */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FrontOfHouse"];
                 };
             };
         };
@@ -26074,6 +26783,44 @@ export interface operations {
             200: components["responses"]["200-3"];
         };
     };
+    "get_unusual-refunds": {
+        parameters: {
+            query: {
+                /**
+                 * @description First day
+                 * @example 2026-12-01
+                 */
+                from: components["parameters"]["from-3"];
+                /**
+                 * @description Last day
+                 * @example 2026-12-31
+                 */
+                until: components["parameters"]["until-3"];
+                /** @description IANA name; UTC by default */
+                time_zone?: components["parameters"]["time_zone"];
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The refunds */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnusualRefunds"];
+                };
+            };
+        };
+    };
     get_venues: {
         parameters: {
             query?: {
@@ -26483,7 +27230,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-5"];
+            204: components["responses"]["204-6"];
         };
     };
     patch_vouchers_voucher: {

@@ -1,16 +1,18 @@
 //! `/api/v1/blocks`: blocks or releases the same places at several showtimes.
 
 use axum::extract::State as AxumState;
-use booking::State;
 use booking::catalogue::blocks::bulk::BlockTemplate;
 use booking::command::ChangeBlocks;
+use booking::identity::accounts::Role;
 use booking::ids::{OrganizationId, ShowtimeId};
+use booking::{Added, State};
 use documents::showtime_view::ShowtimeView;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::BlockedSeat;
 use crate::app::App;
+use crate::http::patch;
 use crate::http::problem::{Kind, Problem};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::LargeWriteRequest;
@@ -38,6 +40,12 @@ pub(crate) struct BulkBlockBody {
     /// Puts the places back on sale where they are blocked for this reason.
     #[serde(default)]
     release: bool,
+    /// All places that are blocked for this reason go back on sale this long before their showtime begins. With null
+    /// they stay blocked. By default, the time stays as it is.
+    #[serde(default, deserialize_with = "patch::given")]
+    #[schema(value_type = Option<u32>, maximum = 525_600)]
+    #[expect(clippy::option_option, reason = "null differs from a missing field")]
+    release_minutes_before: Option<Option<u32>>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -61,6 +69,12 @@ struct EffectJson {
     taken_areas: Vec<AreaBody>,
     /// How many of the seats and areas this showtime's plan does not have.
     missing: u32,
+    /// Present in a preview if places that are blocked already would get another time of release.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    retimed: Option<bool>,
+    /// Present if nothing is blocked here, because the time of release has passed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    too_late: Option<bool>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -73,7 +87,11 @@ impl BulkBlockBody {
     fn into_command(self, state: &State, organization: OrganizationId) -> Result<ChangeBlocks, Problem> {
         let listed_areas = self.areas.len();
         let areas = self.areas.into_iter().map(|wanted| (wanted.area, wanted.quantity)).collect();
-        let template = BlockTemplate { reason: self.reason, seats: self.places.into_iter().collect(), areas };
+        let (seats, release_minutes_before) = (self.places.into_iter().collect(), Added(self.release_minutes_before));
+        let template = BlockTemplate { reason: self.reason, seats, areas, release_minutes_before };
+        if self.release && self.release_minutes_before.is_some() {
+            return Err(Problem::malformed("body", "/release_minutes_before", "expected either this or release"));
+        }
         if template.areas.len() < listed_areas {
             return Err(Problem::malformed("body", "/areas", "an area can be listed only once"));
         }
@@ -101,6 +119,8 @@ fn effects(app: &App, command: &ChangeBlocks, is_preview: bool) -> EffectsJson {
             let effect = state.block_effect(showtime, template, command.is_release);
             json.changes = json.changes.map(|count| count + effect.changed());
             json.missing += effect.missing;
+            json.retimed = json.retimed.or(effect.is_retimed.then_some(true));
+            json.too_late = json.too_late.or(effect.is_too_late.then_some(true));
             json.taken.extend(effect.taken_seats.iter().map(|seat| BlockedSeat::new(&view, *seat)));
             let areas = effect.taken_areas.iter();
             json.taken_areas.extend(areas.map(|a| AreaBody { area: view.area(a.area).0.into(), quantity: a.quantity }));
@@ -120,6 +140,9 @@ pub(crate) async fn change(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let (query, body): (BulkQuery, BulkBlockBody) = (request.query()?, request.json()?);
+    if request.caller.role() == Some(Role::BoxOffice) && body.showtimes.len() > 1 {
+        return Err(Kind::RoleRequired.detail("your role can change only one performance at a time: ask a manager"));
+    }
     app.cluster.linearizable().await?;
     let command = body.into_command(&app.cluster.state(), organization)?;
     if query.preview {

@@ -4,6 +4,7 @@
 pub(crate) mod bulk;
 
 use axum::extract::State as AxumState;
+use booking::Added;
 use booking::catalogue::blocks::Block;
 use booking::command::{BlockPlaces, UnblockPlaces};
 use booking::ids::{BlockId, OrganizationId, ShowtimeId};
@@ -32,6 +33,9 @@ pub(crate) struct BlockBody {
     #[serde(default)]
     #[schema(value_type = String, max_length = 200)]
     reason: Box<str>,
+    /// The block deletes itself this long before the showtime begins, and follows it to another date.
+    #[schema(maximum = 525_600)]
+    release_minutes_before: Option<u32>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -60,6 +64,11 @@ pub(crate) struct BlockJson {
     #[schema(value_type = String)]
     reason: Box<str>,
     created_at: Time,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    release_minutes_before: Option<u32>,
+    /// When it deletes itself. Absent while the showtime is called off.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    releases_at: Option<Time>,
 }
 
 pub(crate) fn block_json(block: &Block, showtime_view: &ShowtimeView) -> BlockJson {
@@ -74,6 +83,8 @@ pub(crate) fn block_json(block: &Block, showtime_view: &ShowtimeView) -> BlockJs
             .collect(),
         reason: block.reason.clone(),
         created_at: Time(block.created_at_ms),
+        release_minutes_before: block.release.map(|release| release.minutes_before),
+        releases_at: block.release.and_then(|release| release.at_ms).map(Time),
     }
 }
 
@@ -104,6 +115,7 @@ pub(crate) async fn create(
         seats,
         areas,
         reason: body.reason,
+        release_minutes_before: Added(body.release_minutes_before),
     };
     let result = app.propose(&request, organization, command).await?;
     result.accepted_or(|rejection| Problem::rejected(rejection, Some(&showtime_view.plan)))?;

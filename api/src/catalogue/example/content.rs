@@ -268,6 +268,7 @@ impl ExampleBuilder<'_> {
             customer: Added(None),
             consent: Added(None),
             lines: Added(None),
+            campaign: Added(None),
         };
         ExampleSale { hold, order }
     }

@@ -41,6 +41,9 @@ pub(crate) struct ListedShowtimeJson {
     #[schema(value_type = String, examples("Playhouse"))]
     venue_name: Box<str>,
     places: CountsJson,
+    /// The held places that are in reservations. Absent if there are none, or you cannot read the showtime's orders.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reserved: Option<u32>,
     /// Revenue from valid tickets, including fees and taxes. Excludes refunded tickets and any fees kept. Null if you
     /// cannot read the showtime's orders.
     takings: Option<MoneyJson>,
@@ -103,6 +106,7 @@ impl ListedShowtime {
             event_state: EventStateJson::from_state(event.details.state),
             venue_name: venue.details.name.clone(),
             places: CountsJson::new(&counts),
+            reserved: caller.can_read_orders(organization).then(|| state.reserved_places(id)).filter(|n| *n > 0),
             takings: caller.can_read_orders(organization).then(takings),
             unpaid: unpaid.map(|amount| MoneyJson::new(amount, showtime.details.currency)),
         }

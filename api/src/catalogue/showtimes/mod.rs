@@ -497,5 +497,8 @@ pub(crate) async fn delete(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     request.no_body()?;
+    if request.caller.is_on_page(request.headers()) {
+        crate::selling::front_of_house::calls::check_all_rung(&app, organization, id)?;
+    }
     Ok(app.commit(&request, organization, DeleteShowtime { organization, id }).await?.no_content())
 }

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::authorize_read;
-use super::tenders::{TenderBody, TenderJson, tendering};
+use super::tenders::{TenderBody, TenderJson, check_role, tendering};
 use crate::app::App;
 use crate::http::outcome::Written;
 use crate::http::problem::{Kind, Problem};
@@ -257,6 +257,9 @@ pub(crate) async fn reverse(
     let (posting, currency) = find_posting(&app, &request, &id).await?;
     let ReversalBody { reason, tenders } = request.json()?;
     let replacement = tenders.map(|tenders| tendering(tenders, Some(currency)));
+    let recorded = app.cluster.state().manual_posting(posting).map(|manual| manual.payment.tenders).unwrap_or_default();
+    let replacing = replacement.iter().flat_map(|payment| &payment.tenders).map(|tender| tender.method);
+    check_role(&request.caller, recorded.iter().map(|tender| tender.method).chain(replacing))?;
     let command = ReversePosting { posting, reason: tidy(&reason).into(), replacement };
     let written = app.write(&request, posting.organization, command).await?;
     respond(&app, posting, &written)

@@ -52,7 +52,7 @@ impl Period {
 
 /// Returns a copy of the state, so that its ledger can be summed without holding the lock, and the log index at which
 /// to read the ledger: the requested one, or the newest. Fails if the ledger is incomplete at that index.
-pub(super) fn ledger_at(app: &App, requested_index: Option<u64>) -> Result<(State, u64), Problem> {
+pub(crate) fn ledger_at(app: &App, requested_index: Option<u64>) -> Result<(State, u64), Problem> {
     let (state, newest) = {
         let state = app.cluster.state();
         (State::clone(&state), state.index())

@@ -39,6 +39,7 @@ pub(super) enum ByJson {
     Person,
     Voucher,
     Reason,
+    Campaign,
 }
 
 impl From<ByJson> for GroupBy {
@@ -55,6 +56,7 @@ impl From<ByJson> for GroupBy {
             ByJson::Person => Self::Person,
             ByJson::Voucher => Self::Voucher,
             ByJson::Reason => Self::Reason,
+            ByJson::Campaign => Self::Campaign,
         }
     }
 }

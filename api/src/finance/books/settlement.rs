@@ -10,9 +10,10 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::authorize_list;
-use super::tenders::{TenderBody, tendering};
+use super::tenders::{TenderBody, check_role, tendering};
 use crate::app::App;
 use crate::finance::gift_vouchers;
+use crate::finance::refunds::unusual;
 use crate::http::pagination::{Page, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Id, ReadRequest};
@@ -27,6 +28,10 @@ pub(crate) struct PayoutBody {
     #[schema(value_type = String)]
     refund: RefundId,
     tenders: Vec<TenderBody>,
+    /// Why it goes back in another way than it was paid. Only the pages must give one. Buyers do not see it.
+    #[serde(default)]
+    #[schema(max_length = 500)]
+    reason: String,
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -58,9 +63,12 @@ pub(crate) async fn pay_out(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let (organization, currency) = find_order_currency(&app, &request, order).await?;
-    let PayoutBody { refund, tenders } = request.json()?;
+    let PayoutBody { refund, tenders, reason } = request.json()?;
     let (tendering, gift) = (tendering(tenders, Some(currency)), gift_vouchers::new_gift(&app, None));
-    let command = PayOut { organization, order, refund, payment: tendering, gift };
+    check_role(&request.caller, tendering.tenders.iter().map(|tender| tender.method))?;
+    let reason = unusual::payout_reason(&reason);
+    let command = PayOut { organization, order, refund, payment: tendering, gift, reason };
+    unusual::check_payout(&app, &request, &command).await?;
     let result = app.propose(&request, organization, command).await?;
     respond_with_order(&app, &request, &result, OrderViewer::Staff, |order| ApiResponse::created(order)).await
 }
@@ -76,6 +84,7 @@ pub(crate) async fn pay(
 ) -> Result<ApiResponse, Problem> {
     let (organization, currency) = find_order_currency(&app, &request, order).await?;
     let tendering = tendering(request.json::<InvoicePaymentBody>()?.tenders, Some(currency));
+    check_role(&request.caller, tendering.tenders.iter().map(|tender| tender.method))?;
     let command = PayInvoice { organization, order, payment: tendering };
     let result = app.propose(&request, organization, command).await?;
     respond_with_order(&app, &request, &result, OrderViewer::Staff, |order| ApiResponse::created(order)).await

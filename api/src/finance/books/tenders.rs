@@ -3,10 +3,13 @@
 use booking::command::{DeskPaymentInput, TenderInput};
 use booking::finance::books::tenders::{Method, Tender};
 use booking::finance::money::Currency;
+use booking::identity::accounts::Role;
 use search::names::tidy;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::http::caller::Caller;
+use crate::http::problem::{Kind, Problem};
 use crate::json::names;
 use crate::selling::orders::view::OrderViewer;
 
@@ -89,6 +92,14 @@ pub(crate) struct TenderBody {
     #[serde(default)]
     #[schema(max_length = 64)]
     reference: String,
+}
+
+/// The accountant has no till and no terminal, and so records only what goes through the bank.
+pub(super) fn check_role(caller: &Caller, mut methods: impl Iterator<Item = Method>) -> Result<(), Problem> {
+    if caller.role() != Some(Role::Accountant) || methods.all(|method| method == Method::Transfer) {
+        return Ok(());
+    }
+    Err(Kind::RoleRequired.detail("your role can record only bank transfers: ask the box office or a manager"))
 }
 
 pub(crate) fn tendering(tenders: Vec<TenderBody>, currency: Option<Currency>) -> DeskPaymentInput {

@@ -64,17 +64,21 @@ struct DisputedJson {
     repaid_twice: Option<MoneyJson>,
 }
 
-/// Whether the buyer has kept something for a payment that was taken back: tickets that can still be used, a gift
-/// voucher, or a second repayment.
+/// Whether the buyer has kept something for a payment that was taken back: tickets or extras that can still be used, a
+/// membership, a gift voucher, or a second repayment.
 fn has_chargeback_to_do(state: &State, id: OrderId) -> bool {
     let Some(order) = state.paid_order(id).filter(|order| state.open_chargeback(order.id) > 0) else { return false };
     let valid = order.tickets.iter().filter(|ticket| ticket.is_valid());
     let mut showtimes = valid.filter_map(|ticket| state.showtime_of(order, ticket).ok());
     let has_tickets = showtimes.any(|showtime| showtime.details.starts_at_ms > state.now_ms());
+    let is_ahead = |id| state.showtime(id).is_some_and(|showtime| showtime.details.starts_at_ms > state.now_ms());
+    let extras = order.extras().filter(|(_, _, extra)| extra.collected.is_none() && is_ahead(extra.showtime));
+    let mut lines = extras.map(|(nth, ..)| nth).chain(order.memberships().map(|(nth, _)| nth));
+    let has_lines = lines.any(|nth| order.left_of_line(nth) > 0);
     let bought = order.gift_purchase().map(|purchase| state.current_gift(purchase.gift.id));
     let (has_voucher, balance) =
         (bought.is_some_and(|gift| state.gift(gift).is_some_and(|gift| gift.balance > 0)), state.balance(order));
-    !balance.is_written_off && (has_tickets || has_voucher || balance.repaid_twice() > 0)
+    !balance.is_written_off && (has_tickets || has_lines || has_voucher || balance.repaid_twice() > 0)
 }
 
 fn repaid_twice(state: &State, id: OrderId) -> Option<MoneyJson> {
@@ -86,8 +90,8 @@ fn repaid_twice(state: &State, id: OrderId) -> Option<MoneyJson> {
 #[utoipa::path(get, path = "/api/v1/disputes", tag = "Holds and orders", summary = "List orders with disputes",
     params(SortParam,
         ("state" = Option<String>, Query, description = "`open`: with an undecided dispute. `to_do`: also those with a \
-            chargeback that is not written off, and with `repaid_twice`, valid tickets for a later showtime or a gift \
-            voucher that can be spent")),
+            chargeback that is not written off, and with `repaid_twice`, valid tickets or extras for a later showtime, a \
+            membership, or a gift voucher that can be spent")),
     responses((status = 200, description = "A page of orders", body = Page<DisputedJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;

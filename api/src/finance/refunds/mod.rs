@@ -2,3 +2,4 @@
 
 pub(crate) mod order;
 pub(crate) mod showtime;
+pub(crate) mod unusual;

@@ -7,6 +7,7 @@ use booking::ids::{FundId, OrderId, OrganizationId, RefundId, TicketId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::unusual::{self, UnusualJson};
 use crate::app::App;
 use crate::finance::gift_vouchers;
 use crate::http::problem::{Kind, Problem};
@@ -76,6 +77,7 @@ pub(crate) async fn create(
 ) -> Result<ApiResponse, Problem> {
     let (organization, tenant) = authorize_change(&app, &request, id).await?;
     let refund = command(&app, id, organization, request.json()?);
+    unusual::check_refund(&app, &request, &refund).await?;
     let result = app.propose(&request, tenant, refund).await?;
     respond_with_order(&app, &request, &result, OrderViewer::from_organization(organization), |order| {
         ApiResponse::created(order)
@@ -92,6 +94,9 @@ pub(crate) struct PreviewJson {
     /// The lines that are in `amount`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lines: Vec<RefundedLineJson>,
+    /// For staff. On the pages, such a refund needs a `reason`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unusual: Vec<UnusualJson>,
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/refunds/preview", tag = "Holds and orders",
@@ -104,12 +109,14 @@ pub(crate) async fn preview(
 ) -> Result<ApiResponse, Problem> {
     let (organization, _) = authorize_change(&app, &request, id).await?;
     let refund = command(&app, id, organization, request.json()?);
+    let now_ms = app.now_ms();
     let state = app.cluster.state();
     let currency = state.order(id).ok_or_else(|| Kind::NotFound.problem())?.total.currency;
     let to_problem = |rejection| Problem::rejected(&rejection, None);
     let split = state.preview_refund_split(&refund).map_err(to_problem)?;
     let (amount, lines) = state.preview_refund_lines(&refund).map_err(to_problem)?;
     let (amount, returned) = (MoneyJson::new(amount, currency), ReturnedJson::new(&split, currency));
-    Ok(ApiResponse::ok(&PreviewJson { amount, returned, lines: RefundedLineJson::all(&lines, currency) })?
+    let unusual = UnusualJson::all(&state.unusual_in_refund(&refund, now_ms));
+    Ok(ApiResponse::ok(&PreviewJson { amount, returned, lines: RefundedLineJson::all(&lines, currency), unusual })?
         .at_index(state.index()))
 }

@@ -1,5 +1,6 @@
-//! Asks for the password again before a change that decides where money goes, or before personal data is erased or
-//! exported. A browser that was left signed in is then not enough.
+//! Asks for the password again before a change that decides where money goes, before personal data is erased or
+//! exported, and before a program is given access, with which it could do all that. A browser that was left signed in
+//! is then not enough.
 
 use axum::extract::State as AxumState;
 use axum::http::HeaderMap;
@@ -30,8 +31,8 @@ struct ConfirmationJson {
 
 #[utoipa::path(post, path = "/api/v1/account/confirmation", tag = "Accounts", summary = "Confirm your password",
     description = "For a request that was refused with the reason `password-required`: changing the bank account, \
-        the Stripe keys or mode, or retention, and exporting customers or the organization. API keys and apps \
-        need no confirmation.",
+        the Stripe keys or mode, or retention, exporting customers or the organization, and creating an API key or \
+        saving an app. API keys and apps need no confirmation.",
     request_body = ConfirmationBody, responses((status = 200, description = "The token", body = ConfirmationJson)))]
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let signed_in = request.caller.must_be_signed_in()?;
@@ -49,9 +50,7 @@ pub(crate) fn require(app: &App, caller: &Caller, headers: &HeaderMap) -> Result
     let token = headers.get("x-confirmation").and_then(|value| value.to_str().ok()).unwrap_or_default();
     let until_ms = token.split('_').nth(1).and_then(|time| time.parse().ok()).unwrap_or(0);
     let is_confirmed = now_ms < until_ms && app.tokens.is_genuine(token, |keys| keys.confirmation(session, until_ms));
-    // A script that signs in may be older than this check. A page cannot leave out these headers.
-    let is_script = !headers.contains_key("sec-fetch-site") && !headers.contains_key("origin");
-    if is_confirmed || is_script {
+    if is_confirmed || !caller.is_on_page(headers) {
         return Ok(());
     }
     Err(Kind::RoleRequired.detail("enter your password again to do this").with("reason", "password-required"))

@@ -15,6 +15,7 @@ use crate::http::response::ApiResponse;
 use crate::http::tokens::{RederivedSecret, secret_hash};
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
+use crate::identity::accounts::confirmation;
 use crate::identity::api_keys::{ScopeJson, check_cluster_scope};
 use crate::json::time::Time;
 
@@ -122,6 +123,7 @@ fn client_json(app: &App, client: &Client) -> ClientJson {
     responses((status = 201, description = "The client with its secret", body = ClientJson)))]
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
+    confirmation::require(&app, &request.caller, request.headers())?;
     let NewClientBody { name, redirect_uris, logout_uris, scopes, confidential } = request.json()?;
     let details = ClientBody { name, redirect_uris, logout_uris, scopes }.into_details(&request)?;
     let id = app.mint(ClientId::mint);
@@ -166,6 +168,7 @@ pub(crate) async fn update(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
+    confirmation::require(&app, &request.caller, request.headers())?;
     let if_match = conditional::expected_version(request.headers())?;
     let current = app.must_find(|s| s.client(id).filter(|client| client.organization == organization).cloned()).await?;
     check_cluster_scope(&request, &current.details.scopes)?;

@@ -22,6 +22,7 @@ use super::orders::view::{OrderJson, OrderViewer, view};
 use super::orders::{self, authorize_change, costs, wait_until_payable};
 use crate::app::App;
 use crate::finance::gift_vouchers::{self, shop};
+use crate::finance::refunds::unusual;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
@@ -69,6 +70,10 @@ pub(crate) struct ExchangeBody {
     /// Staff only: ignore the limits for each buyer and each order.
     #[serde(default)]
     beyond_limit: bool,
+    /// Why a lower price is paid out in another way than the order was paid. Only the pages must give one.
+    #[serde(default)]
+    #[schema(max_length = 500)]
+    reason: String,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -153,6 +158,7 @@ async fn command(
         pay,
         expected_difference: body.expected_difference,
         gift: gift_vouchers::new_gift(app, None),
+        payout_reason: unusual::payout_reason(&body.reason),
     };
     // The holds may just have been created or changed through another node.
     app.cluster.linearizable().await?;
@@ -199,6 +205,7 @@ pub(crate) async fn create(
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
     }
     check_minimum(&app, tenant, due_online(&app, &command))?;
+    unusual::check_exchange(&app, &request, &command)?;
     let viewer = OrderViewer::from_organization(command.staff.map(|staff| staff.organization));
     let written = app.write(&request, tenant, command).await?;
     let pending = app.cluster.state().pending_exchange_order(id).cloned();

@@ -96,7 +96,7 @@ fn party(state: &State, order: &Order, showtime: ShowtimeId) -> Option<(TicketPl
     Some((first.place, PartyJson { order: order.id, booking_reference, buyer, places, ticket: first.id, lines }))
 }
 
-fn interval_list(state: &State, showtime: ShowtimeId) -> ListJson {
+pub(crate) fn interval_list(state: &State, showtime: ShowtimeId) -> ListJson {
     let mut parties: Vec<_> =
         state.orders_of_showtime(showtime).filter_map(|one| party(state, one, showtime)).collect();
     parties.sort_by_key(|(place, _)| *place);

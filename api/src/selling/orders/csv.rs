@@ -33,7 +33,7 @@ const BATCH_LEN: usize = 250;
 /// A chunk of the response ends with the order that brings it to this size.
 const CHUNK_BYTES: usize = 32 * 1024;
 pub(crate) const COLUMNS: &str = "order,placed_at,state,name,email,phone,language,payment,currency,total_minor,refunded_minor,tickets,\
-    valid_tickets,showtimes,answers,note,booking_reference\r\n";
+    valid_tickets,showtimes,answers,note,booking_reference,utm_source,utm_campaign\r\n";
 
 /// Appends a CSV cell, quoted if necessary. Text that a spreadsheet would read as a formula is prefixed with an
 /// apostrophe.
@@ -96,6 +96,8 @@ fn order_line(order: &Order, showtimes: &[ShowtimeView], method: &str) -> String
         &answers::text(order, showtimes),
         &order.note,
         &order.booking_reference().to_string(),
+        order.campaign.as_ref().map_or("", |campaign| &campaign.source),
+        order.campaign.as_ref().map_or("", |campaign| &campaign.name),
     ])
 }
 

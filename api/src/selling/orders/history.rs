@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use booking::command::Actor;
 use booking::ids::{ExchangeId, RefundId, TicketId};
 use booking::selling::orders::OrderStep;
+use booking::selling::orders::pickup::Pickup;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -20,7 +21,7 @@ pub(super) struct StepJson<'a> {
     /// `invoice_paid`, `payment_reversed`, `payout_reversed`, `method_changed`, `withdrawn`, `restored`,
     /// `exchanged`, `exchange_failed`, `returned`, `taken_back`, `charged_back`, `appeal_won`, `credit_restored`,
     /// `reduced`, `buyer_changed`, `buyer_erased` or `answers_changed`. Staff also see `resolved` (a failed task),
-    /// `note_changed`, `written_off` and `write_off_undone`.
+    /// `note_changed`, `written_off`, `write_off_undone`, `pickup_waiting`, `picked_up` and `pickup_removed`.
     step: &'static str,
     /// ID of an API key, user or client; or `buyer` or `node`.
     by: String,
@@ -89,6 +90,9 @@ pub(super) fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: O
         OrderStep::WrittenOff(false) => ("write_off_undone", None, None),
         OrderStep::CreditRestored => ("credit_restored", None, None),
         OrderStep::Reduced(_) => ("reduced", None, None),
+        OrderStep::PickupChanged(Some(Pickup::Waiting)) => ("pickup_waiting", None, None),
+        OrderStep::PickupChanged(Some(Pickup::Collected)) => ("picked_up", None, None),
+        OrderStep::PickupChanged(None) => ("pickup_removed", None, None),
     };
     let (ticket, from, to) = if let OrderStep::Transferred(id)
     | OrderStep::Reissued(id)
@@ -119,5 +123,8 @@ pub(super) fn step((at_ms, by, order_step): &(u64, Actor, OrderStep), by_name: O
 
 /// Whether buyers may see a step of the history.
 pub(super) fn is_for_buyers(step: &OrderStep) -> bool {
-    !matches!(step, OrderStep::Resolved(..) | OrderStep::NoteChanged | OrderStep::WrittenOff(_))
+    !matches!(
+        step,
+        OrderStep::Resolved(..) | OrderStep::NoteChanged | OrderStep::WrittenOff(_) | OrderStep::PickupChanged(_)
+    )
 }

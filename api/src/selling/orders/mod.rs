@@ -20,6 +20,7 @@
 
 pub(crate) mod answers;
 pub(crate) mod balance;
+mod campaign;
 pub(crate) mod costs;
 pub(crate) mod csv;
 pub(crate) mod editing;
@@ -59,6 +60,7 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::finance::gift_vouchers::shop;
 use crate::finance::lost_sales;
+use crate::finance::refunds::unusual;
 use crate::http::caller::Caller;
 use crate::http::outcome::CommandResultExt;
 use crate::http::pagination::{ListQuery, Page};
@@ -126,6 +128,11 @@ pub(crate) struct OrderBody {
     /// If the buyer has ticked a box for marketing e-mails: its wording.
     #[schema(value_type = Option<String>, max_length = 1_000)]
     marketing_consent: Option<Box<str>>,
+    /// Of the link that the buyer followed, for the report by campaign. It is stored in lower case.
+    #[schema(max_length = 200)]
+    utm_source: Option<String>,
+    #[schema(max_length = 200)]
+    utm_campaign: Option<String>,
 }
 
 #[derive(Debug, Default, Deserialize, ToSchema)]
@@ -187,6 +194,7 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
         consent: Added(body.marketing_consent),
         waiver: Added(body.waiver.map(|json| json.into_waiver().into())),
         lines: Added(lines.map(Box::new)),
+        campaign: campaign::parse(&app, body.utm_source.as_deref(), body.utm_campaign.as_deref()),
     };
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
@@ -273,6 +281,7 @@ pub(crate) async fn cancel(
     let body: CancelBody = if request.body.is_empty() { CancelBody::default() } else { request.json()? };
     let refund = app.mint(RefundId::mint);
     let cancel = CancelOrder { order: id, organization, refund, reason: body.reason };
+    unusual::check_refund(&app, &request, &cancel.as_refund()).await?;
     let result = app.propose(&request, tenant, cancel).await?;
     respond_with_order(&app, &request, &result, OrderViewer::from_organization(organization), |order| {
         ApiResponse::ok(order)

@@ -131,6 +131,7 @@ impl OrderSpreadsheet {
                 columns.answers,
                 columns.note,
                 booking_reference,
+                self.locale.labels().campaign,
             ],
             RowKind::Ticket => &[
                 columns.order,
@@ -247,6 +248,7 @@ impl OrderSpreadsheet {
         line.text(&answers::text(order, showtimes));
         line.text(&order.note);
         line.text(&order.booking_reference().to_string());
+        line.text(&order.campaign.as_ref().map(|campaign| campaign.label()).unwrap_or_default());
         line.end()
     }
 

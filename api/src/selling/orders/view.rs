@@ -34,6 +34,7 @@ use crate::json::money::MoneyJson;
 use crate::json::people::BuyerJson;
 use crate::json::places::{self, AreaJson, ReceiptJson, SeatJson};
 use crate::json::time::Time;
+use crate::selling::front_of_house::pickup::PickupJson;
 use crate::selling::packages::season_tickets::OrderedSeatJson;
 use crate::selling::tickets::{self, TicketJson};
 
@@ -105,6 +106,9 @@ pub(crate) struct RefundJson<'a> {
     /// Whether the organization keeps the fees.
     keeps_fees: bool,
     reason: &'a str,
+    /// Why it was paid out as it was; staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    payout_reason: Option<&'a str>,
     asked_at: Time,
     /// True if the refund stays `pending` until staff pay it out.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -243,6 +247,14 @@ pub(crate) struct OrderJson<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
+    /// Present if the tickets wait at the box office, or have been collected there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pickup: Option<PickupJson>,
+    /// Of the link that the buyer followed; staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    utm_source: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    utm_campaign: Option<&'a str>,
 }
 
 impl OrderJson<'_> {
@@ -315,6 +327,7 @@ pub(crate) fn refund<'a>(
         resale: (*refund.cause == Some(RefundCause::Resale)).then_some(true),
         keeps_fees: refund.keeps_fees,
         reason: &refund.reason,
+        payout_reason: refund.payout_reason.as_deref().filter(|_| viewer == OrderViewer::Staff),
         asked_at: Time(refund.requested_at_ms),
         to_pay_out: (refund.state == RefundState::Due).then_some(true),
         charged_back: state
@@ -403,7 +416,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     if let Some(state) = for_staff {
         add_provider_details(state, order, &mut payments);
     }
-    let receipt = Receipt::for_order(order, showtimes).into();
+    let (receipt, campaign) = (Receipt::for_order(order, showtimes).into(), order.campaign.as_ref().filter(|_| staff));
     let json = OrderJson {
         id: order.id,
         booking_reference: order.booking_reference(),
@@ -456,6 +469,9 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         note: staff.then_some(&*order.note).filter(|note| !note.is_empty()),
         waiver: order.waiver.as_deref().filter(|_| staff).map(WaiverJson::new),
         customer: order.customer.filter(|_| staff).and_then(|id| Some(state.as_ref()?.customer(id)?.id)),
+        pickup: order.pickup.map(Into::into),
+        utm_source: campaign.map(|campaign| &*campaign.source).filter(|text| !text.is_empty()),
+        utm_campaign: campaign.map(|campaign| &*campaign.name).filter(|text| !text.is_empty()),
     };
     drop(state);
     if staff { json } else { OrderJson { transfer: json.transfer.map(TransferInstructions::with_qr_svg), ..json } }

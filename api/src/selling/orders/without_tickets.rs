@@ -38,6 +38,8 @@ impl OrderBody {
             waiver,
             customer,
             marketing_consent,
+            utm_source: None,
+            utm_campaign: None,
         }
     }
 }
@@ -50,17 +52,23 @@ pub(crate) struct DonationOrderBody {
     donations: Vec<DonationBody>,
     buyer: BuyerJson,
     payment: PaymentBody,
+    /// Of the link that the buyer followed, for the report by campaign. It is stored in lower case.
+    #[schema(max_length = 200)]
+    utm_source: Option<String>,
+    #[schema(max_length = 200)]
+    utm_campaign: Option<String>,
 }
 
 #[utoipa::path(post, path = "/api/v1/donation-orders", tag = "Holds and orders", summary = "Donate without tickets",
     description = "As creating an order, but needs no token. The order's `token` gives access to it.",
     request_body = DonationOrderBody, responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn donate(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let DonationOrderBody { donations, buyer, payment } = request.json()?;
+    let DonationOrderBody { donations, buyer, payment, utm_source, utm_campaign } = request.json()?;
     if donations.is_empty() {
         return Err(Problem::malformed("body", "/donations", "expected at least one donation"));
     }
-    place_order(app, request, OrderBody::of_lines(donations, Vec::new(), buyer, payment)).await
+    let order = OrderBody::of_lines(donations, Vec::new(), buyer, payment);
+    place_order(app, request, OrderBody { utm_source, utm_campaign, ..order }).await
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -73,6 +81,11 @@ pub(crate) struct MembershipOrderBody {
     donations: Vec<DonationBody>,
     buyer: BuyerJson,
     payment: PaymentBody,
+    /// Of the link that the buyer followed, for the report by campaign. It is stored in lower case.
+    #[schema(max_length = 200)]
+    utm_source: Option<String>,
+    #[schema(max_length = 200)]
+    utm_campaign: Option<String>,
 }
 
 #[utoipa::path(post, path = "/api/v1/membership-orders", tag = "Memberships", summary = "Join, renew or give a membership",
@@ -80,9 +93,10 @@ pub(crate) struct MembershipOrderBody {
         customer with the buyer's e-mail address.",
     request_body = MembershipOrderBody, responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn join(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let MembershipOrderBody { memberships, donations, buyer, payment } = request.json()?;
+    let MembershipOrderBody { memberships, donations, buyer, payment, utm_source, utm_campaign } = request.json()?;
     if memberships.is_empty() {
         return Err(Problem::malformed("body", "/memberships", "expected at least one membership"));
     }
-    place_order(app, request, OrderBody::of_lines(donations, memberships, buyer, payment)).await
+    let order = OrderBody::of_lines(donations, memberships, buyer, payment);
+    place_order(app, request, OrderBody { utm_source, utm_campaign, ..order }).await
 }

@@ -11,8 +11,20 @@ use crate::selling::waitlist::{join_body, sell_out, waitlist_path};
 use crate::support::{Fixture, Node, id};
 
 const SEPARATOR: &str = " | ";
-const GROUPINGS: [&str; 11] =
-    ["event", "showtime", "day", "tier", "ticket_type", "tax", "method", "channel", "person", "voucher", "reason"];
+const GROUPINGS: [&str; 12] = [
+    "event",
+    "showtime",
+    "day",
+    "tier",
+    "ticket_type",
+    "tax",
+    "method",
+    "channel",
+    "person",
+    "voucher",
+    "reason",
+    "campaign",
+];
 
 /// Sells, invoices, refunds and cashes up.
 async fn do_business(node: &Node, show: &str) {

@@ -39,6 +39,7 @@ fn parse_webhook(secret: &str, call: &RawWebhook<'_>) -> Result<ProviderEvent, W
     let (as_of_ms, state) = match text("fact") {
         "disputed" => (1_000, DisputeState::NeedsResponse),
         "won" => (2_000, DisputeState::Won),
+        "lost" => (2_000, DisputeState::Lost),
         "unreachable" => {
             return Ok(ProviderEvent::Lookup(Lookup(Box::pin(async {
                 Err(ServiceError::Unreachable("no answer".to_owned()))
@@ -277,6 +278,26 @@ async fn staff_see_disputes_and_buyers_do_not() {
     let seen =
         node.with_token(&token, "GET", &format!("/api/v1/orders/{}", id(&order)), &Value::Null).await.expect(200);
     assert!(seen.get("disputes").is_none(), "{seen}");
+}
+
+#[tokio::test]
+async fn a_membership_that_was_charged_back_is_to_do_until_it_is_refunded() {
+    let node = start().await;
+    let shop = Shop::new(&node).await;
+    shop.use_account("live", "a").await;
+    let scheme = json!({"name": "Friends", "price": {"amount": 4_650, "currency": "EUR"}});
+    let scheme = id(&shop.request("POST", "membership-schemes", &scheme).await.expect(201));
+    let joining = json!({"memberships": [{"scheme": scheme}], "buyer": {"name": "Ada", "email": "ada@example.com"},
+        "payment": {"method": "stripe"}});
+    let order = node.buyer("POST", "/api/v1/membership-orders", &joining).await.expect(201);
+    for event in ["captured", "lost"] {
+        send_webhook(&node, &shop.webhook_path(), &webhook_secret("live", "a"), &order, event).await.expect(200);
+    }
+    assert_eq!(shop.get("disputes?state=to_do").await["items"][0]["order"], order["id"]);
+    let refunded = shop.request("POST", &format!("orders/{}/refunds", id(&order)), &json!({})).await.expect(201);
+    assert_eq!(refunded["refunds"][0]["charged_back"]["amount"], 4_650);
+    assert_eq!(shop.get("memberships").await["items"][0]["state"], "refunded");
+    assert_eq!(shop.get("disputes?state=to_do").await["items"], json!([]));
 }
 
 #[tokio::test]

@@ -6,7 +6,8 @@ use raft::SystemClock;
 use serde_json::{Value, json};
 
 use crate::identity::accounts::{Browser, invite_member};
-use crate::support::{Fixture, Node, id};
+use crate::selling::exchanges::friday;
+use crate::support::{Fixture, Node, TestResponse, id};
 
 async fn organization(node: &Node) -> String {
     id(&node.staff("GET", "/api/v1/organizations", &Value::Null).await.expect(200)["items"][0])
@@ -54,6 +55,152 @@ async fn a_clerk_serves_customers_from_their_own_till_and_an_accountant_only_rea
     let (close, count) = (format!("{till}/close"), json!({"counted": [], "reason": "r"}));
     post(&colleague, &close, &count).await.expect(403);
     post(&manager, &close, &count).await.expect(200);
+}
+
+/// A node with a showtime, and somebody in this role who is signed in on the pages.
+struct Office {
+    node: Node,
+    fixture: Fixture,
+    member: Browser,
+}
+
+impl Office {
+    async fn with(role: &str) -> Self {
+        let node = Node::start().await;
+        let fixture = Fixture::build(&node).await;
+        let member = invite_member(&node, &node.key, &organization(&node).await, "ben@example.org", role).await;
+        Self { node, fixture, member }
+    }
+
+    async fn on_page(&self, method: &str, path: &str, body: Value) -> TestResponse {
+        self.member.request(&self.node, method, &format!("/api/v1/{path}"), &body).await
+    }
+
+    async fn by_key(&self, path: &str, body: Value) -> Value {
+        self.node.staff("POST", &format!("/api/v1/{path}"), &body).await.expect(201)
+    }
+
+    /// Returns the order's path, and the order.
+    async fn sell(&self, place: &str, tender: Value) -> (String, Value) {
+        let hold = self.by_key(&format!("showtimes/{}/holds", self.fixture.showtime), json!({"places": [place]})).await;
+        let payment = json!({"method": "box_office", "tenders": [tender]});
+        let order = json!({"holds": [id(&hold)], "buyer": {"name": "Ada"}, "payment": payment});
+        let order = self.by_key("orders", order).await;
+        (format!("orders/{}", id(&order)), order)
+    }
+}
+
+#[tokio::test]
+async fn an_accountant_records_and_corrects_transfers_but_handles_no_cash() {
+    let office = Office::with("accountant").await;
+    let (path, _) = office.sell("1-1", json!({"method": "invoice"})).await;
+    let payments = format!("{path}/payments");
+    let part = |method| json!({"tenders": [{"method": method, "amount": 1_000}]});
+    office.on_page("POST", &payments, part("cash")).await.problem(403, "role-required");
+    office.by_key(&payments, part("cash")).await;
+    assert_eq!(office.on_page("POST", &payments, part("transfer")).await.expect(201)["unpaid"]["amount"], 2_650);
+    let recorded = office.on_page("GET", &payments, Value::Null).await.expect(200);
+    for (nth, status) in [(1, 403), (2, 201)] {
+        let reversal = format!("postings/{}/reversal", id(&recorded["items"][nth]));
+        office.on_page("POST", &reversal, json!({"reason": "Wrong order"})).await.expect(status);
+    }
+    office.by_key(&payments, json!({"tenders": [{"method": "transfer"}]})).await;
+    let refund = id(&office.by_key(&format!("{path}/refunds"), json!({})).await["refunds"][0]);
+    for (method, status) in [("cash", 403), ("gift", 403), ("transfer", 201)] {
+        let payout = json!({"refund": refund, "tenders": [{"method": method}]});
+        office.on_page("POST", &format!("{path}/payouts"), payout).await.expect(status);
+    }
+}
+
+#[tokio::test]
+async fn an_accountant_sees_only_the_end_of_a_voucher_code_on_the_pages() {
+    let office = Office::with("accountant").await;
+    let code = "PRESENT-7KQ2";
+    let sale = json!({"amount": 9_000, "currency": "EUR", "code": code, "tenders": [{"method": "cash"}]});
+    let gift = id(&office.by_key("gift-vouchers", sale).await);
+    let (order, _) = office.sell("1-1", json!({"method": "gift", "reference": code})).await;
+    office.by_key(&format!("{order}/refunds"), json!({})).await;
+    let paths = ["gift-vouchers", &format!("gift-vouchers/{gift}"), "orders", &order, &format!("{order}/payments")];
+    for path in paths {
+        let shown = office.on_page("GET", path, Value::Null).await.expect(200).to_string();
+        assert!(!shown.contains(code) && shown.contains("…7KQ2"), "{path}: {shown}");
+        let script = [("cookie", office.member.cookie())];
+        let whole = office.node.request("GET", &format!("/api/v1/{path}"), &script, &Value::Null).await.expect(200);
+        assert!(whole.to_string().contains(code), "{path}");
+    }
+    for path in ["ledger", "orders.csv", "changes"] {
+        let response = office.on_page("GET", path, Value::Null).await;
+        assert!(response.status == 200 && !String::from_utf8_lossy(&response.body).contains(code), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn a_clerk_blocks_and_releases_seats_of_one_performance() {
+    let office = Office::with("box_office").await;
+    let (tonight, friday) = (&office.fixture.showtime, friday(&office.node, &office.fixture, 4_500).await);
+    let seats = |showtimes: Value, release| json!({"showtimes": showtimes, "places": ["1-1", "1-2"], "reason": "House", "release": release});
+    office.on_page("POST", "blocks", seats(json!([tonight, friday]), false)).await.problem(403, "role-required");
+    for (release, blocked) in [(false, 2), (true, 0)] {
+        office.on_page("POST", "blocks", seats(json!([tonight]), release)).await.expect(200);
+        let counts = office.on_page("GET", &format!("showtimes/{tonight}/availability"), Value::Null).await;
+        assert_eq!(counts.expect(200)["places"]["blocked"], blocked);
+    }
+}
+
+#[tokio::test]
+async fn an_unusual_refund_needs_a_reason_on_the_pages_and_is_listed() {
+    let office = Office::with("box_office").await;
+    let (path, order) = office.sell("1-1", json!({"method": "card"})).await;
+    let scans = format!("showtimes/{}/scans", office.fixture.showtime);
+    office.on_page("POST", &scans, json!({"ticket": order["tickets"][0]["id"]})).await.expect(200);
+    let preview = office.on_page("POST", &format!("{path}/refunds/preview"), json!({})).await.expect(200);
+    assert_eq!(preview["unusual"], json!(["admitted"]));
+    for route in ["refunds", "cancel"] {
+        let refused = office.on_page("POST", &format!("{path}/{route}"), json!({"reason": " "})).await.expect(422);
+        assert_eq!((&refused["reason"], &refused["unusual"]), (&json!("reason-required"), &json!(["admitted"])));
+    }
+    let refunded = office.on_page("POST", &format!("{path}/refunds"), json!({"reason": "Taken ill"})).await.expect(201);
+    let mut payout = json!({"refund": refunded["refunds"][0]["id"], "tenders": [{"method": "cash"}]});
+    let payouts = format!("{path}/payouts");
+    assert_eq!(office.on_page("POST", &payouts, payout.clone()).await.expect(422)["unusual"], json!(["other_method"]));
+    payout["reason"] = json!("Terminal down");
+    office.on_page("POST", &payouts, payout).await.expect(201);
+
+    let (path, order) = office.sell("1-2", json!({"method": "card"})).await;
+    let cheaper = friday(&office.node, &office.fixture, 3_500).await;
+    let hold = office.by_key(&format!("showtimes/{cheaper}/holds"), json!({"places": ["1-2"]})).await;
+    let exchange = json!({"tickets": [order["tickets"][0]["id"]], "holds": [id(&hold)], "lower_price": "refund",
+        "payment": {"method": "box_office", "tenders": [{"method": "cash"}]}});
+    let exchanges = format!("{path}/exchanges");
+    assert_eq!(office.on_page("POST", &exchanges, exchange.clone()).await.expect(422)["reason"], "reason-required");
+    office.by_key(&exchanges, exchange).await;
+
+    let year = &order["placed_at"].as_str().unwrap()[..4];
+    let list = format!("/api/v1/unusual-refunds?from={year}-01-01&until={year}-12-31");
+    office.member.request(&office.node, "GET", &list, &Value::Null).await.expect(403);
+    let listed = office.node.staff("GET", &list, &Value::Null).await.expect(200);
+    let row = |item: &Value| json!([item["unusual"][0], item["amount"]["amount"], item["reason"]]);
+    let expected = json!([
+        ["other_method", 1_000, ""],
+        ["other_method", 4_650, "Terminal down"],
+        ["admitted", 4_650, "Taken ill"]
+    ]);
+    assert_eq!(listed["items"].as_array().unwrap().iter().map(row).collect::<Value>(), expected);
+    assert_eq!(listed["items"][1]["by_name"], "Ada");
+}
+
+#[tokio::test]
+async fn an_owner_enters_the_password_before_a_program_gets_access() {
+    let office = Office::with("owner").await;
+    let key = json!({"name": "Website", "scopes": ["read"]});
+    for path in ["keys", "clients"] {
+        assert_eq!(office.on_page("POST", path, key.clone()).await.expect(403)["reason"], "password-required");
+    }
+    let (cookie, confirmation) = (("cookie", office.member.cookie()), office.member.confirm(&office.node).await);
+    let confirmed = [cookie, ("sec-fetch-site", "same-origin"), ("x-confirmation", &confirmation)];
+    for headers in [&confirmed[..], &[cookie]] {
+        office.node.request("POST", "/api/v1/keys", headers, &key).await.expect(201);
+    }
 }
 
 #[tokio::test]

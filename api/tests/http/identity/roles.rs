@@ -182,6 +182,7 @@ async fn route_access_matches_the_role_table() {
 
 /// Everything that a limited role can change, so that no route joins this list unnoticed.
 const BOX_OFFICE_CHANGES: &[&str] = &[
+    "/blocks",
     "/customers",
     "/customers/{customer}",
     "/customers/{customer}/bookings/preview",
@@ -206,6 +207,7 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/orders/{order}/letters",
     "/orders/{order}/payments",
     "/orders/{order}/payouts",
+    "/orders/{order}/pickup",
     "/orders/{order}/reissue",
     "/packages/{package}/waitlist",
     "/postings/{posting}/method-changes",
@@ -214,7 +216,10 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/reservations/preview",
     "/season-tickets/{season_ticket}",
     "/seat-rights/{right}/offer",
+    "/showtimes/{showtime}/blocks",
+    "/showtimes/{showtime}/blocks/{block}",
     "/showtimes/{showtime}/briefing",
+    "/showtimes/{showtime}/calls/{call}",
     "/showtimes/{showtime}/collections",
     "/showtimes/{showtime}/reseat",
     "/showtimes/{showtime}/scans",
@@ -224,7 +229,20 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/tills/{till}/movements",
     "/waitlist/{entry}/offer",
 ];
-const ACCOUNTANT_CHANGES: &[&str] = &["/accounting-settings", "/months/{month}/close"];
+const ACCOUNTANT_CHANGES: &[&str] = &[
+    "/accounting-settings",
+    "/bank-credits",
+    "/bank-credits/{credit}/answer",
+    "/bank-credits/{credit}/corrections",
+    "/bank-credits/{credit}/decision",
+    "/bank-statement-columns",
+    "/bank-statement-previews",
+    "/bank-statements",
+    "/months/{month}/close",
+    "/orders/{order}/payments",
+    "/orders/{order}/payouts",
+    "/postings/{posting}/reversal",
+];
 
 #[tokio::test]
 async fn every_role_reaches_the_routes_that_name_it_and_no_others() {
@@ -344,6 +362,7 @@ fn fill_parameters(path: &str) -> String {
         ("{package}", "pkg"),
         ("{season_ticket}", "stk"),
         ("{right}", "rgt"),
+        ("{call}", "ord"),
     ];
     let filled = kinds.iter().fold(path.to_owned(), |path, (name, prefix)| {
         path.replace(name, &format!("{prefix}_00000000000000000000000009"))

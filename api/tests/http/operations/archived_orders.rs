@@ -86,7 +86,8 @@ async fn every_answer_stays_the_same() {
         format!("ledger?index={index}"),
     ];
     paths.extend(["", "/payments", "/receipts", "/invoices"].map(|rest| format!("orders/{}{rest}", id(order))));
-    paths.extend(["attendance", "guest-list"].map(|rest| format!("showtimes/{past}/{rest}")));
+    paths
+        .extend(["attendance", "guest-list", "front-of-house", "calls"].map(|rest| format!("showtimes/{past}/{rest}")));
     let lists = "orders?sort=newest orders?buyer=ben orders.csv tickets.csv customers?visits=1 customer-export \
         sales?from=2027-01-01&until=2027-03-01 months/2027-01 months/2027-02 months/2027-03";
     paths.extend(lists.split(' ').map(str::to_owned));

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::release::{self, Release};
 use super::{Block, remove_places};
 use crate::Added;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
@@ -25,6 +26,8 @@ pub struct BlockTemplate {
     pub seats: BTreeSet<Box<str>>,
     /// How many places of each area are to be blocked for this reason, or to be released.
     pub areas: BTreeMap<Box<str>, u32>,
+    /// For all places that are blocked for this reason; `Some(None)` keeps them blocked. By default it stays as it is.
+    pub release_minutes_before: Added<Option<u32>, 11>,
 }
 
 /// What a change does at one showtime.
@@ -38,6 +41,10 @@ pub struct BlockEffect {
     pub taken_areas: Vec<AreaQuantity>,
     /// How many of the seats and areas the showtime's plan does not have.
     pub missing: u32,
+    /// Whether places that were blocked before get another time of release.
+    pub is_retimed: bool,
+    /// Whether nothing changes, because the time of release has passed.
+    pub is_too_late: bool,
 }
 
 impl BlockEffect {
@@ -51,7 +58,8 @@ impl ChangeBlocks {
         text::count("showtimes", self.showtimes.len(), 1, limits::CHANGED_SHOWTIMES_MAX)?;
         text::count("reasons", self.templates.len(), 0, limits::BULK_BLOCK_REASONS_MAX)?;
         let mut places = 0;
-        for BlockTemplate { reason, seats, areas } in &self.templates {
+        for BlockTemplate { reason, seats, areas, release_minutes_before } in &self.templates {
+            release::check(release_minutes_before.flatten())?;
             text::at_most("reason", reason, limits::NAME_CHARS_MAX)?;
             text::count("places", seats.len() + areas.len(), 1, limits::PLACES_PER_BLOCK_MAX)?;
             if areas.values().any(|quantity| *quantity == 0) {
@@ -101,6 +109,10 @@ impl State {
                 }
             }
         }
+        for (block, release) in self.staff_blocks(showtime).filter_map(|block| Some((block, (*block.release)?))) {
+            let template = templates.entry(&block.reason);
+            template.and_modify(|template| *template.release_minutes_before = Some(Some(release.minutes_before)));
+        }
         templates.into_values().filter(|template| template.seats.len() + template.areas.len() > 0).collect()
     }
 
@@ -110,6 +122,13 @@ impl State {
         let Some(inventory) = self.inventory(showtime) else { return effect };
         let own = self.staff_blocks(showtime).filter(|block| block.reason == template.reason);
         let own: BTreeMap<u64, _> = own.map(|block| (block.serial, block)).collect();
+        if let Some(minutes) = template.release_minutes_before.filter(|_| !is_release) {
+            let release = self.showtime(showtime).zip(minutes).map(|(showtime, at)| Release::new(showtime, at));
+            if release.is_some_and(|release| release.is_due(self.now_ms())) {
+                return BlockEffect { is_too_late: true, ..effect };
+            }
+            effect.is_retimed = own.values().any(|block| *block.release != release);
+        }
         for id in &template.seats {
             let Some((seat, cell)) = inventory.plan().seat_number(id).and_then(|n| Some((n, inventory.seat(n)?)))
             else {
@@ -154,12 +173,24 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeBlocks) -> R
         let effect = state.block_effect(showtime, template, c.is_release);
         if c.is_release {
             release(state, cx, showtime, &template.reason, effect);
+            continue;
         } else if effect.changed() > 0 {
             let id = BlockId(derive_id(cx.now_ms, cx.at, nth));
             add(state, cx, showtime, id, &template.reason, &effect);
         }
+        if let Some(minutes) = template.release_minutes_before.filter(|_| !effect.is_too_late) {
+            set_release(state, cx, showtime, &template.reason, minutes);
+        }
     }
     Ok(())
+}
+
+fn set_release(state: &mut State, cx: &mut Context, id: ShowtimeId, reason: &str, minutes_before: Option<u32>) {
+    let release = state.showtime(id).zip(minutes_before).map(|(showtime, minutes)| Release::new(showtime, minutes));
+    let changed = state.staff_blocks(id).filter(|block| *block.reason == *reason && *block.release != release);
+    for block in changed.map(|block| block.id).collect::<Vec<_>>() {
+        state.blocks.all.update(&mut cx.journal, block, |block| *block.release = release);
+    }
 }
 
 /// Extends a block with the same reason if there is one, because a hold takes places from only one block.
@@ -170,8 +201,9 @@ fn add(state: &mut State, cx: &mut Context, showtime: ShowtimeId, id: BlockId, r
     let (id, serial) = existing.as_ref().map_or_else(|| (id, state.next_serial()), |block| (block.id, block.serial));
     if existing.is_none() {
         let (seats, areas, reason) = (Box::default(), Box::default(), reason.into());
-        let (created_at_ms, right) = (cx.now_ms, Added(None));
-        let block = Block { id, organization, showtime, serial, plan, seats, areas, reason, created_at_ms, right };
+        let (created_at_ms, right, release) = (cx.now_ms, Added(None), Added(None));
+        let block =
+            Block { id, organization, showtime, serial, plan, seats, areas, reason, created_at_ms, right, release };
         state.blocks.all.insert(&mut cx.journal, id, Arc::new(block));
     }
     state.blocks.all.update(&mut cx.journal, id, |block| block.add_places(&effect.seats, &effect.areas));

@@ -1,8 +1,9 @@
 //! Blocks: places that staff take off sale, with a reason. A voucher can unlock a block, and staff can sell from one.
 //! Such places leave the block, and return to it if the hold ends without a sale or the ticket is refunded. `bulk`
-//! blocks and releases places for several showtimes.
+//! blocks and releases places for several showtimes, and `release` releases a block at a set time.
 
 pub mod bulk;
+pub mod release;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -21,6 +22,7 @@ use crate::selling::orders::TicketPlace;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
+use release::Release;
 
 /// A set of places that are off sale.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -39,9 +41,14 @@ pub struct Block {
     pub created_at_ms: u64,
     /// The right whose places it keeps. Staff neither see nor change such a block.
     pub right: Added<RightId, 11>,
+    pub release: Added<Release, 11>,
 }
 
 impl Block {
+    pub fn count(&self) -> u32 {
+        self.seats.len() as u32 + self.areas.iter().map(|entry| entry.quantity).sum::<u32>()
+    }
+
     pub(crate) fn places_in(&self, area: u16) -> u32 {
         self.areas.iter().filter(|entry| entry.area == area).map(|entry| entry.quantity).sum()
     }
@@ -70,16 +77,20 @@ owner!(Blocks { all: Block });
 pub(crate) struct BlockIndex {
     by_showtime: ChunkMap<(ShowtimeId, BlockId), ()>,
     of_rights: ChunkMap<(ShowtimeId, BlockId), ()>,
+    releases: ChunkMap<(u64, BlockId), ()>,
 }
 
 impl Index<Block> for BlockIndex {
-    type Entry = ((ShowtimeId, BlockId), bool);
+    type Entry = ((ShowtimeId, BlockId), bool, Option<u64>);
 
     fn entry(id: BlockId, block: &Arc<Block>) -> Self::Entry {
-        ((block.showtime, id), block.right.is_some())
+        ((block.showtime, id), block.right.is_some(), block.release.and_then(|release| release.at_ms))
     }
 
-    fn set(&mut self, (key, is_of_right): &Self::Entry, is_present: bool) {
+    fn set(&mut self, (key, is_of_right, release_ms): &Self::Entry, is_present: bool) {
+        if let Some(at_ms) = release_ms {
+            self.releases.set((*at_ms, key.1), (), is_present);
+        }
         if *is_of_right { &mut self.of_rights } else { &mut self.by_showtime }.set(*key, (), is_present);
     }
 }
@@ -122,6 +133,11 @@ pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Res
         return Err(Rejection::PlanChanged);
     }
     text::at_most("reason", &c.reason, limits::NAME_CHARS_MAX)?;
+    release::check(*c.release_minutes_before)?;
+    let release = c.release_minutes_before.map(|minutes| Release::new(showtime, minutes));
+    if release.is_some_and(|release| release.is_due(cx.now_ms)) {
+        return Err(Violation::ReleasePassed.into());
+    }
     if c.seats.is_empty() && c.areas.is_empty() || c.areas.iter().any(|a| a.quantity == 0) {
         return Err(Violation::EmptyBlock.into());
     }
@@ -149,6 +165,7 @@ pub(crate) fn block(state: &mut State, cx: &mut Context, c: &BlockPlaces) -> Res
         reason: c.reason.clone(),
         created_at_ms: cx.now_ms,
         right: Added(None),
+        release: Added(release),
     };
     Ok(insert(state, cx, block))
 }

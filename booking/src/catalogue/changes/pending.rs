@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Row;
 use crate::catalogue::showtimes::{apply_update, check_update, set_choice};
-use crate::catalogue::{Showtime, ShowtimeDetails, ShowtimeState};
+use crate::catalogue::{Showtime, ShowtimeDetails, ShowtimeState, blocks};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, CancellationRefunds, DecideShowtimeChange, RefundShowtime};
 use crate::finance::refunds;
@@ -102,6 +102,7 @@ fn update(
         .catalogue
         .showtimes
         .update(&mut cx.journal, showtime.id, |showtime| *showtime.pending = pending.map(Box::new));
+    blocks::release::follow_showtime(state, cx, showtime.id);
 }
 
 pub(super) fn begin(state: &mut State, cx: &mut Context, by: Actor, row: &Row, refunds: CancellationRefunds) {

@@ -294,7 +294,7 @@ impl PricedPlaces {
         self.has_shares() || self.member_terms().any(|(terms, _)| terms.waives_fees)
     }
 
-    pub(crate) fn stored_terms(&self, line: u16) -> Option<&Terms> {
+    pub fn stored_terms(&self, line: u16) -> Option<&Terms> {
         self.terms.as_ref()?.get(usize::from(line))
     }
 
@@ -350,6 +350,10 @@ impl PricedPlaces {
             std::iter::repeat_n(unit, a.quantity as usize).flatten()
         });
         seats.chain(areas)
+    }
+
+    pub fn places_with_terms(&self) -> impl Iterator<Item = (TicketPlace, Terms)> {
+        self.units().map(|unit| (unit.place, unit.terms))
     }
 
     pub fn lines(&self) -> impl Iterator<Item = &Line> {

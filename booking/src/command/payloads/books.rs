@@ -77,6 +77,7 @@ pub struct PayOut {
     pub payment: DeskPaymentInput,
     /// The id and code to use if part of the refund goes to a new gift voucher.
     pub gift: NewGift,
+    pub reason: Added<Box<str>, 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

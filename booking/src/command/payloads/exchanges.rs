@@ -25,6 +25,8 @@ pub struct ExchangeTickets {
     pub expected_difference: Option<i64>,
     /// In case a lower price goes to a new gift voucher.
     pub gift: NewGift,
+    /// Why a lower price is paid out as it is.
+    pub payout_reason: Added<Box<str>, 11>,
 }
 
 /// What staff decide in place of the event's rule.

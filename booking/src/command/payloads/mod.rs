@@ -14,6 +14,7 @@ pub(super) mod customers;
 pub(super) mod desk;
 pub(super) mod example;
 pub(super) mod exchanges;
+pub(super) mod front_of_house;
 pub(super) mod images;
 pub(super) mod imports;
 pub(super) mod issuer;

@@ -9,7 +9,7 @@ use crate::ids::{
     TicketId,
 };
 use crate::selling::door::{Direction, Holder};
-use crate::selling::orders::{Buyer, TicketPlace, Waiver};
+use crate::selling::orders::{Buyer, Campaign, TicketPlace, Waiver};
 use crate::{Added, rules_version};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -100,6 +100,7 @@ pub struct PlaceOrder {
     pub consent: Added<Box<str>, 10>,
     /// With these, there may be no holds.
     pub lines: Added<Box<NewLines>, 11>,
+    pub campaign: Added<Box<Campaign>, 11>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

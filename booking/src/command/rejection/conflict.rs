@@ -305,4 +305,5 @@ reasons! {
     MembershipNotActive => "that cannot be done to a membership that is unpaid, over or without a member",
     MemberNumberTaken => "another member has this number",
     OtherMemberNumber { number: Box<str> } => "this customer is a member already, with the number {number}",
+    NoTicketsToPickUp => "the order has no valid tickets that could wait at the box office",
 }

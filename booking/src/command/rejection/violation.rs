@@ -180,6 +180,7 @@ reasons! {
     MemberWithoutContact => "a member needs an e-mail address, or a name and a phone number",
     MembershipEnd => "a membership must end after it starts, and within 100 years",
     CompanionAlone => "a companion's free ticket needs another ticket for the same performance",
+    ReleasePassed => "the places would be released at once: choose a time closer to the start",
 }
 
 reasons! {

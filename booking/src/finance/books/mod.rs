@@ -5,6 +5,7 @@
 //! - `tenders`: payment methods and cash rounding.
 //! - `settlement`: paying out refunds and taking payments for invoices at the desk.
 //! - `balance`: what was paid for an order, what went back, and what either side owes.
+//! - `unusual_refunds`: refunds and payouts that a manager should look at.
 //! - `set_offs`: setting refunds off against unpaid invoices.
 //! - `corrections`, `posting_ids`: reversing what staff recorded by hand, and changing its payment method.
 //! - `tills`: a clerk's session at a desk, and its closing.
@@ -45,6 +46,7 @@ pub(crate) mod set_offs;
 pub(crate) mod settlement;
 pub mod tenders;
 pub mod tills;
+pub mod unusual_refunds;
 
 pub use order_postings::LedgerBackfill;
 

@@ -36,6 +36,7 @@ pub enum GroupBy {
     Voucher,
     /// The reason given for a refund.
     Reason,
+    Campaign,
 }
 
 /// Where an order was sold.
@@ -55,7 +56,7 @@ pub enum RowKey {
     Showtime(ShowtimeId),
     /// The start of the day, in ms.
     Day(u64),
-    /// The name that a tier, a ticket type, an extra or a fund had at the time, or a refund reason.
+    /// The name that a tier, a ticket type, an extra or a fund had at the time, a refund reason, or a campaign.
     Name(Box<str>),
     /// A tax rate, in basis points.
     Rate(u32),
@@ -467,6 +468,7 @@ impl State {
                 is_staff.then_some(RowKey::Person(posting.by))
             }
             GroupBy::Voucher => item.voucher.or_else(|| item.part(order)?.places.voucher()).map(RowKey::Voucher),
+            GroupBy::Campaign => named(&order.campaign.as_ref()?.label()),
             GroupBy::Reason => {
                 let refund =
                     order.refunds.iter().find(|refund| posting.kind == PostingKind::Refund(order.id, refund.id));

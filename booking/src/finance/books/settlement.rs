@@ -1,7 +1,7 @@
 //! Settling debts at the desk: paying out a refund, and taking a payment for an invoice or a chargeback.
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
-use crate::command::{Actor, PayInvoice, PayOut};
+use crate::command::{Actor, PayInvoice, PayOut, text};
 use crate::finance::bank_transfers::questions;
 use crate::finance::books::ledger::{Posting, PostingKind, post};
 use crate::finance::books::tenders::{Desk, DeskPayment, Method, Tender, TenderPurpose};
@@ -12,7 +12,7 @@ use crate::finance::{gift_vouchers, tasks};
 use crate::ids::{OrderId, RefundId};
 use crate::selling::orders::{Order, OrderStep, add_step, change};
 use crate::state::{Context, State};
-use crate::{limits, rules_version};
+use crate::{Added, limits, rules_version};
 use std::sync::Arc;
 
 pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &PayOut) -> Result<Arc<Order>, Rejection> {
@@ -24,6 +24,7 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
         return Err(Conflict::NothingToPayOut.into());
     }
     check_undisputed(state, &order)?;
+    check_reason(&c.reason)?;
     let (desk, due) = (
         Desk { organization: c.organization, clerk: actor },
         Money { amount: state.refund_money_amount(c.order, refund), ..order.total },
@@ -54,7 +55,18 @@ pub(crate) fn pay_out(state: &mut State, cx: &mut Context, actor: Actor, c: &Pay
         tasks::end(state, cx, task);
     }
     record_payout(state, cx, &order, c.refund, paid.into_posting(None, posting));
+    if refund.payout_reason != c.reason {
+        change(state, cx, c.order, |order, _| {
+            if let Some(refund) = order.refunds.iter_mut().find(|refund| refund.id == c.refund) {
+                refund.payout_reason = c.reason.clone();
+            }
+        });
+    }
     find(state, c.order, None)
+}
+
+pub(crate) fn check_reason(reason: &Added<Box<str>, 11>) -> Result<(), Rejection> {
+    text::at_most("reason", reason.as_deref().unwrap_or_default(), limits::REASON_CHARS_MAX)
 }
 
 pub(crate) fn check_undisputed(state: &State, order: &Order) -> Result<(), Rejection> {

@@ -142,8 +142,16 @@ pub(super) fn block(state: &mut State, cx: &mut Context, sale: &LostSale) {
                 .filter(|free| free.quantity > 0)
         });
         let (id, plan, reason) = (BlockId(hold.0), claim.part.places.plan, claim.reason().into());
-        let block =
-            BlockPlaces { id, organization: sale.organization, showtime, plan, seats, areas: areas.collect(), reason };
+        let block = BlockPlaces {
+            id,
+            organization: sale.organization,
+            showtime,
+            plan,
+            seats,
+            areas: areas.collect(),
+            reason,
+            release_minutes_before: crate::Added(None),
+        };
         // This fails if no place is free. The list shows which places are not blocked.
         blocks::block(state, cx, &block).ok();
     }

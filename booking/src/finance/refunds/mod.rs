@@ -97,6 +97,8 @@ pub struct Refund {
     pub returned: Added<Box<Returned>, 11>,
     /// Use [`Order::refunded_lines`] to read them.
     pub lines: Added<Box<[LineRefund]>, 11>,
+    /// Why staff paid it out as they did. Buyers do not see it.
+    pub payout_reason: Added<Box<str>, 11>,
 }
 
 /// Append-only.
@@ -134,6 +136,7 @@ impl Refund {
             route: Added(None),
             returned: Added(None),
             lines: Added(None),
+            payout_reason: Added(None),
         }
     }
 

@@ -156,16 +156,22 @@ pub(crate) fn cancel(
     actor: Actor,
     c: &CancelOrder,
 ) -> Result<Arc<Order>, Rejection> {
-    let refund_order = RefundOrder {
-        id: c.refund,
-        order: c.order,
-        organization: c.organization,
-        tickets: Vec::new(),
-        keeps_fees: false,
-        reason: c.reason.clone(),
-        gift: Added(None),
-        lines: Added(None),
-        donate_to: Added(None),
-    };
-    refund(state, cx, actor, &refund_order)
+    refund(state, cx, actor, &c.as_refund())
+}
+
+impl CancelOrder {
+    /// What it does to an order that has been paid.
+    pub fn as_refund(&self) -> RefundOrder {
+        RefundOrder {
+            id: self.refund,
+            order: self.order,
+            organization: self.organization,
+            tickets: Vec::new(),
+            keeps_fees: false,
+            reason: self.reason.clone(),
+            gift: Added(None),
+            lines: Added(None),
+            donate_to: Added(None),
+        }
+    }
 }

@@ -97,6 +97,7 @@ pub(crate) fn exchange(
     actor: Actor,
     c: &ExchangeTickets,
 ) -> Result<Arc<Order>, Rejection> {
+    settlement::check_reason(&c.payout_reason)?;
     for showtime in c.holds.iter().filter_map(|id| Some(state.hold(*id)?.showtime)).collect::<BTreeSet<_>>() {
         holds::expire_due(state, cx, showtime);
     }
@@ -127,8 +128,8 @@ pub(crate) fn exchange(
             complete(state, cx, &order, &exchange, new, credit);
             let after = refunds::find(state, c.order, None)?;
             if let Some(due) = after.refund_parts(RefundId(c.id.0)).find(|part| part.state == RefundState::Due) {
-                let (organization, gift) = (order.organization, c.gift.clone());
-                let payout = PayOut { organization, order: c.order, refund: due.id, payment, gift };
+                let (organization, gift, reason) = (order.organization, c.gift.clone(), c.payout_reason.clone());
+                let payout = PayOut { organization, order: c.order, refund: due.id, payment, gift, reason };
                 let paid = settlement::pay_out(state, cx, actor, &payout);
                 debug_assert!(paid.is_ok(), "the tenders have been checked: {paid:?}");
             }

@@ -183,6 +183,8 @@ fn create_order(
         customer: Added(None),
         lines: Added(None),
         adds_to: Added(None),
+        campaign: Added(None),
+        pickup: Added(None),
     };
     let codes = codes(&order, by_showtime);
     let imported = Imported { organization: c.organization, codes, notified: false };

@@ -161,6 +161,8 @@ impl OrderDraft<'_> {
             season_seats: Added(None),
             lines: Added(None),
             adds_to: Added(None),
+            pickup: Added(None),
+            campaign: Added(None),
         }
     }
 }

@@ -16,6 +16,7 @@
 //! - `answers`: buyers' answers to the questions of events
 //! - `reseating`: moving tickets to other places
 //! - `reissuing`: new codes for lost tickets
+//! - `pickup`, `campaign`: tickets that wait at the box office; the link that led to an order
 //! - `takings`: the amount paid for the tickets of each showtime
 //! - `pending`: what orders are waiting for, reserved gift voucher amounts, and purging unpaid orders
 //!
@@ -44,6 +45,7 @@ use crate::store::shared::Shared;
 pub mod answers;
 pub(crate) mod booking_reference;
 mod buyers;
+mod campaign;
 pub(crate) mod draft;
 pub(crate) mod editing;
 mod index;
@@ -52,6 +54,7 @@ mod mutations;
 pub(crate) mod new_lines;
 pub(crate) mod ownership;
 pub(crate) mod pending;
+pub mod pickup;
 pub(crate) mod placing;
 pub(crate) mod reissuing;
 pub(crate) mod reseating;
@@ -62,6 +65,7 @@ mod waiver;
 
 pub use answers::OrderQuestion;
 pub use booking_reference::{BookingReference, ParseReferenceError, TicketNumber};
+pub use campaign::Campaign;
 pub(crate) use index::Orders;
 pub use index::{DeadlineCursor, OrderChunk, order_ids_around, order_ids_minted};
 pub(crate) use mutations::{add_step, backfill_customer, change, insert, remove, set_archived};
@@ -215,6 +219,7 @@ pub enum OrderStep {
     Reduced(HoldId),
     /// The last exchange was booked again, after a restore had lost it.
     ExchangeRestored,
+    PickupChanged(Option<pickup::Pickup>),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -265,6 +270,8 @@ pub struct Order {
     pub lines: Added<Shared<[OrderLine]>, 11>,
     /// The order with the tickets that this one's extras were bought for.
     pub adds_to: Added<OrderId, 11>,
+    pub pickup: Added<pickup::Pickup, 11>,
+    pub campaign: Added<Box<Campaign>, 11>,
 }
 
 impl Order {

@@ -54,6 +54,7 @@ pub(crate) fn add_step(order: &mut Order, now_ms: u64, actor: Actor, step: Order
             | OrderStep::ExchangeFailed
             | OrderStep::Returned(_)
             | OrderStep::TakenBack(_)
+            | OrderStep::PickupChanged(_)
     );
     let max_steps = if is_repeatable { limits::ORDER_STEPS_MAX / 2 } else { limits::ORDER_STEPS_MAX };
     if order.history.len() < max_steps {

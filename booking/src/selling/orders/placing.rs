@@ -50,6 +50,7 @@ pub(crate) fn place(
     let c = for_same_buyer.as_ref().unwrap_or(c);
     check_buyer(&c.buyer)?;
     check_pay(c)?;
+    c.campaign.iter().try_for_each(|campaign| campaign.check())?;
     linking::check_named(state, c.organization, *c.customer)?;
     let ticked = c.consent.as_deref().map(ConsentAnswer::at_checkout);
     ticked.iter().try_for_each(|answer| text::name("buyer.email", &c.buyer.email).and_then(|()| answer.check()))?;
@@ -109,7 +110,7 @@ pub(crate) fn place(
     let season_seats = Added(seats.clone().next().map(|_| seats.cloned().collect()));
     let (lines, adds_to) = (lines::stored(lines), Added(wanted.adds_to));
     let account = earlier.map_or(account, |order| order.account);
-    let order = draft.into_order(cx, actor, payment);
+    let order = Order { campaign: c.campaign.clone(), ..draft.into_order(cx, actor, payment) };
     let mut order = Order { questions, account, waiver, customer, season_seats, lines, adds_to, ..order };
     if order.online().is_none() && order.transfer().is_none() {
         mark_as_paid(state, cx, actor, &mut order);

@@ -21,6 +21,7 @@ fn fault(state: &State, record: &Customer) -> Option<&'static str> {
         || state.customer_has_orders(customer.id)
         || state.rights_keep_customer(customer.id)
         || state.memberships_keep_customer(customer.id)
+        || state.cancelled_reservations_of(customer.id).next().is_some()
         || state.reservations_of_customer(customer.id).next().is_some();
     (!is_kept).then_some("should have been removed")
 }

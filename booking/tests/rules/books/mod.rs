@@ -2,6 +2,7 @@
 
 mod archived;
 mod balance;
+mod calls;
 mod chargebacks;
 mod choice;
 mod companions;
@@ -13,6 +14,7 @@ mod evening;
 mod exchanged_books;
 mod exchanges;
 mod gift_changes;
+mod house_seats;
 mod invoice_details;
 mod invoices;
 mod laws;
@@ -33,6 +35,7 @@ mod restores;
 mod shop;
 mod time;
 mod transfers;
+mod unusual_refunds;
 mod upgrade;
 mod withdrawal;
 

@@ -49,6 +49,7 @@ mod desk;
 mod example;
 mod exchanges;
 mod extra_dates;
+mod front_of_house;
 mod frozen;
 mod hold_changes;
 mod images;
@@ -557,7 +558,7 @@ fn bytes_that_reach_the_disk_never_change() {
         pinned.pin("Record", &record);
     }
     let earlier = [archive::pin, lost_changes::pin, customers::pin, packages::pin, renewal::pin];
-    for pin in earlier.into_iter().chain([lines::pin, memberships::pin]) {
+    for pin in earlier.into_iter().chain([lines::pin, memberships::pin, front_of_house::pin]) {
         pin(&mut pinned);
     }
     for actor in [Actor::Node, Actor::Buyer, Actor::Key(KEY), Actor::User(USER), Actor::Client(CLIENT)] {

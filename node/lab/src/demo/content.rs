@@ -153,13 +153,16 @@ pub(super) struct DemoEvent {
     /// The questions for buyers, in the API's format.
     #[serde(default)]
     pub(super) questions: Vec<Value>,
-    /// The showtimes, each as days from the start of the demo and a local time: `"7 19:30"`.
+    /// The showtimes, each as days from the start of the demo and a local time: `"7 19:30"`, or `"tonight"`.
     pub(super) plays: Vec<String>,
     /// When sales begin, if they are not open yet. The format is that of `plays`, but in UTC.
     pub(super) on_sale: Option<String>,
     /// The percentage of places sold for each showtime, in the order of `plays`.
     #[serde(default)]
     pub(super) sold: Vec<u64>,
+    /// Whether its tickets go to known customers in small parties, and not to passers-by.
+    #[serde(default)]
+    pub(super) regulars: bool,
     /// The number of people on the waitlist of each sold-out showtime.
     #[serde(default)]
     pub(super) waiting: usize,
@@ -202,9 +205,26 @@ pub(super) fn plan(name: &str) -> Option<&'static [u8]> {
 }
 
 /// Splits a value such as `"7 19:30"` into the day offset and the time.
-pub(super) fn day_and_time(play: &str) -> Option<(u64, &str)> {
+pub(super) fn day_and_time(play: &str) -> Option<(i64, &str)> {
     let (day, time) = play.split_once(' ')?;
     Some((day.parse().ok()?, time))
+}
+
+pub(super) const TONIGHT: &str = "tonight";
+
+/// The UTC date some days after `now_s`, or before it.
+pub(super) fn date(now_s: u64, days: i64) -> String {
+    client::date_after_days(now_s.saturating_add_signed(days * 86_400), 0)
+}
+
+/// The wall time of a value of `plays`. Tonight's show is late enough not to have begun when the demo is ready.
+pub(super) fn start_of(play: &str, now_s: u64, zone: &str) -> Option<String> {
+    if play != TONIGHT {
+        return day_and_time(play).map(|(day, time)| format!("{}T{time}", date(now_s, day)));
+    }
+    let earliest = client::local_time(now_s + 30 * 60, zone)?;
+    let (day, _) = earliest.split_once('T')?;
+    ["19:30", "21:30", "23:59"].into_iter().map(|time| format!("{day}T{time}")).find(|start| *start >= earliest)
 }
 
 #[cfg(test)]
@@ -262,12 +282,21 @@ mod tests {
                     event.title
                 );
                 assert!(event.on_sale.as_deref().is_none_or(|at| day_and_time(at).is_some()), "{}", event.title);
-                for play in &event.plays {
+                for play in event.plays.iter().filter(|play| *play != TONIGHT) {
                     let (day, time) = day_and_time(play).unwrap();
-                    assert!((1..=90).contains(&day) && time.len() == 5, "{}: {play}", event.title);
+                    let first_day = if event.regulars { -13 } else { 1 };
+                    assert!((first_day..=90).contains(&day) && time.len() == 5, "{}: {play}", event.title);
                 }
             }
         }
+    }
+
+    #[test]
+    fn tonight_has_not_begun_at_any_time_of_day() {
+        let midnight_s = 1_798_758_000; // 1 January 2027 in Vienna.
+        let starts = [12 * 60, 19 * 60 + 10, 23 * 60, 23 * 60 + 45]
+            .map(|minutes| start_of(TONIGHT, midnight_s + minutes * 60, "Europe/Vienna").unwrap());
+        assert_eq!(starts, ["2027-01-01T19:30", "2027-01-01T21:30", "2027-01-01T23:59", "2027-01-02T19:30"]);
     }
 
     #[test]

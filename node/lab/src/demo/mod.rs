@@ -7,6 +7,7 @@ mod content;
 mod members;
 mod monitoring;
 mod posters;
+mod regulars;
 mod renewal;
 mod sales;
 mod seed;

@@ -131,7 +131,7 @@ impl SalesPlan {
 
 /// How long ago the `n`th of a showtime's `orders` was placed. Sales pick up towards the present, and `stagger` keeps
 /// showtimes from all selling on the same days.
-const fn order_days_ago(n: u64, orders: u64, stagger: u64) -> u64 {
+pub(super) const fn order_days_ago(n: u64, orders: u64, stagger: u64) -> u64 {
     const STEPS: u64 = 7;
     let (age, whole) = ((orders - 1 - n) * STEPS + stagger % STEPS, orders * STEPS);
     HISTORY_DAYS * age * (age + whole) / (2 * whole * whole)

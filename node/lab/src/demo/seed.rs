@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 
 use anyhow::Context as _;
 use client::{Address, RestClient, items, text};
+use futures_util::future::try_join_all;
 use serde_json::{Map, Value, json};
 
 use super::HISTORY_DAYS;
 use super::content::{self, DemoEvent, DemoOrganization, DemoTier, DemoVenue};
+use super::regulars::Regulars;
 use super::renewal::{self, Seasons};
 use super::sales::{PROMO_CODE, SalesPlan};
 use super::{OtherOrganization, members, posters};
@@ -66,15 +68,18 @@ pub(super) async fn seed(
             waitlists: Vec::new(),
             next_season: Vec::new(),
             seasons: None,
+            regulars: Regulars::default(),
         };
         let plan = seeder.seed(organization).await.with_context(|| organization.name.clone())?;
         seeders.push((seeder, plan));
     }
     for days_ago in (0..=HISTORY_DAYS).rev() {
         clock.advance(&mut operator, days_ago).await.context("setting the time")?;
-        for (seeder, plan) in &mut seeders {
+        try_join_all(seeders.iter_mut().map(async |(seeder, plan)| {
             plan.sell(&mut seeder.rest, days_ago).await?;
-        }
+            seeder.regulars.sell(&mut seeder.rest, days_ago, plan.extras.first()).await
+        }))
+        .await?;
     }
     for (mut seeder, _) in seeders {
         for (showtime, people) in std::mem::take(&mut seeder.waitlists) {
@@ -97,6 +102,7 @@ struct Seeder {
     /// The showtimes of the package that is in renewal.
     next_season: Vec<String>,
     seasons: Option<Seasons>,
+    regulars: Regulars,
 }
 
 impl Seeder {
@@ -112,9 +118,13 @@ impl Seeder {
             let hall = halls.get(event.hall.as_str()).with_context(|| format!("no hall {}", event.hall))?;
             let (event_id, showtimes) =
                 self.create_event(organization, event, hall, n).await.with_context(|| event.title.clone())?;
-            for (showtime, percent) in showtimes.iter().zip(&event.sold) {
-                let places = self.count_places(showtime).await?;
-                plan.add_tickets(showtime, (places * percent).div_ceil(100));
+            for ((showtime, percent), play) in showtimes.iter().zip(&event.sold).zip(&event.plays) {
+                let tickets = (self.count_places(showtime).await? * percent).div_ceil(100);
+                if event.regulars {
+                    self.regulars.add_night(showtime, play, tickets);
+                } else {
+                    plan.add_tickets(showtime, tickets);
+                }
                 if *percent == 100 {
                     self.waitlists.push((showtime.clone(), event.waiting));
                 }
@@ -276,7 +286,7 @@ impl Seeder {
         }
         let opens = event.on_sale.as_deref().and_then(content::day_and_time);
         if let (Some((day, time)), Some(showtime)) = (opens, showtime.as_object_mut()) {
-            let from = format!("{}T{time}:00Z", client::date_after_days(self.now_s, day));
+            let from = format!("{}T{time}:00Z", content::date(self.now_s, day));
             showtime.insert("on_sale_from".to_owned(), from.into());
         }
         let minutes = event.minutes.unwrap_or(90 + 30 * (n % 3));
@@ -301,9 +311,8 @@ impl Seeder {
         minutes: usize,
     ) -> anyhow::Result<Vec<String>> {
         let key = idempotency_key("showtimes", &format!("{event}{}", plays.first().map_or("", String::as_str)));
-        let plays = plays.iter().filter_map(|play| content::day_and_time(play));
-        let plays: Vec<String> =
-            plays.map(|(day, time)| format!("{}T{time}", client::date_after_days(self.now_s, day))).collect();
+        let zone = text(showtime, "zone");
+        let plays: Vec<_> = plays.iter().filter_map(|play| content::start_of(play, self.now_s, &zone)).collect();
         let series = json!({"showtime": showtime, "extra": plays, "duration_minutes": minutes});
         let created =
             self.rest.post_with_key(&format!("/api/v1/events/{event}/showtimes/series"), &series, &key).await?;

@@ -124,6 +124,7 @@ pub(super) fn order_on_invoice(
         customer: Added(right.customer),
         consent: Added(None),
         lines: Added(None),
+        campaign: Added(None),
     };
     if let Err(rejection) = orders::placing::place(state, cx, actor, &place) {
         holds::end(state, cx, hold.id, holds::HoldState::Released);

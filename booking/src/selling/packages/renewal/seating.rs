@@ -296,6 +296,7 @@ impl SeatRight {
                 reason: Box::default(),
                 created_at_ms: cx.now_ms,
                 right: Added(Some(self.id)),
+                release: Added(None),
             };
             blocks::insert(state, cx, block);
         }

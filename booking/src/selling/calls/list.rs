@@ -1,0 +1,131 @@
+//! Who had places when a showtime's schedule last changed, and what has become of their tickets since.
+
+use std::collections::BTreeMap;
+
+use super::{Party, Rung};
+use crate::catalogue::Showtime;
+use crate::finance::books::ledger::PostingKind;
+use crate::finance::books::tenders::Method;
+use crate::finance::refunds::Refund;
+use crate::ids::{CustomerId, HoldId, time_of};
+use crate::selling::orders::{Buyer, Order, Ticket};
+use crate::state::State;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Outcome {
+    /// The buyer still has the ticket.
+    Undecided,
+    Exchanged,
+    Credit,
+    Refunded,
+    Donated,
+    /// Refunded or credited with the whole showtime, without the buyer having chosen.
+    Automatic,
+}
+
+/// An order or a reservation on the call list.
+#[derive(Debug)]
+pub struct Callee<'a> {
+    pub party: Party,
+    pub order: Option<&'a Order>,
+    pub buyer: &'a Buyer,
+    pub customer: Option<CustomerId>,
+    pub note: &'a str,
+    pub places: u32,
+    /// The number of tickets with each outcome. Empty for a reservation.
+    pub outcomes: BTreeMap<Outcome, u32>,
+    pub rung: Option<Rung>,
+}
+
+impl Callee<'_> {
+    /// Somebody who has decided about all their tickets knows of the change.
+    pub fn has_chosen(&self) -> bool {
+        let is_unaware = |outcome: &Outcome| matches!(outcome, Outcome::Undecided | Outcome::Automatic);
+        self.order.is_some() && !self.outcomes.keys().any(is_unaware)
+    }
+}
+
+impl Showtime {
+    /// When it was last cancelled, postponed, moved or brought back. Rules 10 did not store that, so it is estimated.
+    pub fn schedule_changed_at_ms(&self) -> Option<u64> {
+        let refunds_began_ms = self.refunding.as_ref().map_or(u64::MAX, |refunding| refunding.since_ms);
+        let called_off_ms = self.is_called_off().then_some(self.changed_at_ms.min(refunds_began_ms));
+        self.rescheduled_at_ms.or(called_off_ms).or(self.moved.map(|moved| moved.at_ms))
+    }
+}
+
+impl State {
+    fn outcome_of_refund(&self, showtime: &Showtime, order: &Order, refund: &Refund) -> Outcome {
+        let went_to_gift = |kind: PostingKind| {
+            self.postings_of(order.id).any(|(_, one)| one.kind == kind && one.by_method(Method::Gift) < 0)
+        };
+        let has_money = order.refund_parts(refund.id).any(|part| self.refund_money_amount(order.id, part) > 0);
+        if showtime.refunding.as_ref().is_some_and(|all| all.since_ms <= refund.requested_at_ms) {
+            Outcome::Automatic
+        } else if order.donation_of(refund).is_some() {
+            Outcome::Donated
+        } else if (went_to_gift(PostingKind::Credited(order.id, refund.id)) && !has_money)
+            || went_to_gift(PostingKind::Payout(order.id, refund.id))
+        {
+            Outcome::Credit
+        } else {
+            Outcome::Refunded
+        }
+    }
+
+    /// `None` for a ticket that the buyer did not have at `since_ms`.
+    fn outcome(&self, showtime: &Showtime, order: &Order, ticket: &Ticket, since_ms: u64) -> Option<Outcome> {
+        if order.issued_at_ms(ticket) > since_ms {
+            return None;
+        } else if ticket.is_paid_for() {
+            return Some(Outcome::Undecided);
+        } else if let Some(exchange) = order.exchanges().iter().find(|one| one.tickets.contains(&ticket.id)) {
+            return (exchange.at_ms >= since_ms).then_some(Outcome::Exchanged);
+        }
+        let refund = order.refunds.iter().find(|refund| refund.tickets.contains(&ticket.id))?;
+        (refund.requested_at_ms >= since_ms).then(|| self.outcome_of_refund(showtime, order, refund))
+    }
+
+    /// What has become of the tickets that an order had when the showtime's schedule last changed.
+    pub fn outcomes(&self, showtime: &Showtime, order: &Order) -> BTreeMap<Outcome, u32> {
+        let mut counts = BTreeMap::new();
+        let Some(since_ms) = showtime.schedule_changed_at_ms() else { return counts };
+        let tickets = order.tickets_at(showtime.id);
+        for outcome in tickets.filter_map(|ticket| self.outcome(showtime, order, ticket, since_ms)) {
+            *counts.entry(outcome).or_default() += 1;
+        }
+        counts
+    }
+
+    /// Empty if the showtime's schedule has never changed.
+    pub fn call_list<'a>(&'a self, showtime: &Showtime) -> Vec<Callee<'a>> {
+        let Some(since_ms) = showtime.schedule_changed_at_ms() else { return Vec::new() };
+        let callee = |party, buyer: &'a Buyer, customer: Option<CustomerId>, note: &'a str, places| Callee {
+            party,
+            order: None,
+            buyer,
+            customer: customer.and_then(|id| Some(self.customer(id)?.id)),
+            note,
+            places,
+            outcomes: BTreeMap::new(),
+            rung: self.calls.all.get(&(showtime.id, party)).and_then(|call| call.rung),
+        };
+        let cancelled = self.calls_at(showtime.id).filter_map(|(party, call)| {
+            let one = call.reservation.as_ref()?;
+            Some(callee(party, &one.buyer, one.customer, &one.note, one.places))
+        });
+        // A reservation that has moved here keeps its first date, so the hold's age decides.
+        let reserved = self.reservations_at(showtime.id, HoldId(0));
+        let reserved = reserved.filter(|one| showtime.is_called_off() || time_of(one.hold.0) <= since_ms);
+        let reserved = reserved.filter_map(|one| {
+            let places = self.hold(one.hold)?.places.count();
+            Some(callee(Party::Reservation(one.hold), &one.buyer, *one.customer, &one.note, places))
+        });
+        let ordered = self.orders_of_showtime(showtime.id).filter_map(|order| {
+            let outcomes = Some(self.outcomes(showtime, order)).filter(|outcomes| !outcomes.is_empty())?;
+            let listed = callee(Party::Order(order.id), &order.buyer, *order.customer, &order.note, 0);
+            Some(Callee { order: Some(order), places: outcomes.values().sum(), outcomes, ..listed })
+        });
+        cancelled.chain(reserved).chain(ordered).collect()
+    }
+}
