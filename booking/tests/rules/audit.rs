@@ -45,6 +45,7 @@ fn entry_records_actor_action_object_and_origin() {
         seats: vec![0, 1, 2],
         areas: Vec::new(),
         reason: "camera".into(),
+        release_minutes_before: Added(None),
     });
     let origin = Origin { address: Some([192, 0, 2, 7].into()), request_id: "0123456789abcdef".into() };
     let request =

@@ -29,6 +29,7 @@ fn sold_to_friends(rules: u32) -> (Fixture, ShowtimeId) {
         seats: vec![0, 1, 2],
         areas,
         reason: "friends".into(),
+        release_minutes_before: Added(None),
     }));
     let details = VoucherDetails {
         note: "".into(),

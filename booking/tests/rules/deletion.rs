@@ -54,6 +54,7 @@ fn unused_showtime_is_deleted_and_then_its_plan_event_and_venue() {
         seats: vec![1, 2],
         areas: Vec::new(),
         reason: "camera".into(),
+        release_minutes_before: booking::Added(None),
     };
     fixture.must(Command::BlockPlaces(block));
     // Changing the prices leaves an old price version that must be deleted too.

@@ -110,6 +110,7 @@ fn maximum_amounts_do_not_overflow() {
             customer: booking::Added(None),
             consent: booking::Added(None),
             lines: booking::Added(None),
+            campaign: booking::Added(None),
         }
     };
     let rejected = fixture.apply(Command::PlaceOrder(Box::new(order(hold_ids))), None);

@@ -158,6 +158,7 @@ fn sell_randomly(fixture: &mut Fixture, rng: &mut Rng) {
                     seats: seats.clone(),
                     areas: areas.clone(),
                     reason: "".into(),
+                    release_minutes_before: Added(None),
                 };
                 let blocked = fixture.apply(Command::BlockPlaces(block), None).reply.is_ok();
                 if blocked && rng.below_u32(2) == 0 {

@@ -271,6 +271,7 @@ fn unblocked_seats_are_offered_to_the_waitlist() {
         seats: (0..16).collect(),
         areas: Vec::new(),
         reason: "".into(),
+        release_minutes_before: Added(None),
     };
     fixture.must(Command::BlockPlaces(block));
     (1..=5).for_each(|id| join(&mut fixture, id, showtime, preferences(2)));

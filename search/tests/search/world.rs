@@ -153,6 +153,7 @@ impl World {
             seats,
             areas,
             reason: "".into(),
+            release_minutes_before: Added(None),
         }))
     }
 

@@ -129,8 +129,12 @@ fn track_body(request: Request) -> (Request, UnreadBody) {
 }
 
 /// These may read years of orders, or every customer, at a lower priority than sales.
-const REPORT_PATHS: [&str; 6] = [
+const REPORT_PATHS: [&str; 10] = [
     "/api/v1/reports",
+    "/api/v1/events/{event}/pace",
+    "/api/v1/events/{event}/occupancy",
+    "/api/v1/events/{event}/first-timers",
+    "/api/v1/unusual-refunds",
     "/api/v1/ledger",
     "/api/v1/sales",
     "/api/v1/months/{month}",

@@ -168,10 +168,10 @@ pub(crate) async fn update(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    confirmation::require(&app, &request.caller, request.headers())?;
     let if_match = conditional::expected_version(request.headers())?;
     let current = app.must_find(|s| s.client(id).filter(|client| client.organization == organization).cloned()).await?;
     check_cluster_scope(&request, &current.details.scopes)?;
+    confirmation::require(&app, &request.caller, request.headers())?;
     let body: ClientBody = patch::merge(&request, &ClientBody::new(&current.details))?;
     let expected = if_match.unwrap_or(current.version);
     let details = body.into_details(&request)?;

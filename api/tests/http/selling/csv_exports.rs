@@ -53,6 +53,7 @@ async fn spreadsheet_export_is_localized() {
         "",
         "",
         order["booking_reference"].as_str().unwrap(),
+        "",
     ];
     assert_eq!((line[0], &line[2..]), (id(&order).as_str(), &expected[..]));
     assert_eq!(line[1].len(), "2099-01-01 20:00".len(), "{}", line[1]);

@@ -38,7 +38,8 @@ impl House {
             for day in days {
                 let mut night = showtime(&plan);
                 let starts_at_ms = FIRST_DAY_MS + day * DAY_MS + 19 * 3_600_000;
-                night["starts_at"] = json!(Timestamp::from_millisecond(starts_at_ms.cast_signed()).unwrap());
+                night["starts_at"] =
+                    json!(Timestamp::from_millisecond(starts_at_ms.cast_signed()).unwrap().to_string());
                 nights.push(id(&call(&node, "POST", &format!("events/{event}/showtimes"), &night).await.expect(201)));
             }
             events.push(event);

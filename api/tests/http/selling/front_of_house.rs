@@ -58,7 +58,7 @@ async fn the_sheet_has_everybody_who_needs_something_and_nobody_else() {
     let sheet = get(&node, &path).await;
     let names = ["access", "groups", "comps", "reservations", "pickups"].map(|list| column(&sheet[list], "name"));
     assert_eq!(json!(names), json!([["Ada"], ["Lindenschule"], ["Lindenschule"], ["Mrs Zeller"], ["Bruno"]]));
-    assert_eq!(sheet["access"][0]["places"], column(&deaf["tickets"], "label"));
+    assert_eq!(sheet["access"][0]["places"], json!(["Hall 1-1", "Hall 1-2"]));
     assert_eq!((&sheet["comps"][0]["comps"], &sheet["comps"][0]["reason"]), (&json!(2), &json!("Teachers")));
     assert_eq!((&sheet["reserved"], &sheet["reservations"][0]["to_pay"]["amount"]), (&json!(2), &json!(9_300)));
     assert_eq!(sheet["blocks"][0]["releases_at"], "2099-01-01T17:00:00.000Z");
@@ -72,8 +72,8 @@ async fn the_sheet_has_everybody_who_needs_something_and_nobody_else() {
     }
 
     let key = call(&node, "POST", "keys", &json!({"name": "Door", "scopes": ["scan"]})).await.expect(201);
-    let at_door = node.with_token(key["secret"].as_str().unwrap(), "GET", &format!("/api/v1/{path}"), &Value::Null);
-    let at_door = at_door.await.expect(200);
+    let path = format!("/api/v1/{path}");
+    let at_door = node.with_token(key["secret"].as_str().unwrap(), "GET", &path, &Value::Null).await.expect(200);
     assert_eq!(at_door["access"][0]["access_needs"], "Headset");
     for detail in ["+43", "Comes late", "Teachers", "cus_", "amount"] {
         assert!(!at_door.to_string().contains(detail), "{detail}: {at_door}");

@@ -112,7 +112,8 @@ fn each_ticket_counts_with_what_its_buyer_chose() {
     call_off(&mut office, Cancelled, ChoiceDefault::Refund).unwrap();
     office.change_date(moving, FRIDAY).unwrap();
     office.refund_by_buyer(refunding).unwrap();
-    office.refund_to_gift(&crediting, "CREDIT").unwrap();
+    let half_credited = office.refund_to_gift(&crediting, "CREDIT").unwrap();
+    office.refund_to_gift(&half_credited, "MORE").unwrap();
     office.refund(&partly, &[0], false).unwrap();
     let orders = [moving, refunding, crediting.id, partly.id, silent, earlier.id];
     let expected = |rest: Outcome| {

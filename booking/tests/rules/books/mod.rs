@@ -221,7 +221,7 @@ impl BoxOffice {
     ) -> Result<Arc<Order>, Rejection> {
         let gift = NewGift { id: GiftId(self.next_id()), code: format!("NEW{}", self.last_id).into() };
         self.apply_for_order(Command::PayOut(
-            PayOut { organization: SHOP, order, refund, payment: tendering, gift }.into(),
+            PayOut { organization: SHOP, order, refund, payment: tendering, gift, reason: Added(None) }.into(),
         ))
     }
 

@@ -94,7 +94,16 @@ impl BoxOffice {
 
     fn block_at(&mut self, nth: usize, seats: &[u32]) {
         let (id, seats, (areas, reason)) = (BlockId(self.next_id()), seats.into(), (Vec::new(), "camera".into()));
-        let block = BlockPlaces { id, organization: SHOP, showtime: date(nth), plan: HALL, seats, areas, reason };
+        let block = BlockPlaces {
+            id,
+            organization: SHOP,
+            showtime: date(nth),
+            plan: HALL,
+            seats,
+            areas,
+            reason,
+            release_minutes_before: Added(None),
+        };
         self.apply(block.into_command()).unwrap();
     }
 

@@ -33,6 +33,7 @@ impl BoxOffice {
             seats,
             areas: Vec::new(),
             reason: "Agent".into(),
+            release_minutes_before: Added(None),
         };
         self.apply(block.into_command()).unwrap();
     }

@@ -64,7 +64,16 @@ fn nothing_is_sold_until_sales_are_opened_but_seats_can_be_blocked() {
     assert_eq!(office.apply(place_hold(900, SHOW, PLAN, &[5])).err(), closed);
     assert_eq!(office.place_order(vec![earlier], Pay::Cash).err(), closed);
     let (seats, areas, reason) = (vec![5], Vec::new(), "sold after the backup".into());
-    let block = BlockPlaces { id: BlockId(1), organization: SHOP, showtime: SHOW, plan: PLAN, seats, areas, reason };
+    let block = BlockPlaces {
+        id: BlockId(1),
+        organization: SHOP,
+        showtime: SHOW,
+        plan: PLAN,
+        seats,
+        areas,
+        reason,
+        release_minutes_before: booking::Added(None),
+    };
     office.apply(Command::BlockPlaces(block)).unwrap();
     assert!(office.restored(MIDNIGHT_MS).fixture.state.are_sales_closed(), "another restore does not open them");
 

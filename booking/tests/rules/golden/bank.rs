@@ -74,6 +74,7 @@ pub(super) fn bank_commands() -> Vec<Command> {
             customer: Added(None),
             consent: Added(None),
             lines: Added(None),
+            campaign: Added(None),
         };
         Command::PlaceOrder(order.into())
     });

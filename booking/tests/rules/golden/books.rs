@@ -217,6 +217,7 @@ pub(super) fn book_commands() -> Vec<Command> {
         customer: Added(None),
         consent: Added(None),
         lines: Added(None),
+        campaign: Added(None),
     };
     vec![
         Command::PlaceOrder(sale.into()),
@@ -235,7 +236,10 @@ pub(super) fn book_commands() -> Vec<Command> {
             }
             .into(),
         ),
-        Command::PayOut(PayOut { organization, order, refund: REFUND, payment: tendering(), gift: gift() }.into()),
+        Command::PayOut(
+            PayOut { organization, order, refund: REFUND, payment: tendering(), gift: gift(), reason: Added(None) }
+                .into(),
+        ),
         Command::PayInvoice(PayInvoice { organization, order, payment: tendering() }.into()),
         Command::ReissueTickets(ReissueTickets { organization, order, tickets: vec![TicketId(1)] }),
         Command::OpenTill(OpenTill { id: TILL, organization, desk: "d".into(), float: money(), cash_step: 5 }.into()),
@@ -299,6 +303,7 @@ fn desk_order() -> Order {
         requested_at_ms: 2,
         returned: Added(None),
         lines: Added(None),
+        payout_reason: Added(None),
     };
     let history = [OrderStep::Reissued(TicketId(1)), OrderStep::InvoicePaid].map(|step| (1, Actor::Node, step)).into();
     let payment = Payment::Desk(Box::new(DeskPayment { tenders: tenders(), rounding: -1 }));

@@ -29,6 +29,7 @@ pub(super) fn example_commands() -> Vec<Command> {
         customer: Added(None),
         consent: Added(None),
         lines: Added(None),
+        campaign: Added(None),
     };
     vec![
         Command::DeleteShowtime(DeleteShowtime { organization, id: SHOW }),

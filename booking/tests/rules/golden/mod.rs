@@ -302,6 +302,7 @@ fn showtime() -> Showtime {
         pending: Added(None),
         choice: Added(None),
         choice_withdrawn: Added(None),
+        rescheduled_at_ms: Added(None),
     }
 }
 
@@ -317,6 +318,7 @@ fn block() -> Block {
         reason: "r".into(),
         created_at_ms: 1,
         right: Added(None),
+        release: Added(None),
     }
 }
 
@@ -378,6 +380,7 @@ fn commands() -> Vec<Command> {
             seats: vec![1],
             areas: vec![FLOOR],
             reason: "r".into(),
+            release_minutes_before: Added(None),
         }),
         Command::UnblockPlaces(UnblockPlaces { organization, showtime: SHOW, id: BLOCK }),
         Command::PlaceHold(PlaceHold {

@@ -85,6 +85,7 @@ pub(super) fn order() -> Order {
         requested_at_ms: 9,
         returned: Added(None),
         lines: Added(None),
+        payout_reason: Added(None),
     };
     Order {
         id: ORDER,
@@ -112,6 +113,8 @@ pub(super) fn order() -> Order {
         season_seats: Added(None),
         lines: Added(None),
         adds_to: Added(None),
+        campaign: Added(None),
+        pickup: Added(None),
     }
 }
 
@@ -217,6 +220,7 @@ fn place(pay: Pay) -> Command {
         customer: Added(None),
         consent: Added(None),
         lines: Added(None),
+        campaign: Added(None),
     }))
 }
 

@@ -25,8 +25,12 @@ fn defaults() -> PriceDefaults {
 }
 
 pub(super) fn commands() -> [Command; 4] {
-    let templates =
-        vec![BlockTemplate { reason: "r".into(), seats: ["s".into()].into(), areas: [("a".into(), 2)].into() }];
+    let templates = vec![BlockTemplate {
+        reason: "r".into(),
+        seats: ["s".into()].into(),
+        areas: [("a".into(), 2)].into(),
+        release_minutes_before: Added(None),
+    }];
     let overrides = Overrides { blocked: Added(Some(())), ..Overrides::default() };
     let Command::PlaceOrder(mut sale) = fixture::sell(1, 2) else { unreachable!() };
     *sale.waiver = Some(waiver().into());

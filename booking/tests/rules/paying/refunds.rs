@@ -231,7 +231,8 @@ fn failed_refund_is_paid_out_once_at_the_desk_and_that_can_be_reversed() {
     shop.refund(order, Some(SHOP), &[], false).unwrap();
     let tenders = vec![TenderInput { method: Method::Transfer, amount: None, reference: "".into() }];
     let (payment, gift) = (DeskPaymentInput { tenders, cash_step: 1 }, NewGift { id: GiftId(1), code: "G".into() });
-    let command = PayOut { organization: SHOP, order, refund: shop.get(order).refunds[0].id, payment, gift };
+    let command =
+        PayOut { organization: SHOP, order, refund: shop.get(order).refunds[0].id, payment, gift, reason: Added(None) };
     let pay_out = |shop: &mut Shop| shop.fixture.apply(Command::PayOut(command.clone().into()), None).reply.is_ok();
     let owed = |shop: &Shop| {
         assert_eq!(invariants::check(&shop.fixture.state), [""; 0]);

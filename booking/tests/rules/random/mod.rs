@@ -175,7 +175,7 @@ impl Generator {
             seats: self.seats(state, showtime),
             areas: self.areas(),
             reason: "camera".into(),
-            release_minutes_before: booking::Added((self.last_id % 3 == 0).then_some(60)),
+            release_minutes_before: Added((self.last_id % 3 == 0).then_some(60)),
         })
     }
 

@@ -60,6 +60,7 @@ impl Generator {
             customer: Added(None),
             consent: Added(None),
             lines: Added(None),
+            campaign: Added(None),
         }))
     }
 

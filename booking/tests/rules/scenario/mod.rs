@@ -329,6 +329,7 @@ impl Runner {
                 customer: Added(None),
                 consent: Added(None),
                 lines: Added(None),
+                campaign: Added(None),
             })),
             "reseat" => self.reseat_command(staff, arguments),
             "block" => {
@@ -336,7 +337,16 @@ impl Runner {
                 let seats = self.seats(plan, positional[2..].iter().copied());
                 let (id, areas) = (BlockId(self.next_id()), self.areas(plan, arguments));
                 let reason = "camera".into();
-                Command::BlockPlaces(BlockPlaces { id, organization: staff, showtime, plan, seats, areas, reason })
+                Command::BlockPlaces(BlockPlaces {
+                    id,
+                    organization: staff,
+                    showtime,
+                    plan,
+                    seats,
+                    areas,
+                    reason,
+                    release_minutes_before: Added(None),
+                })
             }
             "unblock" => {
                 let (id, showtime) = (BlockId(self.blocks.id(positional[2])), self.showtime(positional[1]).0);

@@ -173,6 +173,7 @@ impl Theatre {
             seats,
             areas: Vec::new(),
             reason: "Pit".into(),
+            release_minutes_before: booking::Added(None),
         })
     }
 
