@@ -41,6 +41,7 @@
   const lines = $derived(sale.hold ? held(sale.hold) : wanted());
   const sum = $derived(sumOf(sale.others.map(({ hold }) => hold.total.amount)) + (sale.hold?.total.amount ?? sumOf(lines.map((line) => line.amount))));
   const total = $derived(sale.ready ? sale.total?.amount : sum + totalOf(sale.lines));
+  const isPartPaid = $derived(sale.ready && total !== undefined && sale.payment.parts.length > 0);
   const ordered = $derived(sale.quote?.lines?.map((line) => ({ ...line, price: line.price.amount })) ?? sale.lines);
   const receipt = $derived(sale.quote?.receipt ?? (sale.ready && sale.items.length === 1 ? sale.items[0]?.hold.receipt : undefined));
   /** Several performances are listed with their own totals, unless a waiver covers them together. A subscription's price includes its saving and fees. */
@@ -66,7 +67,8 @@
     {/each}
   {/if}
   {#each ordered as line, n (n)}<p data-line={line.kind}><span>{lineName(line)}</span><span class="num"><Exact text={show(line.price * line.quantity)} /></span></p>{/each}
-  <p class="total"><span>{word('desk.total')}</span><b class="num" data-total><Exact text={total === undefined ? '…' : show(sale.payment.way === 'free' ? 0 : total)} /></b></p>
+  <p class="total" class:before={isPartPaid}><span>{word(isPartPaid ? 'desk.total.before' : 'desk.total')}</span><b class="num" data-total><Exact text={total === undefined ? '…' : show(sale.payment.way === 'free' ? 0 : total)} /></b></p>
+  {#if isPartPaid}<p class="strong"><span>{word('desk.total.left')}</span><b class="num" data-to-take><Exact text={show(sale.payment.rest)} /></b></p>{/if}
 </div>
 
 <style>
@@ -75,4 +77,5 @@
   @media (width > 50em) { .items { max-block-size: max(9.25rem, 100vh - 41rem); overflow-y: auto; } }
   .total { margin-block: var(--s3) 0; padding-block-start: var(--s2); border-block-start: 1px solid var(--ink); font-weight: 600; }
   b { font-size: 2.125rem; line-height: 1.1; letter-spacing: -0.02em; }
+  .before, .before b { font: inherit; letter-spacing: 0; }
 </style>

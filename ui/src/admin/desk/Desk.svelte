@@ -2,8 +2,12 @@
 <script lang="ts">
   import ChooseDate from './ChooseDate.svelte';
   import DeskFor from './DeskFor.svelte';
+  import { leaveSale } from './items.svelte';
 
   let { id }: { id: string } = $props();
+  $effect(() => () => {
+    if (!location.pathname.startsWith('/admin/desk')) leaveSale();
+  });
 </script>
 
 {#if id}<DeskFor {id} />{:else}<ChooseDate />{/if}

@@ -1,20 +1,32 @@
 <!-- Loads the house of a date or a subscription and follows it live. -->
 <script lang="ts">
+  import { here } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
   import { LiveHouse } from '../live-house.svelte';
   import Refusal from '../Refusal.svelte';
   import { LiveSubscription } from '../subscriptions/live.svelte';
   import { tell } from '../words';
   import Counter from './Counter.svelte';
+  import { discardSale, leftItems, resumeSale, timeLeft } from './items.svelte';
+  import { wouldJoin } from './unfinished';
+  import Unfinished from './Unfinished.svelte';
 
   let { id }: { id: string } = $props();
   // The frame creates the page again for each date.
   // svelte-ignore state_referenced_locally
   const live = id.startsWith('pkg_') ? new LiveSubscription(id) : new LiveHouse(id);
+  const joins = $derived(wouldJoin(leftItems(), { showtime: id, isNewSale: here.path.startsWith('/admin/sale/'), query: new URLSearchParams(here.query) }));
+  const hasLapsed = $derived(leftItems().every((item) => timeLeft([item]) === 0));
+  $effect(() => {
+    if (!joins) resumeSale();
+    // There are no seats left to ask about, but the sale's customer must not carry over.
+    else if (hasLapsed) void discardSale();
+  });
 </script>
 
 {#if live.problem}
   <Head title={tell('nav.desk')} />
   <Refusal problem={live.problem} retry={() => location.reload()} />
-{:else if live.of && live.house}<Counter {live} house={live.house} shown={live.of} subscription={live instanceof LiveSubscription ? live.subscription : undefined} />
+{:else if live.of && joins && !hasLapsed}<Unfinished shown={live.of} />
+{:else if live.of && live.house && !joins}<Counter {live} house={live.house} shown={live.of} subscription={live instanceof LiveSubscription ? live.subscription : undefined} />
 {:else}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}

@@ -35,6 +35,17 @@
   let tenders: ReturnType<typeof Tenders> | undefined = $state();
   let name: ReturnType<typeof NameField> | undefined = $state();
   let foot: HTMLElement | undefined = $state();
+  /** A longer bill would leave no room for the payment if it stayed on the screen. */
+  const BILL_SHARE_MAX = 0.45;
+  let billHeight = $state(0);
+  let windowHeight = $state(innerHeight);
+  let headHeight = $state(0);
+  $effect(() => {
+    const head = document.querySelector<HTMLElement>('main > .head');
+    const observer = new ResizeObserver(() => (headHeight = head?.offsetHeight ?? 0));
+    if (head) observer.observe(head);
+    return () => observer.disconnect();
+  });
   let naming = $state(false);
   let isAdding = $state(false);
   // svelte-ignore state_referenced_locally
@@ -97,7 +108,8 @@
   }
 </script>
 
-<form class="stack" onsubmit={(e) => { e.preventDefault(); void sale.sell(); }}>
+<svelte:window onresize={() => (windowHeight = innerHeight)} />
+<form class="stack" style:--head-height="{headHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); void sale.sell(); }}>
   <Step number={3} at={step} title={word('desk.pay')} />
   {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
   {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
@@ -108,14 +120,14 @@
     <div class="note warn" role="alert"><p>{word('desk.expired', { title, when: `${dayShort(starts_at, zone)}, ${time(starts_at, zone)}` })}</p></div>
   {/if}
   {#if leftOut}<p class="note small" role="status">{word('desk.left_out', { n: leftOut })}</p>{/if}
-  <Bill {sale} onremove={(item) => { sale.remove(item); onremoved(); }} />
+  <div class="bill" class:stays={billHeight < windowHeight * BILL_SHARE_MAX} bind:offsetHeight={billHeight}><Bill {sale} onremove={(item) => { sale.remove(item); onremoved(); }} /></div>
   {#if offer}<button class="button wide" type="button" data-add-lines onclick={addLines}>{word(offer.schemes?.length ? (offer.performances.length ? 'desk.lines.all' : 'desk.lines.membership') : !offer.funds.length ? 'desk.lines.extras' : offer.performances.length ? 'desk.lines' : 'desk.lines.donation')}<kbd aria-hidden="true">X</kbd></button>{/if}
   {#if sale.buyer.customer}
     <Chosen id={sale.buyer.customer} onremove={() => setCustomer(sale)}>
       {#snippet children(customer)}<UseCredit {customer} {payment} onused={focus} />{/snippet}
     </Chosen>
   {/if}
-  {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} />{/if}
+  {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} isRestLarge={false} />{/if}
   {#if ready && sale.obstacle}<p class="note warn" role="alert" data-obstacle>{linesWord(`sell.refused.${sale.obstacle}`)}</p>{/if}
   {#if ready && payment.cash && sale.desk.till.current && !sale.desk.till.current.till}<p class="note warn small" data-no-till>{word('desk.no_till')}</p>{/if}
   {#if ready}<Waiver {sale} {tickets} />{/if}
@@ -156,5 +168,10 @@
     .next { position: sticky; inset-block-end: var(--last-height); margin-block: var(--s2) calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--card); }
     form :global(:is(input, button)) { scroll-margin-block-end: var(--last-height); }
     form :global(:is([type='tel'], [type='email'], select, [data-questions], [data-questions] *)) { scroll-margin-block: 4rem calc(var(--last-height) + 5rem); }
+  }
+  /* The bill stays under the head while the rest of the column scrolls. */
+  @media (width > 50em) and (height > 45em) {
+    .bill.stays { position: sticky; inset-block-start: var(--head-height); z-index: 2; margin: calc(-1 * var(--s2)) calc(-1 * var(--s1)); padding: var(--s2) var(--s1); background: var(--card); }
+    form .stays ~ :global(*), form .stays ~ :global(* :is(input, button, select, a)) { scroll-margin-block-start: calc(var(--head-height) + var(--bill-height) + 2rem); }
   }
 </style>

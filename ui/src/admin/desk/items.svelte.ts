@@ -33,6 +33,8 @@ export const wholeSale: {
 } = $state({ terms: undefined, isOnlyOpened: false, lines: [] });
 
 let items: SaleItem[] = $state.raw([]);
+/** Whether the clerk has been on a page other than the desk since the sale was last shown. */
+let isLeft = $state(false);
 /** The cluster's time, as the answers about holds tell it. */
 export const skew = new Skew();
 
@@ -54,6 +56,19 @@ export function keepBuyer(buyer: Caller): void {
 /** Takes a performance out of the sale without releasing its seats. */
 export function dropItem(showtime: string): void {
   items = items.filter((item) => item.showtime.id !== showtime);
+}
+
+export const leaveSale = (): void => void (isLeft = true);
+export const resumeSale = (): void => void (isLeft = false);
+export const leftItems = (): SaleItem[] => (isLeft ? saleItems() : []);
+
+/** Ends the sale while no desk shows it. Seats that cannot be released go back on sale when their time is up. */
+export async function discardSale(): Promise<void> {
+  const all = saleItems();
+  const release = ({ hold }: SaleItem) =>
+    client.DELETE('/api/v1/holds/{hold}', { params: { path: { hold: hold.id } } });
+  await Promise.allSettled(all.filter((item) => !item.reservation && timeLeft([item])).map(release));
+  for (const { showtime } of all) dropItem(showtime.id);
 }
 
 /** Milliseconds until the first of these holds expires, or `undefined` if all are reservations. */

@@ -81,7 +81,7 @@
   {/if}
   {#if payment}
     {#if customer && !payment.terms.out}<Credit id={customer} {payment} onused={() => tenders?.focus()} />{/if}
-    {#key payment}<Tenders bind:this={tenders} {payment} />{/key}
+    {#key payment}<Tenders bind:this={tenders} {payment} isRestLarge={false} />{/key}
     <p class="small"><TillNote till={settlement.till} {currency} /></p>
   {/if}
 {:else}<p class="dim">{word('swap.difference.hint')}</p>{/if}

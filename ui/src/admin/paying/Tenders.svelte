@@ -11,8 +11,9 @@
   import { isOpen, PARTS_MAX, type Way } from './tenders';
   import { word } from './words';
 
-  /** `keys` are the shortcuts to show; the page handles them. `change` is whether to ask for the cash that was given. */
-  let { payment, keys = {}, change = true }: { payment: Payment; keys?: Partial<Record<Way, string>>; change?: boolean } = $props();
+  /** `keys` are the shortcuts to show; the page handles them. `change` is whether to ask for the cash that was given.
+      `isRestLarge` is false where the page itself shows in large type what is left to take. */
+  let { payment, keys = {}, change = true, isRestLarge = true }: { payment: Payment; keys?: Partial<Record<Way, string>>; change?: boolean; isRestLarge?: boolean } = $props();
   let box: HTMLElement | undefined = $state();
   let part = $state('');
 
@@ -52,7 +53,7 @@
         <li class="line"><span>{name} <span class="dim small"><Exact text={one.reference ?? ''} /></span></span><span class="num push"><Exact text={show(one.amount)} /></span>
           <button class="button quiet" type="button" aria-label="{say('remove')}: {name}" onclick={() => { payment.remove(one); void focus(); }}>×</button></li>
       {/each}
-      <li class="line strong"><span>{word('tender.rest')}</span><span class="num" data-rest><Exact text={show(payment.rest)} /></span></li>
+      <li class="line strong"><span>{word('tender.rest')}</span><span class="num" class:large={isRestLarge} data-rest><Exact text={show(payment.rest)} /></span></li>
     </ul>
   {/if}
   <div class="ways" role="group" aria-label={word('tender.how')}>
@@ -98,6 +99,7 @@
   .tenders { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s3); }
   p { margin: 0; max-inline-size: none; }
   .line { display: flex; justify-content: space-between; align-items: center; gap: var(--s2); }
+  .large { font-size: 2.5rem; line-height: 1.1; letter-spacing: -0.02em; }
   .ways { display: grid; grid-template-columns: 1fr 1fr; border: 1px solid var(--line); border-radius: var(--r-control); overflow: clip; background: var(--card); }
   .ways button { display: flex; justify-content: space-between; align-items: center; gap: var(--s2); min-block-size: max(2.5rem, var(--control)); padding: 0 var(--s3); border: 0; background: none; box-shadow: 1px 1px 0 var(--hair); color: var(--ink-2); font-weight: 550; line-height: 1.2; text-align: start; cursor: pointer; }
   .ways button:last-child:nth-child(odd) { grid-column: span 2; }
