@@ -85,8 +85,9 @@ export const houseSeats = (demo) => ({
     await page.locator('[data-sold] a').click();
     await page.getByText('1 free place · Fees waived · Reason: Teacher').waitFor();
     await page.getByRole('link', { name: 'House of 400' }).click();
-    await button(page, 'Print the guest list').click();
-    assert.match((await printed(page, 1)).text, /Alder School\s*Teacher\s*1/);
+    await page.getByRole('link', { name: 'Front of house' }).click();
+    await button(page, 'Print').click();
+    assert.match((await printed(page, 1)).text, /Guest list.*Alder School.*1 complimentary\s*Teacher/s);
     assert.deepEqual(page.complaints, []);
   },
 

@@ -72,6 +72,7 @@ const FILES = {
   'door.mjs': 'door',
   'door-search.mjs': 'doorSearch',
   'house-seats.mjs': 'houseSeats',
+  'front-of-house.mjs': 'frontOfHouse',
   'widget.mjs': 'widget',
   'contention.mjs': 'contention',
   'staff-subscriptions.mjs': 'staffSubscriptions',

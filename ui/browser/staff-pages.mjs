@@ -42,6 +42,7 @@ function allAddresses({
     house: showtime,
     sale: showtime,
     interval: showtime,
+    'front-of-house': showtime,
     waitlist: soldOut,
     audience: showtime,
     queue: later,

@@ -6,13 +6,14 @@
   import { type Problem, problemOf } from '../api/problem';
   import type { Area } from '../seats/house';
   import Confirm from './Confirm.svelte';
-  import type { Places } from './house/selection';
+  import ReleaseTime from './house/ReleaseTime.svelte';
+  import { type Places, placesInBlock } from './house/selection';
   import { word } from './house/words';
   import Refusal from './Refusal.svelte';
   import { may } from './session.svelte';
   import { tell } from './words';
 
-  let { showtime, version, areas, blocks = $bindable(), onreleased, onrun }: { showtime: string; version: number; areas: Area[]; blocks: Schemas['Block'][]; onreleased: () => void; onrun: (part: Places) => void } = $props();
+  let { showtime, zone, version, areas, blocks = $bindable(), onreleased, onrun, ontime }: { showtime: string; zone: string; version: number; areas: Area[]; blocks: Schemas['Block'][]; onreleased: () => void; onrun: (part: Places) => void; ontime: (part: Places) => void } = $props();
   /** Changes of the house come faster than lists need be read. */
   const READ_EVERY_MS = 2_000;
   const PLACES_SHOWN = 12;
@@ -44,10 +45,10 @@
   $effect(() => () => clearTimeout(waiting));
 
   const words = (block: Schemas['Block']) => [...block.places.slice(0, PLACES_SHOWN).map((p) => p.label), ...(block.places.length > PLACES_SHOWN ? ['…'] : []), ...(block.areas ?? []).map((a) => `${a.quantity} × ${areas.find((of) => of.id === a.area)?.name ?? a.area}`)].join(' · ');
-  const count = (block: Schemas['Block']) => block.places.length + (block.areas ?? []).reduce((n, a) => n + a.quantity, 0);
+  const partOf = (block: Schemas['Block']): Places => ({ reason: block.reason, places: block.places.map(({ id }) => id), areas: block.areas ?? [] });
 
   function includeOthers(): void {
-    if (asked) onrun({ reason: asked.reason, places: asked.places.map(({ id }) => id), areas: asked.areas ?? [] });
+    if (asked) onrun(partOf(asked));
     asked = undefined;
   }
   async function release(): Promise<void> {
@@ -71,14 +72,14 @@
 {#if !blocks.length}<p class="dim">{tell('house.blocks.none')}</p>{/if}
 <ul class="plain">
   {#each blocks as block (block.id)}
-    <li data-block={block.id}><span><strong>{block.reason || tell('house.no.reason')}</strong><br /><span class="small dim">{words(block)}</span></span>
-      {#if may('manage')}<button class="button small" type="button" onclick={() => (asked = block)}>{tell('house.release')}</button>{/if}</li>
+    <li data-block={block.id}><span><strong>{block.reason || tell('house.no.reason')}</strong><br /><span class="small dim">{words(block)}</span><br /><span class="small"><ReleaseTime {block} {zone} /></span></span>
+      {#if may('block')}<div class="actions"><button class="button small" type="button" onclick={() => (asked = block)}>{tell('house.release')}</button>{#if placesInBlock(block)}<button class="button small quiet" type="button" onclick={() => ontime(partOf(block))}>{word('blocking.time')}</button>{/if}</div>{/if}</li>
   {/each}
 </ul>
 {#if asked}
   <Confirm title={tell('house.release.title')} does={tell('house.release')} {busy} onyes={release} onno={() => (asked = undefined)}>
-    <p>{tell('house.release.more', { n: count(asked), places: words(asked) })}</p>
-    <button class="button" type="button" onclick={includeOthers}>{word('blocking.others')}</button>
+    <p>{tell('house.release.more', { n: placesInBlock(asked), places: words(asked) })}</p>
+    {#if may('manage')}<button class="button" type="button" onclick={includeOthers}>{word('blocking.others')}</button>{/if}
   </Confirm>
 {/if}
 
@@ -86,5 +87,5 @@
   .rule { margin-block-start: var(--s5); }
   li { display: flex; justify-content: space-between; gap: var(--s3); align-items: center; padding-block: var(--s2); border-block-end: 1px solid var(--hair); }
   li span { min-inline-size: 0; }
-  li button { flex: none; white-space: nowrap; }
+  .actions { display: grid; flex: none; gap: var(--s1); white-space: nowrap; }
 </style>

@@ -210,7 +210,7 @@
   {@const { event, showtime, zone } = one}
   <Head title={event.title} window="{tell('door')}: {event.title}">
     {#snippet sub()}{dayShort(offline.opensAt ?? showtime.starts_at, zone)}, {#if isTimed}{tell('door.slots')}{:else}<Exact text={time(showtime.starts_at, zone)} />{/if}{/snippet}
-    {#if attendance}<span class="num" data-attendance><strong>{n(attendance.inside)}</strong> {tell('door.inside')} · {tell('door.came', { n: attendance.came, all: attendance.tickets })}</span><ExtrasLink {showtime} />{/if}
+    {#if attendance}<span class="num" data-attendance><strong>{n(attendance.inside)}</strong> {tell('door.inside')} · {tell('door.came', { n: attendance.came, all: attendance.tickets })}</span><ExtrasLink {showtime} /><a class="button" href="/admin/front-of-house/{id}">{tell('front_of_house')}</a>{/if}
   </Head>
 
   <div class="verdict" bind:this={panel} data-verdict={refused ? 'refused' : last ? (last.ok ? 'ok' : last.offer ? 'ask' : 'no') : 'none'} data-list={offline.ready} class:old={busy} role="status" aria-live="assertive">

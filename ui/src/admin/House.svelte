@@ -15,6 +15,7 @@
   import Blocks from './Blocks.svelte';
   import Briefing from './Briefing.svelte';
   import CalledOff from './CalledOff.svelte';
+  import Calls from './calls/Calls.svelte';
   import { followPending } from './changes/pending.svelte';
   import Confirm from './Confirm.svelte';
   import { seatsIn } from './desk/places';
@@ -69,6 +70,9 @@
   const ids = $derived([...chosen].map((i) => house?.ids[i] ?? ''));
   const releasable = $derived(blockedAmong(blocks, ids));
   let change: BlockChange | undefined = $state.raw();
+  /** A new release time changes no seat, so the live house does not report it. */
+  let blockChanges = $state(0);
+  const isOff = $derived(one?.showtime.state === 'cancelled' || one?.showtime.state === 'postponed');
 
   const select = (seats: number[]) => choose(toggled(chosen, seats, BLOCK_MAX));
   const toggle = (seat: number) => select([seat]);
@@ -127,6 +131,7 @@
   }
   function changed(text: string): void {
     choose(new Set());
+    blockChanges += 1;
     [change, done, reason, standing] = [undefined, text, '', {}];
   }
   const told = (seat: number): string => {
@@ -151,12 +156,14 @@
     {#if may('manage')}<a class="button" href="/admin/audience/{id}">{tell('audience.see')}</a>{/if}
     <ExtrasLink showtime={one.showtime} />
     {#if may('door')}<a class="button" href="/admin/door/{id}">{tell('today.door')}</a>{/if}
-    {#if may('sell')}<a class="button main" href="/admin/sale/{id}">{tell('today.sell')}</a>{/if}
+    {#if may('door') && !isOff}<a class="button" href="/admin/front-of-house/{id}">{tell('front_of_house')}</a>{/if}
+    {#if may('sell') && !isOff}<a class="button main" href="/admin/sale/{id}">{tell('today.sell')}</a>{/if}
   </Head>
   {#snippet choice()}{#await import('./changes/OfferChoice.svelte') then { default: OfferChoice }}<OfferChoice showtime={one.showtime} ondone={reload} />{/await}{/snippet}
   {#if one.showtime.state === 'postponed' || (one.showtime.choice && one.showtime.state !== 'cancelled')}<div class="note warn"><h2>{tell('state.postponed')}</h2>{@render choice()}</div>{/if}
   {#if one.showtime.state === 'cancelled'}{#if may('finance')}<CalledOff showtime={id} hasChoice={!!one.showtime.choice} {choice} />{:else}<div class="note bad"><p>{tell('state.cancelled')}</p>{@render choice()}</div>{/if}{/if}
   {#if one.showtime.state === 'cancelled' && may('manage')}{#await import('./changes/Reinstate.svelte') then { default: Reinstate }}<Reinstate showtime={one.showtime} ondone={reload} />{/await}{/if}
+  {#if may('sell')}{#key `${one.showtime.state} ${one.showtime.starts_at}`}<Calls shown={one} />{/key}{/if}
   <div class="seating">
     <div>
       {#if house.count}
@@ -173,8 +180,8 @@
       <h2 class="rule">{chosen.size ? tell('house.chosen', { n: chosen.size }) : tell('house')}</h2>
       {#if done}<div class="note good" role="status"><p>{done}</p></div>{/if}
       {#if refused}<Refusal problem={refused} />{/if}
-      {#if !chosen.size && house.count}<p class="dim">{tell(may('manage') ? 'house.choose' : 'house.choose.who')}</p>{/if}
-      {#if may('manage') && (chosen.size || house.areas.length)}
+      {#if !chosen.size && house.count}<p class="dim">{tell(may('block') ? 'house.choose' : 'house.choose.who')}</p>{/if}
+      {#if may('block') && (chosen.size || house.areas.length)}
         <form class="stack" onsubmit={block}>
           {#if free.length}<p class="num" translate="no">{ranges.slice(0, NAMED_MAX).join(' · ')}{ranges.length > NAMED_MAX ? ' …' : ''}</p>{/if}
           {#each house.areas as area (area.id)}
@@ -184,7 +191,7 @@
           {#if asked || chosen.size}
             <label class="field"><span>{tell('house.reason')}</span><input maxlength="200" list="block-reasons" placeholder={asked ? undefined : releasable[0]?.reason} bind:value={reason} /><span class="hint">{tell('house.reason.hint')}</span></label>
             <datalist id="block-reasons">{#each new Set([word('blocking.usual'), ...blocks.map((one) => one.reason)]) as value (value)}<option {value}></option>{/each}</datalist>
-            <button class="button" class:main={asked} disabled={busy}>{asked ? tell('house.block', { n: asked }) : word('blocking.elsewhere')}</button>
+            {#if asked || may('manage')}<button class="button" class:main={asked} disabled={busy}>{asked ? tell('house.block', { n: asked }) : word('blocking.elsewhere')}</button>{/if}
             {#if releasable.length}<button class="button" type="button" onclick={() => (change = { parts: releasable, release: true })}>{word('blocking.release', { n: releasable.flatMap((part) => part.places).length })}</button>{/if}
           {/if}
         </form>
@@ -204,12 +211,12 @@
         {/if}
         <button class="button quiet small" type="button" onclick={() => choose(new Set())}>{tell('house.clear')}</button>
       {/if}
-      <Blocks showtime={id} {version} areas={house.areas} bind:blocks onrun={(part) => (change = { parts: [part], release: true })} onreleased={() => (done = tell('house.released'))} />
+      <Blocks showtime={id} zone={one.zone} version={version + blockChanges} areas={house.areas} bind:blocks onrun={(part) => (change = { parts: [part], release: true })} ontime={(part) => (change = { parts: [part], release: false, isAboutTime: true })} onreleased={() => (done = tell('house.released'))} />
       {#if may('door')}<Guests shown={one} />{/if}
     </aside>
   </div>
   <p class="vh" role="status" aria-live="polite">{said}</p>
-  {#if change}<ChangeBlocks current={one.showtime} {change} areas={house.areas} ondone={changed} onno={() => (change = undefined)} />{/if}
+  {#if change}<ChangeBlocks current={one.showtime} {change} {blocks} areas={house.areas} ondone={changed} onno={() => (change = undefined)} />{/if}
   {#if ending}
     <Confirm title={tell('house.hold.title')} does={tell('house.hold.end')} {busy} onyes={end} onno={() => (ending = undefined)}>
       <p>{tell('house.hold.more', { places: [...ending.places, ...(ending.areas ?? [])].map((place) => place.label).join(' · ') })}</p>

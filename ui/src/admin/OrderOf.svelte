@@ -306,6 +306,7 @@
       <section class="slip">
         <h2>{word('order.customer')}</h2>
         <p class="row contact">{#if order.buyer.email}<a href="mailto:{order.buyer.email}">{order.buyer.email}</a>{:else}{order.buyer.name || '–'}{/if}{#if order.buyer.phone}<span>{order.buyer.phone}</span>{/if}</p>
+        {#await import('./front-of-house/Pickup.svelte') then { default: Pickup }}<Pickup {order} onchange={(now) => (order = now)} />{/await}
         {#if may('sell')}<OrderCustomer {order} onchange={load} />{/if}
         {#if may('sell')}{#key order.id}<Buyer {order} onsaved={(now) => (order = now)} />{/key}{/if}
       </section>

@@ -7,11 +7,9 @@
   import { language } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
   import { entriesOf } from './dates/days';
-  import Example from './example/Example.svelte';
   import Head from './frame/Head.svelte';
   import { method } from './payments/method';
   import { every, isNew, type Listed, toCome } from './programme';
-  import Advance from './programme/Advance.svelte';
   import Evening from './programme/Evening.svelte';
   import { seats, sold, takings } from './programme/events';
   import { dayOf } from './programme/months';
@@ -112,7 +110,7 @@
 {#if operates()}{#await import('./services/ToDo.svelte') then { default: ToDo }}<ToDo />{/await}{/if}
 {#if problem}<Refusal {problem} />{/if}
 {#if may('finance')}{#await import('./Troubles.svelte') then { default: Troubles }}<Troubles />{/await}{/if}
-{#if manages}<Example ongone={anew} />{/if}
+{#if manages}{#await import('./example/Example.svelte') then { default: Example }}<Example ongone={anew} />{/await}{/if}
 {#if all && (fresh || (manages && method.isMissing && !isPaymentSkipped()))}{#await import('./programme/First.svelte') then { default: First }}<section class="card first"><First onfilled={anew} isSelling={!fresh} /></section>{/await}{/if}
 {#if all && (all.length || !fresh)}
   <div class="day" class:alone={!staff}>
@@ -120,7 +118,7 @@
       <header><h2>{tell('today.now')}</h2>{#if tonight.length}<span class="dim push" data-tonight={sold(tonight)}>{word('programme.today.of', { sold: sold(tonight), n: seats(tonight) })}{#if takings(tonight)}, <Exact text={takings(tonight, true)} />{/if}</span>{/if}</header>
       {#if today.length}<ul class="plain">{#each today as date (date.id)}<Evening {date} {at} {staff} next={date === soonest} inside={inside[date.id]} />{/each}</ul>{:else}<p class="in dim">{tell('today.none')}</p>{/if}
     </section>
-    {#if staff}<div class="beside"><Needs dates={needing} {at} {chores} {datesAre} />{#if may('finance')}<Advance dates={season ?? []} />{/if}</div>{/if}
+    {#if staff}<div class="beside"><Needs dates={needing} {at} {chores} {datesAre} />{#if may('finance')}{#await import('./programme/Advance.svelte') then { default: Advance }}<Advance dates={season ?? []} />{/await}{/if}</div>{/if}
     {#if staff && season}
       <dl class="figures">
         {#if sales}

@@ -12,9 +12,11 @@ const HOLDERS = {
   orders: ['box_office', 'accountant', 'staff', 'owner'],
   /** Sell, reserve, change or refund one order, pay out, issue invoices, write the briefing and use one's own till. */
   sell: ['box_office', 'staff', 'owner'],
+  /** Block and release seats. Doing so for several performances at once needs `manage`. */
+  block: ['box_office', 'staff', 'owner'],
   /** Read reports, sales by day, months, exports, all tills, bank credits, disputes, payment alerts and lost sales. */
   finance: ['accountant', 'staff', 'owner'],
-  /** Change the catalogue and settings, block seats, e-mail audiences, import, erase and decide about bank credits. */
+  /** Change the catalogue and settings, e-mail audiences, import, erase and decide about bank credits. */
   manage: ['staff', 'owner'],
   /** Staff, keys, the audit log, and the accounts that receive money. */
   own: ['owner'],

@@ -9,8 +9,10 @@
     customers: Schemas['ChangeCustomers'];
     email: Schemas['ChangePreview']['email'];
     hasMailServer: boolean;
+    /** Whether the performances will have a list of people to ring. */
+    keepsList: boolean;
   };
-  let { customers, email, hasMailServer }: Props = $props();
+  let { customers, email, hasMailServer, keepsList }: Props = $props();
   const unpaid = $derived(customers.reservations + customers.pending_orders);
 
   function saveList(): void {
@@ -29,6 +31,7 @@
     <p class="note warn">{word('change.phone', { n: customers.without_email })}</p>
   {/if}
   {#if customers.to_phone.length}
+    {#if keepsList}<p>{word('change.phone.stays')}</p>{/if}
     <button class="button" type="button" onclick={saveList}>
       {word('change.phone.list', { n: customers.to_phone.length })}
     </button>

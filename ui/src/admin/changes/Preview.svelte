@@ -7,7 +7,7 @@
   import Customers from './Customers.svelte';
   import { pending } from './pending.svelte';
   import { Review } from './review.svelte';
-  import { type Edit, type Row, ROWS_MAX } from './rows';
+  import { changesSchedule, type Edit, type Row, ROWS_MAX } from './rows';
   import Rows from './Rows.svelte';
   import Totals from './Totals.svelte';
   import { word } from './words';
@@ -120,7 +120,12 @@
       {/if}
     </div>
     {#if preview?.customers && preview.customers.by_email + preview.customers.without_email > 0}
-      <Customers customers={preview.customers} email={preview.email} hasMailServer={preview.has_mail_server} />
+      <Customers
+        customers={preview.customers}
+        email={preview.email}
+        hasMailServer={preview.has_mail_server}
+        keepsList={preview.showtimes.some(changesSchedule)}
+      />
     {/if}
   </div>
   <div class="confirm">

@@ -27,6 +27,9 @@ export const isReinstated = (row: Row): boolean =>
     ({ field, before }) => field === 'state' && before && 'keyword' in before && before.keyword === 'cancelled',
   );
 
+export const changesSchedule = (row: Row): boolean =>
+  row.included && row.changes.some(({ field }) => field === 'state' || field === 'starts_at');
+
 /** Accepting one warning must not accept another that appears later, so these rows need a new decision. */
 export function withNewWarnings(rows: Row[], decisions: Decisions): string[] {
   const isAffected = ({ id, warnings }: Row) => {

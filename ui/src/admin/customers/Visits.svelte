@@ -1,9 +1,13 @@
 <!-- A customer's next visits, and the performances at which their usual seats can be booked. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { Schemas } from '../../api/client';
+  import { cluster } from '../../api/clock';
+  import { dayShort } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { inWords } from '../../show/rows';
+  import { outcomesInWords } from '../calls/outcomes';
   import { saleItem, timeLeft } from '../desk/items.svelte';
   import { localDay, type Profile, startOf } from './customer';
   import { word } from './words';
@@ -18,6 +22,17 @@
     labels.length > NAMED_MAX || new Set(labels).size < labels.length
       ? say('places.n', { n: labels.length })
       : inWords(labels).join(' · ');
+
+  type CalledOff = Schemas['CalledOffBooking'];
+  const isUndecided = ({ outcomes }: CalledOff) => outcomes.some(({ outcome }) => outcome === 'undecided');
+  const lastDay = (booking: CalledOff | undefined) =>
+    booking?.choose_until && isUndecided(booking) ? dayShort(booking.choose_until, booking.zone) : undefined;
+  /** A postponed booking is still among the next visits. */
+  const cancelled = $derived(
+    customer.called_off.filter(
+      (one) => !one.postponed && (isUndecided(one) || Date.parse(one.starts_at) > cluster.now()),
+    ),
+  );
 
   function isInSale(showtime: string): boolean {
     const item = saleItem(showtime);
@@ -34,7 +49,28 @@
 <section class="card" data-next>
   <header><h2>{word('cus.next')}</h2></header>
   <ul class="plain todo">
+    {#each cancelled as booking (booking)}
+      {@const day = lastDay(booking)}
+      {@const isOpen = isUndecided(booking)}
+      {@const decided = booking.outcomes.filter(({ outcome }) => outcome !== 'undecided')}
+      <li data-cancelled>
+        <div class="what">
+          <strong>{booking.title}</strong>
+          <div class="dim"><Exact text={startOf(booking)} /> · {say('places.n', { n: booking.places })}</div>
+          {#if decided.length}<div class="dim">{outcomesInWords(decided)}</div>{/if}
+        </div>
+        <span class="tag" class:warn={isOpen}>
+          {day ? word('cus.cancelled.choose', { day }) : word(isOpen ? 'cus.cancelled.owed' : 'cus.cancelled')}
+        </span>
+        {#if booking.order}<a href="/admin/order/{booking.order}">
+            <Exact text={booking.booking_reference ?? ''} />
+          </a>{/if}
+      </li>
+    {/each}
     {#each customer.next_visits.slice(0, shown.visits) as visit (visit)}
+      {@const day = lastDay(
+        customer.called_off.find((one) => one.order === visit.order && one.showtime === visit.showtime),
+      )}
       <li>
         <div class="what">
           <strong>{visit.title}</strong>
@@ -42,6 +78,7 @@
             <Exact text="{visit.postponed ? word('cus.postponed') : startOf(visit)} · {seats(visit.places)}" />
           </div>
         </div>
+        {#if day}<span class="tag warn">{word('cus.postponed.choose', { day })}</span>{/if}
         {#if visit.held_until}<span class="tag warn">{word('cus.held', { day: localDay(visit.held_until) })}</span>{/if}
         {#if visit.order}
           <a href="/admin/order/{visit.order}"><Exact text={visit.booking_reference ?? ''} /></a>
@@ -49,7 +86,7 @@
           <a class="button" href="/admin/desk/{visit.showtime}?collect={visit.reservation}">{word('cus.collect')}</a>
         {/if}
       </li>
-    {:else}<li class="dim">{word('cus.next.none')}</li>{/each}
+    {:else}{#if !cancelled.length}<li class="dim">{word('cus.next.none')}</li>{/if}{/each}
   </ul>
   {@render more('visits', customer.next_visits.length)}
 </section>
@@ -93,6 +130,9 @@
 <style>
   li {
     flex-wrap: wrap;
+  }
+  .tag {
+    white-space: normal;
   }
   .what {
     flex: 1 1 14rem;

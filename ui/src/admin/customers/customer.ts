@@ -22,5 +22,5 @@ export const contactLine = ({ emails, phone, postal_address }: Details): string 
 export const amounts = (all: Money[]): string => list(all.map((one) => money(one)));
 export const localDay = (at: string): string =>
   date(at, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium' });
-export const startOf = ({ starts_at: at, zone }: Schemas['CustomerShowtime']): string =>
+export const startOf = ({ starts_at: at, zone }: Pick<Schemas['CustomerShowtime'], 'starts_at' | 'zone'>): string =>
   `${date(at, zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, ${time(at, zone)}`;

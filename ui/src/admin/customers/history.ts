@@ -2,8 +2,9 @@
 import type { Schemas } from '../../api/client';
 import { say, sayIf } from '../../i18n/words.svelte';
 import { lineName, linesOf } from '../../lines/lines';
+import { outcomesInWords } from '../calls/outcomes';
 import { singlePerformances, subscriptionsOf } from '../orders/groups';
-import { contactLine, customerName, type Profile } from './customer';
+import { contactLine, customerName, type Profile, startOf } from './customer';
 import { word } from './words';
 
 export type Entry = {
@@ -65,11 +66,28 @@ function mergeEntries({ merged, merge_history: steps }: Profile): Entry[] {
   return [...current, ...earlier];
 }
 
+const calledOffEntry = (booking: Schemas['CalledOffBooking']): Entry => ({
+  at: booking.called_off_at,
+  text: word(
+    !booking.order
+      ? 'cus.history.cancelled.reservation'
+      : booking.postponed
+        ? 'cus.history.postponed'
+        : 'cus.history.cancelled',
+  ),
+  more: [
+    booking.title,
+    startOf(booking),
+    outcomesInWords(booking.outcomes) || say('places.n', { n: booking.places }),
+  ].join(' · '),
+});
+
 /** Latest first. */
 export const historyOf = (customer: Profile, orders: Schemas['Order'][]): Entry[] =>
   [
     ...creditEntries(customer),
     ...orders.map(orderEntry),
+    ...customer.called_off.map(calledOffEntry),
     ...customer.past_visits.map(({ starts_at: at, came, title }) => ({
       at,
       text: word(came ? 'cus.history.came' : 'cus.history.missed'),

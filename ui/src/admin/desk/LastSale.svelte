@@ -8,6 +8,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import Pickup from '../front-of-house/Pickup.svelte';
   import { refundableLines } from '../lines/refundable';
   import { singleTickets, withSeasonSeatsOnce } from '../orders/groups';
   import InvoiceEffect from '../orders/InvoiceEffect.svelte';
@@ -83,6 +84,7 @@
   {:else if order.unpaid?.amount && !sold.isRecalled}<button class="button" type="button" onclick={() => (asks = 'invoice')}>{orders('billing.issue')}</button>{/if}
 {:else if due}<button class="button" type="button" onclick={() => (asks = 'payout')}>{orders('owed.payout')}</button>{/if}
 {#if stands || order.refunds.some((refund) => refund.paid_out?.length)}<button class="button" type="button" onclick={() => work.do(() => printLastReceipt(order.id))}>{receipts('receipts.print')}</button>{/if}
+<Pickup {order} offersHandOver={false} onchange={(now) => { order = now; onback(); }} />
 {#each order.refunds.flatMap((refund) => refund.paid_out ?? []).filter(({ method }) => method === 'gift') as { reference }, n (n)}
   <a href="/admin/gifts?code={encodeURIComponent(reference ?? '')}">{orders('owed.gift', { code: reference ?? '' })}</a>
 {/each}

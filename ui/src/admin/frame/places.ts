@@ -36,6 +36,11 @@ export const places: Record<string, Place> = {
   sale: { under: ['desk'], for: ['sell'], load: () => import('../desk/Desk.svelte') },
   door: { under: ['door'], for: ['door'], load: () => import('../Door.svelte') },
   interval: { under: ['door', 'orders'], for: ['door', 'orders'], load: () => import('../interval/Interval.svelte') },
+  'front-of-house': {
+    under: ['today', 'door'],
+    for: ['door'],
+    load: () => import('../front-of-house/FrontOfHouse.svelte'),
+  },
   programme: { under: ['programme'], for: ['manage'], load: () => import('../programme/Programme.svelte') },
   event: { under: ['programme'], for: ['manage'], load: () => import('../event/Event.svelte') },
   dates: { under: ['programme'], for: ['manage'], load: () => import('../dates/Dates.svelte') },

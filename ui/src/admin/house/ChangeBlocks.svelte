@@ -11,32 +11,47 @@
   import { sumOf } from '../desk/basket';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
+  import { may } from '../session.svelte';
   import { tell } from '../words';
   import Performances from './Performances.svelte';
   import { type Performance, whenOf } from './run';
-  import type { BlockChange } from './selection';
+  import { type BlockChange, releaseMinutes } from './selection';
   import { word } from './words';
 
   type Props = {
     current: Performance;
     change: BlockChange;
     areas: Area[];
+    blocks: Schemas['Block'][];
     ondone: (text: string) => void;
     onno: () => void;
   };
-  let { current, change, areas, ondone, onno }: Props = $props();
+  let { current, change, areas, blocks, ondone, onno }: Props = $props();
   type Effect = Schemas['BlockEffect'];
   const work = new Work();
   let chosen = $state.raw([untrack(() => current)]);
   let preview: Effect[] | undefined = $state.raw();
   const verb = $derived(change.release ? 'release' : 'block');
+  const HOURS_MAX = 365 * 24;
+  const minutesBefore = untrack(
+    () => blocks.find(({ reason }) => reason === change.parts[0]?.reason)?.release_minutes_before ?? null,
+  );
+  let hours = $state(minutesBefore === null ? null : Number((minutesBefore / 60).toFixed(2)));
+  const minutes = $derived(change.release ? undefined : releaseMinutes(hours, minutesBefore));
   const bodies = $derived(
-    change.parts.map((part) => ({ ...part, release: change.release, showtimes: chosen.map(({ id }) => id) })),
+    change.parts.map((part) => ({
+      ...part,
+      release: change.release,
+      release_minutes_before: minutes,
+      showtimes: chosen.map(({ id }) => id),
+    })),
   );
   /** Releasing standing places twice would release twice as many, so a second try repeats the same requests. */
   const requests = $derived(bodies.map((body) => ({ body, once: new Once() })));
   const wanted = $derived(sumOf(change.parts.map((part) => part.places.length + quantityOf(part.areas))));
   const total = $derived(changesIn(preview ?? []));
+  const isRetimed = $derived(!!preview?.some(({ retimed }) => retimed));
+  const savesOnlyTime = $derived(!total && (isRetimed || !!change.isAboutTime));
 
   function quantityOf(places: Schemas['AreaBody'][]): number {
     return sumOf(places.map(({ quantity }) => quantity));
@@ -57,20 +72,22 @@
       .join(' · ');
 
   function skipped(effects: Effect[]): string[] {
+    if (effects.some((one) => one.too_late)) return [word('blocking.too_late')];
     const missing = sumOf(effects.map((one) => one.missing));
     const rest = wanted - changesIn(effects) - takenIn(effects) - missing;
     return [
       takenIn(effects) ? word('blocking.taken', { places: nameTaken(effects) }) : '',
       missing ? word('blocking.missing', { n: missing }) : '',
       // A missing area counts as one however many places were asked for, so the rest is then unknown.
-      rest > 0 && !missing ? word(`blocking.${verb}.rest`, { n: rest }) : '',
+      rest > 0 && !missing && !change.isAboutTime ? word(`blocking.${verb}.rest`, { n: rest }) : '',
+      effects.some((one) => one.retimed) ? word(minutes === null ? 'blocking.untimed' : 'blocking.retimed') : '',
     ].filter(Boolean);
   }
 
   async function look(): Promise<void> {
     const asked = bodies;
     [preview, work.problem] = [undefined, undefined];
-    if (!chosen.length) return;
+    if (!chosen.length || (hours !== null && (hours < 0 || hours > HOURS_MAX))) return;
     try {
       const params = { query: { preview: true } };
       const answers = await Promise.all(asked.map((body) => given(client.POST('/api/v1/blocks', { params, body }))));
@@ -95,17 +112,29 @@
       const notes = late.map(
         (one) => `${whenOf(one)}: ${word('blocking.taken', { places: nameTaken(at(effects, one)) })}.`,
       );
-      ondone(
-        [tell('house.blocked', { n: changesIn(expected) + takenIn(expected) - takenIn(effects) }), ...notes].join(' '),
-      );
+      // The release time may have passed since then, too.
+      const isTooLate = (all: Effect[], one: Performance) => at(all, one).some((effect) => effect.too_late);
+      const missed = chosen.filter((one) => isTooLate(effects, one) && !isTooLate(expected, one));
+      notes.push(...missed.map((one) => `${whenOf(one)}: ${word('blocking.too_late')}.`));
+      const lost = takenIn(effects) - takenIn(expected) + changesIn(missed.flatMap((one) => at(expected, one)));
+      const done = savesOnlyTime
+        ? word('blocking.time.saved')
+        : tell('house.blocked', { n: changesIn(expected) - lost });
+      ondone([...(missed.length < chosen.length ? [done] : []), ...notes].join(' '));
     });
 </script>
 
 <Confirm
-  title={change.release ? tell('house.release.title') : word('blocking.title')}
-  does={change.release ? word('blocking.release', { n: total }) : tell('house.block', { n: total })}
+  title={change.release
+    ? tell('house.release.title')
+    : word(change.isAboutTime ? 'blocking.time.title' : 'blocking.title')}
+  does={change.release
+    ? word('blocking.release', { n: total })
+    : savesOnlyTime
+      ? word('blocking.time.save')
+      : tell('house.block', { n: total })}
   busy={work.busy}
-  ready={total > 0}
+  ready={total > 0 || isRetimed}
   onyes={apply}
   {onno}
 >
@@ -113,8 +142,27 @@
     {tell('house.reason')}:
     <strong>{change.parts.map(({ reason }) => reason || tell('house.no.reason')).join(', ')}</strong>
   </p>
+  {#if !change.release}
+    {@const [before, after] = word('blocking.hours').split('{hours}')}
+    <div>
+      <label class="row">
+        {before}
+        <input
+          class="input"
+          type="number"
+          min="0"
+          max={HOURS_MAX}
+          step="any"
+          aria-describedby="release-hint"
+          bind:value={hours}
+        />
+        {after}
+      </label>
+      <span class="small dim" id="release-hint">{word('blocking.hours.hint')}</span>
+    </div>
+  {/if}
   <!-- Another venue may use the same ids for quite different seats. -->
-  <Performances {current} sameVenue onchange={(now) => (chosen = now)} />
+  {#if may('manage')}<Performances {current} sameVenue onchange={(now) => (chosen = now)} />{/if}
   {#if !chosen.length}<p class="dim">{word('scope.none')}</p>{/if}
   {#if preview}
     {@const effects = preview}
@@ -144,6 +192,9 @@
 </Confirm>
 
 <style>
+  input {
+    inline-size: 5.5rem;
+  }
   .table-scroll {
     max-block-size: 35vh;
     overflow-y: auto;

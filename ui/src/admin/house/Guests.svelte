@@ -5,32 +5,27 @@
   import { every } from '../../api/every';
   import { language } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { printer, printOut } from '../printing/printer.svelte';
   import type { Shown } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import PrintedGuests from './PrintedGuests.svelte';
   import { word } from './words';
 
   let { shown }: { shown: Shown } = $props();
   const work = new Work();
   let guests: Schemas['Guest'][] | undefined = $state.raw();
 
-  async function load(): Promise<Schemas['Guest'][]> {
+  async function load(): Promise<void> {
     const path = { showtime: shown.showtime.id };
     const all = await every((query) =>
       given(client.GET('/api/v1/showtimes/{showtime}/guest-list', { params: { path, query } })),
     );
-    return (guests = all.sort((a, b) => a.name.localeCompare(b.name, language())));
+    guests = all.sort((a, b) => a.name.localeCompare(b.name, language()));
   }
   onMount(() => void work.do(load));
-  const print = () =>
-    work.do(async () => printOut(PrintedGuests, { shown, guests: await load() }, { ...printer(), paper: 'a4' }));
 </script>
 
 <h2 class="rule">{word('guests')}</h2>
 {#if work.problem}<Refusal problem={work.problem} retry={() => work.do(load)} />{/if}
 {#if guests?.length}
-  <button class="button small" type="button" disabled={work.busy} onclick={print}>{word('guests.print')}</button>
   <ul class="plain">
     {#each guests as { order, name, booking_reference, reason, places, came } (order)}
       <li>

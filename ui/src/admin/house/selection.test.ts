@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blockedAmong, seatsAt, seatsBetween, toggled } from './selection';
+import { blockedAmong, releaseMinutes, seatsAt, seatsBetween, toggled } from './selection';
 
 const plan = { x: Float32Array.of(0, 10, 20, 0), y: Float32Array.of(0, 0, 0, 10), pitch: 10 };
 
@@ -18,4 +18,9 @@ test('seats are released with the reason of their block', () => {
   expect(blockedAmong([block('Press', 'a', 'b'), block('Camera', 'c')], ['b', 'd'])).toEqual([
     { reason: 'Press', places: ['b'], areas: [] },
   ]);
+});
+
+test('an empty release time removes only one that was shown', () => {
+  expect([releaseMinutes(1.5, null), releaseMinutes(0, 120)]).toEqual([90, 0]);
+  expect([releaseMinutes(null, 120), releaseMinutes(null, null)]).toEqual([null, undefined]);
 });

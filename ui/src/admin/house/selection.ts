@@ -4,7 +4,8 @@ import type { House } from '../../seats/house';
 
 export type Point = { x: number; y: number };
 export type Places = { places: string[]; areas: Schemas['AreaBody'][]; reason: string };
-export type BlockChange = { parts: Places[]; release: boolean };
+/** `isAboutTime` is set if the places are blocked already, and the clerk came to change when they are released. */
+export type BlockChange = { parts: Places[]; release: boolean; isAboutTime?: boolean };
 type Plan = Pick<House, 'x' | 'y' | 'pitch'>;
 
 export function seatsBetween({ x, y }: Plan, a: Point, b: Point): number[] {
@@ -32,6 +33,15 @@ export function toggled(chosen: ReadonlySet<number>, seats: number[], most: numb
   if (seats.some((seat) => !chosen.has(seat))) return new Set([...new Set([...chosen, ...seats])].slice(0, most));
   const removed = new Set(seats);
   return new Set([...chosen].filter((seat) => !removed.has(seat)));
+}
+
+export const placesInBlock = ({ places, areas = [] }: Schemas['Block']): number =>
+  areas.reduce((count, { quantity }) => count + quantity, places.length);
+
+/** An empty field removes the time that it showed at first. Otherwise it leaves alone those of other performances. */
+export function releaseMinutes(hours: number | null, before: number | null): number | null | undefined {
+  if (hours !== null) return Math.round(hours * 60);
+  return before === null ? undefined : null;
 }
 
 /** The server releases by reason, so seats from several blocks take several requests. */

@@ -23,12 +23,14 @@
   <div class="body"><h3 class:gone={is === 'cancelled'}>{date.title}</h3><span class="dim small">{date.venue_name}{#if date.slots}{' · '}<Exact text={timesOf(date.slots)} />{/if}</span>
     {#if is !== 'on_sale' && is !== 'over'}&nbsp;<span class="tag {is === 'cancelled' ? 'bad' : is === 'full' ? 'ok' : 'warn'}">{word(`programme.is.${is}`, { day: date.on_sale_from ? dayShort(date.on_sale_from, zone) : '' })}</span>{/if}</div>
   <div class="sold"><b data-count="sold">{n(date.places.sold)}</b> <span class="dim">{word('programme.of', { n: seatsOf(date.places) })}</span><br />
+    {#if date.reserved}<span class="dim small" data-count="reserved">{word('programme.today.reserved', { n: date.reserved })}</span><br />{/if}
     {#if inside}<b data-inside>{n(inside)}</b> <span class="dim">{word('programme.today.inside')}</span>{:else}<span class="fill" style:--part="{filled(date.places)}%" aria-hidden="true"></span>{/if}</div>
   <div class="row on">
     {#if staff && (is === 'on_sale' || is === 'later')}<a class="button" class:main={next} href="/admin/sale/{date.id}" aria-label="{tell('today.sell')}{label}">{tell('today.sell')}</a>{:else if staff}<span class="button none" aria-hidden="true">{tell('today.sell')}</span>{/if}
     {#if date.slots && may('manage')}<a class="button" href={slotsHref(date, at)} aria-label="{word('programme.times')}{label}">{word('programme.times')}</a>
     {:else if staff}<a class="button" href="/admin/house/{date.id}" aria-label="{tell('today.house')}{label}">{tell('today.house')}</a>{/if}
     {#if is !== 'cancelled' && is !== 'postponed'}<a class="button" href="/admin/door/{date.id}" aria-label="{tell('today.door')}{label}">{tell('today.door')}</a>{/if}
+    {#if staff && !day && !date.slots && is !== 'cancelled' && is !== 'postponed'}<a class="button" href="/admin/front-of-house/{date.id}" aria-label="{tell('front_of_house')}{label}">{tell('front_of_house')}</a>{/if}
     {#if staff && !day && is !== 'cancelled' && is !== 'postponed'}{#await import('../interval/Link.svelte').catch(() => undefined) then extras}{#if extras}<extras.default showtime={date} of={label} />{/if}{/await}{/if}
   </div>
 </li>
@@ -42,7 +44,7 @@
   h3 { margin: 0; overflow-wrap: anywhere; }
   .gone { text-decoration: line-through; color: var(--ink-2); }
   .sold { min-inline-size: 6rem; }
-  .on { flex-wrap: nowrap; min-inline-size: 13rem; }
+  .on { min-inline-size: 13rem; }
   .none { visibility: hidden; }
   @media (max-width: 40em) { .ticket > .stub { min-inline-size: 4rem; } .ticket > .body { flex-basis: 10rem; } .on { flex-basis: 100%; flex-wrap: wrap; min-inline-size: 0; } .none { display: none; } }
 </style>

@@ -1,18 +1,35 @@
 <!-- What is left to do, each with the way there. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { dayShort } from '../../i18n/format';
+  import type { Notice } from '../calls/notices';
   import type { Listed } from '../programme';
   import { may } from '../session.svelte';
   import type { Chores } from '../todo/chores.svelte';
   import { word as todo } from '../todo/words';
-  import { needsOf } from './needs';
+  import { isUnsettled, needsOf } from './needs';
   import { word } from './words';
 
   let { dates, at, chores, datesAre }: { dates: Listed[]; at: number; chores: Chores; datesAre: 'loading' | 'known' | 'failed' } = $props();
   const MOST = 8;
   let every = $state(false);
   const needs = $derived(may('manage') ? needsOf(dates, at) : []);
-  const count = $derived(needs.length + chores.all.length);
+  let notices: Notice[] = $state.raw([]);
+  let noticesAre: typeof datesAre = $state('known');
+  const count = $derived(needs.length + notices.length + chores.all.length);
+  const unsettled = $derived(may('sell') ? dates.filter((date) => isUnsettled(date, at)) : []);
+  /** Changes with those performances, and once a minute while there are any. */
+  const round = $derived(unsettled.map(({ id }) => id + Math.floor(at / 60_000)).join());
+
+  async function readNotices(asked: string): Promise<void> {
+    if (asked && !notices.length) noticesAre = 'loading';
+    const read = asked ? await import('../calls/notices').then((calls) => calls.readNotices(unsettled, at)).catch(() => undefined) : [];
+    if (asked === round) [notices, noticesAre] = [read ?? notices, read ? 'known' : 'failed'];
+  }
+  $effect(() => {
+    const asked = round;
+    void untrack(() => readNotices(asked));
+  });
 </script>
 
 <section class="card">
@@ -24,16 +41,21 @@
           <b class="what" id="chore-{i}">{todo(`todo.${kind}`, values)}</b>
           {#if href}<a class="button" {href} aria-describedby="chore-{i}">{todo('todo.review')}</a>{/if}</li>
       {/each}
+      {#each every ? notices : notices.slice(0, MOST) as { kind, date, text, more, does } (kind + date.id)}
+        <li data-need={kind}><span class="sign" class:warn={kind === 'ring'} aria-hidden="true">{kind === 'ring' ? '!' : 'i'}</span>
+          <span class="what"><b>{text}</b>{#each more as line (line)}<br /><span class="dim small">{line}</span>{/each}</span>
+          <a class="button" href="/admin/house/{date.id}">{does}<span class="vh">: {date.title}</span></a></li>
+      {/each}
       {#each every ? needs : needs.slice(0, MOST) as need (need.kind + need.date.id)}
         <li data-need={need.kind}><span class="sign {need.kind === 'refund' ? 'bad' : 'warn'}" aria-hidden="true">!</span>
           <span class="what"><b>{word(`programme.needs.${need.kind}`, { n: need.n })}</b><br /><span class="dim small">{word(`programme.needs.${need.kind}.more`, { title: need.date.title, when: dayShort(need.date.starts_at, need.date.zone ?? 'UTC') })}</span></span>
           <a class="button" href={need.href}>{word(`programme.needs.${need.kind}.do`)}<span class="vh">: {need.date.title}</span></a></li>
       {/each}
     </ul>
-    {#if needs.length > MOST && !every}<footer><button class="button quiet" type="button" onclick={() => (every = true)}>{word('programme.needs.all', { n: needs.length })}</button></footer>{/if}
+    {#if Math.max(needs.length, notices.length) > MOST && !every}<footer><button class="button quiet" type="button" onclick={() => (every = true)}>{word('programme.needs.all', { n: needs.length + notices.length })}</button></footer>{/if}
   {/if}
-  {#if chores.hasFailed || datesAre === 'failed'}<p class="in dim">{todo('todo.incomplete')}</p>
-  {:else if chores.isLoading || datesAre === 'loading'}<p class="in dim">{todo('todo.checking')}</p>
+  {#if chores.hasFailed || datesAre === 'failed' || noticesAre === 'failed'}<p class="in dim">{todo('todo.incomplete')}</p>
+  {:else if chores.isLoading || datesAre === 'loading' || (noticesAre === 'loading' && !count)}<p class="in dim">{todo('todo.checking')}</p>
   {:else if !count}<p class="in dim">{word('programme.needs.none')}</p>{/if}
 </section>
 

@@ -7,6 +7,12 @@ export type Need = { kind: 'refund' | 'date' | 'draft' | 'hidden'; date: Listed;
 
 const DAY_MS = 86_400_000;
 
+export const isChoosing = ({ choice }: Listed, now: number): boolean => !!choice && Date.parse(choice.until) > now;
+
+/** Whether a performance has changed in a way that people may still have to hear of, or decide about. */
+export const isUnsettled = (date: Listed, now: number): boolean =>
+  date.state === 'postponed' || isChoosing(date, now) || ((date.state === 'cancelled' || !!date.moved_at) && Date.parse(date.starts_at) > now);
+
 /** The most pressing first: what is on within a day, then by kind. Drafts and events that nobody sees are named once for each event, with their first date. */
 export function needsOf(dates: Listed[], now: number): Need[] {
   const needs = new Map<string, Need>();
@@ -17,7 +23,7 @@ export function needsOf(dates: Listed[], now: number): Need[] {
       if (before) before.n += n;
       else needs.set(key, { kind, date, n, href });
     };
-    if (is === 'cancelled' && date.places.sold) of('refund', date.id, date.places.sold, `/admin/house/${date.id}`);
+    if (is === 'cancelled' && date.places.sold && !isChoosing(date, now)) of('refund', date.id, date.places.sold, `/admin/house/${date.id}`);
     else if (is === 'postponed') of('date', date.id, 1, `/admin/dates/${date.event}`);
     else if (is === 'draft' && !isOver(date, now)) of('draft', `draft ${date.event}`, 1, addressOf({ ...NOTHING, month: dayOf(date).slice(0, 7), state: 'draft', event: date.event }));
     else if (is === 'hidden') of('hidden', `hidden ${date.event}`, 1, `/admin/event/${date.event}`);

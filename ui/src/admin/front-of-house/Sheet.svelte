@@ -1,0 +1,141 @@
+<!-- The lists of the sheet, for the screen and for paper. A search leaves out all that is not about people. -->
+<script lang="ts">
+  import type { Schemas } from '../../api/client';
+  import { language } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import { seatsIn } from '../desk/places';
+  import { has } from '../fold';
+  import ReleaseTime from '../house/ReleaseTime.svelte';
+  import { placesInBlock } from '../house/selection';
+  import type { Shown } from '../programme';
+  import { tell } from '../words';
+  import { LISTS, listsOf } from './lists';
+  import Party from './Party.svelte';
+  import { word } from './words';
+
+  type Props = { sheet: Schemas['FrontOfHouse']; shown: Shown; search?: string; onchange: () => Promise<void> };
+  let { sheet, shown, search = '', onchange }: Props = $props();
+  const ROWS_NAMED = 12;
+  const lists = $derived(listsOf(sheet, search));
+  const empty = $derived(LISTS.filter((list) => !sheet[list].length).map((list) => word(`foh.${list}`)));
+  const extras = $derived(
+    sheet.extras.items.filter((one) => has([one.buyer, one.booking_reference, ...one.places].join(' '), search)),
+  );
+  const figures = $derived([
+    ['sold', sheet.places.sold],
+    ['came', sheet.came],
+    ['reserved', sheet.reserved],
+    ['blocked', sheet.places.blocked],
+    ['free', sheet.places.free],
+  ] as const);
+  const quantities = (lines: { quantity: number; name: string }[]) =>
+    lines.map(({ quantity, name }) => `${quantity} × ${name}`).join(' · ');
+</script>
+
+<div class="stack">
+  {#if !search}
+    {#if sheet.briefing}
+      <div class="note" data-briefing>
+        <h2>{tell('briefing')}</h2>
+        <p>{sheet.briefing}</p>
+      </div>
+    {/if}
+    <dl class="figures">
+      {#each figures as [name, count] (name)}
+        <div>
+          <dt>{word(`foh.${name}`)}</dt>
+          <dd data-count={name}>{count.toLocaleString(language())}</dd>
+        </div>
+      {/each}
+    </dl>
+  {/if}
+  {#each lists as { list, parties } (list)}
+    <section class="card" data-list={list}>
+      <header>
+        <h2>{word(`foh.${list}`)}</h2>
+        <span class="dim">{parties.length}</span>
+      </header>
+      <ul class="plain todo">
+        {#each parties as party (party.order ?? party.reservation)}<Party {party} {list} {shown} {onchange} />{/each}
+      </ul>
+    </section>
+  {/each}
+  {#if extras.length}
+    <section class="card" data-list="extras">
+      <header>
+        <h2>{word('foh.extras')}</h2>
+        <a class="button push no-print" href="/admin/interval/{shown.showtime.id}">{word('foh.extras.open')}</a>
+      </header>
+      <ul class="plain todo">
+        {#if !search}<li><strong>{quantities(sheet.extras.totals)}</strong></li>{/if}
+        {#each extras as { order, buyer, booking_reference, places, lines } (order)}
+          <li class="columns">
+            <strong>{buyer || booking_reference}</strong>
+            <span><Exact text={seatsIn(places).join(' · ')} /></span>
+            <span>{quantities(lines)}</span>
+          </li>
+        {/each}
+      </ul>
+    </section>
+  {/if}
+  {#if search}
+    {#if !lists.length && !extras.length}<p class="dim" role="status">{word('foh.find.none')}</p>{/if}
+  {:else}
+    {#if sheet.blocks.length}
+      <section class="card" data-list="blocks">
+        <header>
+          <h2>{word('foh.blocks')}</h2>
+        </header>
+        <ul class="plain todo">
+          {#each sheet.blocks as block (block.id)}
+            {@const rows = seatsIn(block.places.map(({ label }) => label))}
+            <li class="columns">
+              <strong>{block.reason || tell('house.no.reason')}</strong>
+              <span>
+                {word('foh.seats', { n: placesInBlock(block) })}{rows.length ? ': ' : ''}
+                <Exact text={rows.slice(0, ROWS_NAMED).join(' · ') + (rows.length > ROWS_NAMED ? ' …' : '')} />
+              </span>
+              <span><ReleaseTime {block} zone={shown.zone} /></span>
+            </li>
+          {/each}
+        </ul>
+      </section>
+    {/if}
+    {#if empty.length}<p class="small dim">{word('foh.empty', { lists: empty.join(' · ') })}</p>{/if}
+  {/if}
+</div>
+
+<style>
+  p {
+    max-inline-size: none;
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+  }
+  .note,
+  .figures,
+  ul {
+    margin: 0;
+  }
+  .figures {
+    grid-template-columns: repeat(auto-fit, minmax(6.5rem, 1fr));
+  }
+  .columns {
+    flex-wrap: wrap;
+    row-gap: 0;
+  }
+  .columns > * {
+    flex: 1 1 11rem;
+    overflow-wrap: anywhere;
+  }
+  @media print {
+    @supports (break-after: avoid) {
+      header {
+        break-after: avoid;
+      }
+    }
+    ul > :global(li) {
+      min-block-size: 0;
+      break-inside: avoid;
+    }
+  }
+</style>
