@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readAmount } from './amount';
+import { amountOf, readAmount } from './amount';
 
 test.each([
   ['12.500', 'EUR', 'en', 'decimals'],
@@ -19,4 +19,8 @@ test.each([
   ['seven', 'EUR', 'en', 'wrong'],
 ])('a customer’s “%s” in %s on a page in %s is %s', (text, currency, language, expected) => {
   expect(readAmount(text, currency, language)).toBe(expected);
+});
+
+test('staff fields refuse three decimals too', () => {
+  expect([amountOf('12.500', 'EUR'), amountOf('12,500', 'EUR')]).toEqual([undefined, 1_250_000]);
 });

@@ -1,6 +1,6 @@
 //! Works out the ticket types and prices of new dates from what was paid. Pure.
 import type { Schemas } from '../../api/client';
-import { amountOf } from '../prices/amounts';
+import { parseAmount } from '../../paying/amount';
 import { idOf } from '../prices/sheet';
 import { type Entry, isTicket } from './columns';
 import { type Categories, LABEL_MAX } from './seating';
@@ -16,7 +16,7 @@ export function currencyIn(entries: Entry[]): string | undefined {
   const signs = new Set(entries.map(({ price, currency }) => currency || (/[A-Z]{2,3}|\p{Sc}/u.exec(price)?.[0] ?? '')));
   return [...signs].map((sign) => SIGNS[sign] ?? sign).find((code) => Intl.supportedValuesOf('currency').includes(code));
 }
-export const paidOf = (text: string, currency: string): number | undefined => amountOf(text.replace(/^\p{L}{0,2}\p{Ll}\.|[\p{L}\p{Sc}*]/gu, '').trim().replace(/([.,]\d\d)00+$/, '$1'), currency);
+export const paidOf = (text: string, currency: string): number | undefined => parseAmount(text.replace(/^\p{L}{0,2}\p{Ll}\.|[\p{L}\p{Sc}*]/gu, '').trim().replace(/([.,]\d\d)00+$/, '$1'), currency);
 
 type Paid = { category: string; type: string; amount: number };
 /** The most frequent amount, or the higher of two. Free tickets only count if there are no others. */

@@ -6,7 +6,7 @@ import { faults, fitted, fullHouse, keyOf, pricesOf, type Priced, regrouped, she
 
 test.each([
   ['42', 'EUR', 4200], ['42.5', 'EUR', 4250], ['42,50', 'EUR', 4250], ['€ 42,50', 'EUR', 4250], ['42.50 €', 'EUR', 4250], ['1.234,50', 'EUR', 123450], ['1,234.50', 'EUR', 123450],
-  ['1.234', 'EUR', 123400], ['1,234,567', 'EUR', 123456700], ["1'234.50", 'CHF', 123450], ['1 234,50', 'EUR', 123450], ['CHF 20.-', 'CHF', 2000], ['0', 'EUR', 0], ['1,500', 'JPY', 1500],
+  ['1.234', 'EUR', undefined], ['1,234,567', 'EUR', 123456700], ["1'234.50", 'CHF', 123450], ['1 234,50', 'EUR', 123450], ['CHF 20.-', 'CHF', 2000], ['0', 'EUR', 0], ['1,500', 'JPY', 1500],
   ['1.250', 'KWD', 1250], ['1,250.500', 'KWD', 1250500], ['42,', 'EUR', 4200],
   ['', 'EUR', undefined], ['free', 'EUR', undefined], ['-5', 'EUR', undefined], ['42,505', 'EUR', 4250500], ['4,2505', 'EUR', undefined], ['12.5', 'JPY', undefined], ['1.234.50', 'EUR', undefined], ['1,234.567,00', 'EUR', undefined], ['99999999999', 'EUR', undefined],
 ])('“%s” in %s is %s', (text, currency, amount) => expect(amountOf(text, currency)).toBe(amount));

@@ -1,5 +1,6 @@
 //! Sums, shares and numbers as people type them: with a comma or a point, with or without a currency's sign.
 import decimals from '../../i18n/decimals.json';
+import { hasTooManyDecimals } from '../../paying/amount';
 
 const digitsOf = (currency: string): number => Number(Object.entries(decimals).find(([, all]) => all.includes(currency))?.[0] ?? 2);
 
@@ -19,7 +20,7 @@ function scaled(typed: string, digits: number): number | undefined {
 }
 
 /** A sum in minor units. */
-export const minor = (typed: string, currency: string): number | undefined => scaled(typed, digitsOf(currency));
+export const minor = (typed: string, currency: string): number | undefined => (hasTooManyDecimals(typed, currency) ? undefined : scaled(typed, digitsOf(currency)));
 /** A percentage in basis points. */
 export const basisPoints = (typed: string): number | undefined => scaled(typed, 2);
 /** A whole number from 1 on; null for an empty field, nothing for what is no such number. */
