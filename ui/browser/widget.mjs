@@ -53,6 +53,19 @@ const privately = (demo, run) => async () => {
 };
 
 export const widget = (demo) => ({
+  'widget: the campaign of its page goes along to the checkout': async () => {
+    const { event } = await row(demo);
+    const page = await visitor(DESK);
+    await page.goto(`${await pageWith(demo, code(demo.url, event))}?utm_source=Poster&utm_campaign=spring`);
+    await live(page);
+    await openList(page);
+    await seat(page, 3).check();
+    await button(page, 'Add to basket').click();
+    await button(page, 'Checkout').click();
+    await page.getByLabel('Name', { exact: true }).waitFor();
+    await page.waitForFunction(() => sessionStorage.getItem('usher.campaign') === '{"utm_source":"poster","utm_campaign":"spring"}');
+  },
+
   'widget: a visitor chooses a date and seats on the theatre’s site, reloads, and pays at Usher': privately(demo, async (page) => {
     const [{ id, event }] = await eventAt(demo, 'Theater am Ufer', [10, 11, 12]);
     const address = await pageWith(demo, code(demo.url, event));

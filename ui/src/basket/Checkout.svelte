@@ -2,6 +2,7 @@
      never lead to a second order. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import { campaign } from '../api/campaign';
   import { client, drawn, given } from '../api/client';
   import { type Problem, problemOf, told } from '../api/problem';
   import { money } from '../i18n/format';
@@ -143,6 +144,7 @@
           body: {
             holds,
             ...wanted,
+            ...campaign(),
             buyer: {
               name: name.trim(),
               email: email.trim(),

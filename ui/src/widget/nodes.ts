@@ -1,7 +1,9 @@
 //! Which nodes the widget asks: the one that served the script, then the cluster's other addresses. They are remembered, so that
 //! a cached script still starts when its own node is down.
+import { campaign } from '../api/campaign';
 import { answering, client, given, nodes, type Schemas } from '../api/client';
 import { store, stored } from '../api/storage';
+import { rememberCampaign } from '../tagged-link';
 
 let key = '';
 
@@ -19,11 +21,19 @@ export function startAt(script: string): void {
 
 /** What the widget shows of an event. Refused with `cross-origin` on a site that its organization has not listed. */
 export async function readEvent(event: string): Promise<Schemas['Widget']> {
+  rememberCampaign(location.search);
   const found = await given(client.GET('/api/v1/events/{event}/widget', { params: { path: { event } } }));
   store(key, found.nodes);
   add(found.nodes);
   return found;
 }
 
-/** Opens one of Usher's pages at the node that answered last. They cannot be shown in a frame. */
-export const leaveFor = (path: string): void => void open(answering() + path, '_top');
+/** The address of one of Usher's pages at the node that answered last, with the campaign that led to this website. */
+export function addressOf(path: string): string {
+  const url = new URL(answering() + path);
+  for (const [name, value] of Object.entries(campaign())) url.searchParams.set(name, value);
+  return url.href;
+}
+
+/** Opens one of Usher's pages. They cannot be shown in a frame. */
+export const leaveFor = (path: string): void => void open(addressOf(path), '_top');

@@ -1,9 +1,9 @@
 //! Small pieces that the widget's views share.
-import { answering, client, type Schemas } from '../api/client';
+import { client, type Schemas } from '../api/client';
 import { type Problem, told } from '../api/problem';
 import { say, sayIf } from '../i18n/words.svelte';
 import { type Child, h } from './dom';
-import { leaveFor } from './nodes';
+import { addressOf, leaveFor } from './nodes';
 
 /** A link to one of Usher's pages. A click first finds a node that is up. */
 export function link(event: string, path: string, text: string, label?: string): Child {
@@ -13,7 +13,7 @@ export function link(event: string, path: string, text: string, label?: string):
     const leave = () => leaveFor(path);
     client.GET('/api/v1/events/{event}/widget', { params: { path: { event } } }).then(leave, leave);
   };
-  return h('a.button.small', { href: answering() + path, 'aria-label': label, onclick }, text);
+  return h('a.button.small', { href: addressOf(path), 'aria-label': label, onclick }, text);
 }
 
 /** Where a date without tickets leads, as a path and a text: to its waitlist, or else to its plan. */

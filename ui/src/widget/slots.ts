@@ -1,5 +1,4 @@
 // Timed entry in the widget: first the day, then the time.
-import { answering } from '../api/client';
 import { cluster } from '../api/clock';
 import { day, time } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
@@ -9,6 +8,7 @@ import { dayLines, hasEarlier, type SlotPicker } from '../show/slot-picker';
 import { leftIn, pathOf, type Slot } from '../show/slots';
 import { type Child, exact, h } from './dom';
 import { isHolding } from './kept';
+import { addressOf } from './nodes';
 import { problemNote } from './parts';
 import { word } from './words';
 
@@ -22,7 +22,7 @@ export function slotsView(picker: SlotPicker, opens: (slot: Slot) => boolean, op
     ];
     return opens(slot)
       ? h('button.slot.bookable', { onclick: () => open(slot.id) }, ...content)
-      : h('a.slot', { href: path && answering() + path }, ...content);
+      : h('a.slot', { href: path && addressOf(path) }, ...content);
   };
   const onchange = ({ target }: Event) => picker.choose((target as HTMLInputElement).value);
   return h(

@@ -1,5 +1,6 @@
 <!-- How much to give, and to which funds. -->
 <script lang="ts">
+  import { campaign } from '../../api/campaign';
   import { client, given, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
   import Donations from '../../lines/buying/Donations.svelte';
@@ -22,7 +23,7 @@
   const labelFor = (method: string) =>
     total.amount ? tell(method === 'transfer' ? 'donate.transfer' : 'donate.pay') : say('nav.donate');
   const place = ({ headers, ...body }: Placing) =>
-    given(client.POST('/api/v1/donation-orders', { headers, body: { ...body, donations } }));
+    given(client.POST('/api/v1/donation-orders', { headers, body: { ...body, ...campaign(), donations } }));
 </script>
 
 <PayerForm

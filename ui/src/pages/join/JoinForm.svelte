@@ -1,5 +1,6 @@
 <!-- Which membership, and for whom. Both are kept in the address, so that they survive a reload. -->
 <script lang="ts">
+  import { campaign } from '../../api/campaign';
   import { client, given, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
   import PayerForm, { type Placing } from '../../lines/buying/PayerForm.svelte';
@@ -34,7 +35,9 @@
   const choose = (chosen: string, asGift: boolean) =>
     rename(`/join?of=${organization}&scheme=${chosen}${asGift ? '&gift' : ''}`);
   async function place({ headers, ...body }: Placing): Promise<Schemas['Order']> {
-    const placed = await given(client.POST('/api/v1/membership-orders', { headers, body: { ...body, memberships } }));
+    const placed = await given(
+      client.POST('/api/v1/membership-orders', { headers, body: { ...body, ...campaign(), memberships } }),
+    );
     notePlaced(placed);
     return placed;
   }
