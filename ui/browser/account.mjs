@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { openSetting } from './clerk.mjs';
+import { confirmPassword, openSetting } from './clerk.mjs';
 import { api, linkTo, showtimeLike, signIn, until } from './demo.mjs';
 import { alone, barriers, DESK, PHONE, takeBest, visitor } from './visitor.mjs';
 
@@ -184,6 +184,7 @@ export const account = (demo) => ({
     await page.getByLabel('Name', { exact: true }).fill('Till 7');
     await page.getByLabel(/^Expires/).fill('2099-01-31');
     await page.getByRole('button', { name: 'Create key' }).click();
+    await confirmPassword(page, demo.clerk.password);
     assert.match(await page.locator('code.secret').textContent(), /^usk_/);
     const row = page.getByRole('row', { name: /Till 7/ });
     await row.getByText('Never').waitFor();

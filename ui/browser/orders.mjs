@@ -162,7 +162,7 @@ export const orders = (demo) => ({
     await signIn(demo, page, await member('accountant'));
     await page.reload();
     await page.getByText('No invoice yet.').waitFor();
-    assert.equal(await button(page.locator('main'), /Cancel|Record|Issue|Send|Move/).count(), 0);
+    assert.equal(await button(page.locator('main'), /Cancel|Issue|Send|Move/).count(), 0);
     assert.deepEqual([refused, page.complaints], [[], []]);
   },
 

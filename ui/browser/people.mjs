@@ -1,6 +1,7 @@
 //! Vouchers, staff, connected apps and the outbox: what the people who run a house set up, one after the other.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { confirmPassword } from './clerk.mjs';
 import { api, houseOf, signIn, until } from './demo.mjs';
 import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
 
@@ -104,6 +105,7 @@ async function apps(demo, page) {
   await page.getByText(/^These addresses can’t be used: http:/).waitFor();
   await page.getByLabel('Where people return after signing in').fill('https://example.org/back');
   await page.getByRole('button', { name: 'Connect app' }).click();
+  await confirmPassword(page, demo.clerk.password);
   await page.locator('[data-of="apps.secret"]').waitFor();
   await look(page, 'secret');
   const of = async () => (await api(demo, 'GET', '/api/v1/clients?limit=100')).items.find((one) => one.name === name);

@@ -38,6 +38,8 @@ const FILES = {
   'staff-pages.mjs': 'staffPages',
   'programme.mjs': 'programme',
   'sales.mjs': 'sales',
+  'event-figures.mjs': 'eventFigures',
+  'money-roles.mjs': 'moneyRoles',
   'desk.mjs': 'desk',
   'orders.mjs': 'orders',
   'desk-exchanges.mjs': 'deskExchanges',

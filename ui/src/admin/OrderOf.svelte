@@ -6,7 +6,6 @@
   import { now as clock } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
   import { date, money } from '../i18n/format';
-  import { say } from '../i18n/words.svelte';
   import { hasOnlyLines, showsLines } from '../lines/lines';
   import Answered from '../parts/Answered.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -58,6 +57,8 @@
   import { may } from './session.svelte';
   import { saveCards } from './subscriptions/cards';
   import SeasonTickets from './subscriptions/SeasonTickets.svelte';
+  import { Justification } from './unusual/justification.svelte';
+  import Reason from './unusual/Reason.svelte';
   import { type StaffKey, tell } from './words';
 
   let { id }: { id: string } = $props();
@@ -72,7 +73,6 @@
   let keepFees = $state(false);
   let toVoucher = $state(false);
   let fund: string | null = $state(null);
-  let reason = $state('');
   let asks: 'refund' | 'cancel' | 'payment' | 'transfer' | 'holder' | 'print' | undefined = $state();
   let busy = $state(false);
   let done = $state('');
@@ -104,6 +104,8 @@
   /** Tickets that have not been paid for are cancelled, not refunded. */
   const refundLabel = $derived(!chosen.length ? word(order?.unpaid ? 'orders.cancel_tickets' : 'orders.refund_tickets') : order?.unpaid ? word('owed.cancel.do', { n: chosen.length }) : tell('refund.do', { n: chosen.length }));
   let whole: Schemas['RefundPreview'] | undefined = $state.raw();
+  const justification = new Justification({ choices: () => [asks, chosen], previewed: () => (asks === 'cancel' ? whole : preview.answer)?.unusual });
+  const recordsPayments = $derived(may('sell') || may('bank'));
 
   let payBy = $state('');
   const isOverdue = $derived(Date.parse(payBy) < clock());
@@ -130,7 +132,7 @@
   onMount(async () => {
     await load();
     const wanted = new URLSearchParams(location.search).get('payout');
-    if (order && may('sell') && !isDisputed) payingOut = refundsDue(order).find((refund) => refund.id === wanted);
+    if (order && recordsPayments && !isDisputed) payingOut = refundsDue(order).find((refund) => refund.id === wanted);
   });
   const list = { href: '/admin/orders', name: tell('orders') };
 
@@ -139,11 +141,14 @@
     refused = undefined;
     const path = { order: id };
     try {
-      if (asks === 'cancel') await given(client.POST('/api/v1/orders/{order}/cancel', { params: { path }, body: { reason: reason.trim() } }));
-      else await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, lines: [], donate_to: fund, keep_fees: keepFees, to_gift_voucher: toVoucher, reason: reason.trim() } }));
+      const reason = justification.reason.trim();
+      const changed = await justification.attempt<unknown>(() => asks === 'cancel'
+        ? given(client.POST('/api/v1/orders/{order}/cancel', { params: { path }, body: { reason } }))
+        : given(client.POST('/api/v1/orders/{order}/refunds', { params: { path }, body: { tickets: chosen, lines: [], donate_to: fund, keep_fees: keepFees, to_gift_voucher: toVoucher, reason } })));
+      if (!changed) return void (busy = false);
       done = order?.state === 'pending' || giftRest ? word('order.cancel.done') : order?.unpaid ? word('owed.cancel.done') : asks === 'refund' && fund ? word('owed.donate.done') : tell('refund.done');
       chosen = [];
-      reason = '';
+      justification.reason = '';
     } catch (error) {
       refused = problemOf(error);
     }
@@ -197,7 +202,6 @@
   }
 </script>
 
-{#snippet reasonField()}<label class="field"><span>{tell('refund.reason')} <span class="dim">{say('optional')}</span></span><input maxlength="500" bind:value={reason} /></label>{/snippet}
 {#snippet lines(order: Schemas['Order'], refund: Schemas['RefundPreview'] | undefined, tickets: string[])}
   {#if refund && showsLines(order)}{#await import('../lines/InRefund.svelte') then { default: InRefund }}<InRefund {order} {tickets} lines={refund.lines} />{/await}{/if}
 {/snippet}
@@ -229,11 +233,11 @@
   {#if done}<div class="note good" role="status"><p>{done}</p></div>{/if}
   {#if refused}<Refusal problem={refused} />{/if}
   {#each refundsDue(order) as refund (refund.id)}
-    <div class="note warn row"><strong><Filled text={word(refund.state === 'failed' ? 'owed.failed.more' : 'owed.due.more')} amount={money(inMoney(refund))} /></strong>{#if isDisputed}<span>{word('owed.payout.waits')}</span>{:else if may('sell')}<button class="button main push" type="button" onclick={() => (payingOut = refund)}>{word(refund.state === 'failed' ? 'owed.failed.payout' : 'owed.payout')}</button>{/if}</div>
+    <div class="note warn row"><strong><Filled text={word(refund.state === 'failed' ? 'owed.failed.more' : 'owed.due.more')} amount={money(inMoney(refund))} /></strong>{#if isDisputed}<span>{word('owed.payout.waits')}</span>{:else if recordsPayments}<button class="button main push" type="button" onclick={() => (payingOut = refund)}>{word(refund.state === 'failed' ? 'owed.failed.payout' : 'owed.payout')}</button>{/if}</div>
   {/each}
   {#if order.additions}<AdditionsDue additions={order.additions} />{/if}
   {#if order.unpaid?.amount}
-    <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, zone, { dateStyle: 'long' })} /></span>{/if}{#if may('sell')}<span class="row push">{#if due && may('manage')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('manage') ? 'owed.record.other' : 'owed.record')}</button></span>{/if}</div>
+    <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, zone, { dateStyle: 'long' })} /></span>{/if}{#if recordsPayments}<span class="row push">{#if due && may('bank')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}{#if may('sell') || !due}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('bank') ? 'owed.record.other' : 'owed.record')}</button>{/if}</span>{/if}</div>
   {/if}
   {#if order.invoice_missing?.length && !moving}<MissingInvoice missing={order.invoice_missing} onissue={() => (issuing = true)} />{/if}
   <PendingExchange {order} onchange={(now) => settled(now, '')} />
@@ -306,6 +310,7 @@
       <section class="slip">
         <h2>{word('order.customer')}</h2>
         <p class="row contact">{#if order.buyer.email}<a href="mailto:{order.buyer.email}">{order.buyer.email}</a>{:else}{order.buyer.name || '–'}{/if}{#if order.buyer.phone}<span>{order.buyer.phone}</span>{/if}</p>
+        {#if order.utm_source || order.utm_campaign}<p class="small dim contact" data-campaign><Filled text={word('order.campaign')} campaign={[order.utm_source, order.utm_campaign].filter(Boolean).join(' / ')} /></p>{/if}
         {#await import('./front-of-house/Pickup.svelte') then { default: Pickup }}<Pickup {order} onchange={(now) => (order = now)} />{/await}
         {#if may('sell')}<OrderCustomer {order} onchange={load} />{/if}
         {#if may('sell')}{#key order.id}<Buyer {order} onsaved={(now) => (order = now)} />{/key}{/if}
@@ -328,10 +333,10 @@
   {:else if asks === 'print'}
     <Reprint {order} tickets={toPrint.map((ticket) => ticket.id)} onchange={(now) => ([order, done] = [now, word('reprint.done')])} onclose={() => (asks = undefined)} />
   {:else if asks === 'refund'}
-    <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={fund && sum ? linesWord('give_back.donate.do') : refundLabel} amount={fund && sum ? money(sum) : undefined} {busy} ready={preview.isCurrent} onyes={change} onno={() => (asks = undefined)}>
+    <Confirm title={order.unpaid ? word('owed.cancel.sure') : tell('refund.sure')} does={fund && sum ? linesWord('give_back.donate.do') : refundLabel} amount={fund && sum ? money(sum) : undefined} {busy} ready={preview.isCurrent && !justification.isMissing} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={picked} />
       <p>{tell(picked.some((ticket) => isCalledOff(ticket) || isOver(ticket)) ? 'refund.sure.off-sale' : 'refund.sure.more', { places: chosen.length > UNGROUPED_MAX ? word('order.count', { n: chosen.length }) : chosen.map(labelOf).join(' · ') })}</p>
-      {@render reasonField()}
+      <Reason {justification} isOffered />
       <label class="check"><input type="checkbox" bind:checked={keepFees} />{tell('refund.fees')}</label>
       {#if preview.problem}<Refusal problem={preview.problem} />{/if}
       {#if sum?.amount && order.unpaid}<InvoiceEffect amount={sum} unpaid={order.unpaid} />
@@ -341,7 +346,7 @@
       {#if sum?.amount && !order.unpaid?.amount}<label class="check"><input type="checkbox" disabled={!!fund} bind:checked={toVoucher} /><span><strong>{word('owed.to_voucher')}</strong><br /><span class="dim">{word('owed.to_voucher.more')}</span></span></label><DonateInstead disabled={toVoucher} bind:fund />{/if}
     </Confirm>
   {:else if asks === 'cancel'}
-    <Confirm title={tell('cancel.sure')} does={tell('cancel')} {busy} onyes={change} onno={() => (asks = undefined)}>
+    <Confirm title={tell('cancel.sure')} does={tell('cancel')} {busy} ready={!justification.isMissing} onyes={change} onno={() => (asks = undefined)}>
       <Admitted tickets={valid} />
       {#if giftRest}
         {@const owed = chargebackOwed(order).amount - giftRest.amount}
@@ -355,7 +360,7 @@
       {@render lines(order, whole, selectable.map((ticket) => ticket.id))}
       {@render destinations(whole, false)}
       {#if order.state === 'pending' && order.transfer?.received.amount}<p><Filled text={word('owed.transfer.cancel')} amount={money(order.transfer.received)} /></p>{/if}
-      {@render reasonField()}
+      <Reason {justification} isOffered />
     </Confirm>
   {/if}
 {:else}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>{/if}

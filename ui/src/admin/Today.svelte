@@ -110,6 +110,7 @@
 {#if operates()}{#await import('./services/ToDo.svelte') then { default: ToDo }}<ToDo />{/await}{/if}
 {#if problem}<Refusal {problem} />{/if}
 {#if may('finance')}{#await import('./Troubles.svelte') then { default: Troubles }}<Troubles />{/await}{/if}
+{#if may('finance')}{#await import('./unusual/UnusualNote.svelte') then { default: UnusualNote }}<UnusualNote />{/await}{/if}
 {#if manages}{#await import('./example/Example.svelte') then { default: Example }}<Example ongone={anew} />{/await}{/if}
 {#if all && (fresh || (manages && method.isMissing && !isPaymentSkipped()))}{#await import('./programme/First.svelte') then { default: First }}<section class="card first"><First onfilled={anew} isSelling={!fresh} /></section>{/await}{/if}
 {#if all && (all.length || !fresh)}

@@ -16,7 +16,9 @@ const HOLDERS = {
   block: ['box_office', 'staff', 'owner'],
   /** Read reports, sales by day, months, exports, all tills, bank credits, disputes, payment alerts and lost sales. */
   finance: ['accountant', 'staff', 'owner'],
-  /** Change the catalogue and settings, e-mail audiences, import, erase and decide about bank credits. */
+  /** Import statements, decide about bank credits, and record and reverse payments and payouts by bank transfer. */
+  bank: ['accountant', 'staff', 'owner'],
+  /** Change the catalogue and settings, e-mail audiences, import and erase. */
   manage: ['staff', 'owner'],
   /** Staff, keys, the audit log, and the accounts that receive money. */
   own: ['owner'],

@@ -92,14 +92,14 @@
     <div class="filters">
       <input class="input" type="search" autocomplete="off" aria-label={word('bank.search')} placeholder={word('bank.search')} bind:value={search} oninput={readForSearch} />
       <span class="dim" role="status">{isSearching ? word('bank.search.busy') : !list.next ? word('bank.count', { n: found.length }) : word(search ? 'bank.search.newest' : 'bank.count.newest', { n: found.length, read: list.items.length })}</span>
-      {#if open && may('manage') && unrelated.length > 1}<button class="button" type="button" onclick={() => select(unrelated, true)}>{word('bank.select.all', { n: unrelated.length })}</button>{/if}
+      {#if open && may('bank') && unrelated.length > 1}<button class="button" type="button" onclick={() => select(unrelated, true)}>{word('bank.select.all', { n: unrelated.length })}</button>{/if}
     </div>
     <table class="list-table cards stacked">
       <thead><tr><th scope="col">{word('bank.booked')}</th><th scope="col" class="n">{word('bank.amount')}</th><th scope="col">{word('bank.payer')}</th><th scope="col">{word('bank.state')}</th><td></td></tr></thead>
       <tbody>
         {#each found as credit (credit.id)}
           <tr data-credit={credit.id}>
-            <td class="day">{#if open && may('manage')}<input type="checkbox" class:absent={credit.state !== 'unmatched'} checked={ticked.has(credit.id)} aria-label="{word('bank.select')}: {credit.payer} {money(signedAmount(credit))}" onchange={(e) => select([credit], e.currentTarget.checked)} />{/if}<Exact text={calendarDay(credit.booked)} /></td>
+            <td class="day">{#if open && may('bank')}<input type="checkbox" class:absent={credit.state !== 'unmatched'} checked={ticked.has(credit.id)} aria-label="{word('bank.select')}: {credit.payer} {money(signedAmount(credit))}" onchange={(e) => select([credit], e.currentTarget.checked)} />{/if}<Exact text={calendarDay(credit.booked)} /></td>
             <td class="n strong" class:gone={credit.state === 'reversed' || credit.state === 'repeated'}><Exact text={money(signedAmount(credit))} /></td>
             <th scope="row" class="whole said"><Exact text={credit.payer} /><span class="small dim more"><Exact text={credit.text} /></span>{#if credit.by_hand}<span class="small dim more">{word('bank.by_hand')}</span>{/if}</th>
             <td class="whole said"><span class="tag {TONES[credit.payout ? 'payout' : credit.state] ?? ''}">{stateOf(credit)}</span>{@render orders(credit)}
@@ -109,7 +109,7 @@
               {:else if credit.state === 'short'}<span class="small dim more">{word('bank.why.short')}</span>
               {:else if credit.state === 'uncertain' || credit.state === 'repeated' || credit.state === 'reversed'}<span class="small dim more">{word(`bank.why.${credit.state}`)}</span>
               {:else if credit.state === 'to_return'}<span class="small dim more"><Filled text={word(`bank.why.${credit.why ?? 'too_much'}` as BankKey)} amount={money(credit.rest)} />{#if needsCheck(credit)}{' '}{word('bank.why.unconfirmed')}{/if}</span>{/if}</td>
-            <td class="n">{#if may('manage')}<span class="acts">
+            <td class="n">{#if may('bank')}<span class="acts">
               {#if credit.question}{@render act(credit, 'answer', word('bank.answer'))}{/if}
               {#if credit.reverses}{@const { id } = credit.reverses}<button type="button" aria-busy={finding.busy} onclick={() => correctReversed(id)}>{word('bank.correct.unassign.do')}</button>{/if}
               {#if needsCheck(credit)}{@render act(credit, 'confirm', word('bank.confirm'))}{/if}

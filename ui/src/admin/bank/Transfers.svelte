@@ -35,7 +35,7 @@
 {:else if !account.iban}
   <div class="card empty"><h2>{word('bank.none')}</h2><p>{word('bank.none.more')}</p>{#if may('manage')}<a class="button main" href="/admin/bank/settings">{word('bank.none.do')}</a>{/if}</div>
 {:else}
-  {#if may('manage')}<ImportStatements currency={account.currency} />{/if}
+  {#if may('bank')}<ImportStatements currency={account.currency} />{/if}
   <nav class="either views" aria-label={tell('nav.bank')}>
     {#each TABS as one (one)}<a href="/admin/bank{one === 'open' ? '' : `/${one}`}" aria-current={one === tab ? 'page' : undefined}>{word(`bank.tab.${one}`)}</a>{/each}
   </nav>

@@ -9,7 +9,7 @@
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';
   import { Once } from '../paying/once';
-  import { Payment } from '../paying/payment.svelte';
+  import { Payment, recordsOnlyTransfers } from '../paying/payment.svelte';
   import type { Method } from '../paying/tenders';
   import Tenders from '../paying/Tenders.svelte';
   import { OwnTill } from '../paying/till.svelte';
@@ -24,7 +24,7 @@
   const { kind, currency, tenders: before, changeable_amount: changeable } = untrack(() => posting);
   const [work, once, till] = [new Work(), new Once(), new OwnTill()];
   const [format, signed] = [amountIn(currency), signedIn(currency)];
-  const mistakes = untrack(() => mistakesOf(posting));
+  const mistakes = untrack(() => mistakesOf(posting, recordsOnlyTransfers()));
   const ways: Method[] = ['cash', 'card', 'transfer'];
   if (kind === 'sale' || kind === 'exchange') ways.push('invoice');
   if (kind === 'sale' || kind === 'exchange' || kind === 'invoice_payment') ways.push('gift');

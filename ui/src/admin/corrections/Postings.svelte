@@ -3,6 +3,8 @@
   import Exact from '../../parts/Exact.svelte';
   import { amountIn, dateTime } from '../books/format';
   import { methodName } from '../books/words';
+  import CodeLink from '../gifts/CodeLink.svelte';
+  import { recordsOnlyTransfers } from '../paying/payment.svelte';
   import CorrectPosting from './CorrectPosting.svelte';
   import { isLockedByClosing, mistakesOf, type Posting } from './effect';
   import { may } from '../session.svelte';
@@ -28,7 +30,7 @@
           <span>
             {#if posting.kind !== 'cash_movement'}{methodName(method)}{/if}
             {#if method === 'gift' && reference}
-              <a href="/admin/gifts?code={encodeURIComponent(reference)}"><Exact text={reference} /></a>
+              <CodeLink code={reference} />
             {:else if reference}<Exact text={reference} />{/if}
           </span>
           <span class="num"><Exact text={format(posting.amount < 0 ? -amount : amount)} /></span>
@@ -36,7 +38,7 @@
       {/each}
       <div>
         <span class="dim small">{word(`correct.kind.${posting.kind}`)} · {signature(posting.at, posting.by_name)}</span>
-        {#if may('sell') && mistakesOf(posting).length}
+        {#if (may('sell') || may('bank')) && mistakesOf(posting, recordsOnlyTransfers()).length}
           <button class="button quiet" type="button" onclick={() => (correcting = posting)}>{word('correct')}</button>
         {/if}
       </div>

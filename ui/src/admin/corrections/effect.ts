@@ -11,10 +11,12 @@ const sumOf = (tenders: readonly Tender[], method?: Tender['method']): number =>
   tenders.reduce((sum, tender) => sum + (!method || tender.method === method ? tender.amount : 0), 0);
 
 /** The mistakes that can be corrected now. */
-export function mistakesOf({ kind, reversible, changeable_amount: changeable }: Posting): Mistake[] {
+export function mistakesOf(posting: Posting, onlyTransfers = false): Mistake[] {
+  const { kind, reversible, changeable_amount: changeable, tenders } = posting;
+  if (onlyTransfers && tenders.some(({ method }) => method !== 'transfer')) return [];
   return [
     ...(reversible && kind === 'invoice_payment' ? ['amount' as const] : []),
-    ...(changeable ? ['method' as const] : []),
+    ...(changeable && !onlyTransfers ? ['method' as const] : []),
     ...(reversible ? ['never' as const] : []),
   ];
 }

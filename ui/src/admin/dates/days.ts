@@ -25,6 +25,7 @@ function merged(slots: [Listed, ...Listed[]], now: number): Entry {
     starts_at: first.starts_at,
     ends_at: slots.at(-1)?.ends_at ?? slots.at(-1)?.starts_at,
     places: { free: total('free'), held: total('held'), sold: total('sold'), blocked: total('blocked') },
+    reserved: counted.reduce((n, one) => n + (one.reserved ?? 0), 0) || undefined,
     takings:
       next.takings &&
       sum(

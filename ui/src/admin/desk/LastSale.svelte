@@ -16,6 +16,7 @@
   import { refundsDue } from '../orders/owed';
   import PayOut from '../orders/PayOut.svelte';
   import { savePdf } from '../orders/pdf';
+  import { RefundPreview } from '../orders/refund-preview.svelte';
   import { word as orders } from '../orders/words';
   import { printer } from '../printing/printer.svelte';
   import { printTickets } from '../printing/tickets';
@@ -23,6 +24,8 @@
   import { word as receipts } from '../receipts/words';
   import Refusal from '../Refusal.svelte';
   import { saveCards } from '../subscriptions/cards';
+  import { Justification } from '../unusual/justification.svelte';
+  import Reason from '../unusual/Reason.svelte';
   import { tell } from '../words';
   import { placesIn } from './places';
   import type { Sold } from './sale.svelte';
@@ -43,6 +46,11 @@
   const giftCode = $derived(giftLineOf(order)?.gift?.code);
   const count = $derived([cards && word('desk.count.season', { n: cards }), singles.length && word('desk.count', { n: singles.length }), ...lines].filter(Boolean).join(', '));
 
+  const undone = $derived({ tickets: order.tickets.filter(({ state }) => state === 'valid').map(({ id }) => id), lines: refundableLines(order).map(({ line }) => ({ line })) });
+  const preview = new RefundPreview(() => (asks === 'undo' && stands && !work.busy ? { order: order.id, body: undone } : undefined));
+  const justification = new Justification({ choices: () => undone, previewed: () => preview.answer?.unusual });
+  justification.reason = word('desk.undo.reason');
+
   export const print = () => work.busy || work.do(async () => {
     if (cards) await saveCards(order);
     await printTickets(order, singles.map(({ id }) => id));
@@ -57,9 +65,8 @@
   async function cancel(): Promise<void> {
     const params = { path: { order: order.id } };
     await work.do(async () => {
-      const reason = word('desk.undo.reason');
-      const tickets = order.tickets.filter(({ state }) => state === 'valid').map(({ id }) => id);
-      const body = { tickets, lines: refundableLines(order).map(({ line }) => ({ line })), keep_fees: false, to_gift_voucher: false, donate_to: null, reason };
+      const reason = justification.reason.trim() || word('desk.undo.reason');
+      const body = { ...undone, keep_fees: false, to_gift_voucher: false, donate_to: null, reason };
       // Cancelling would leave the donations and the gift voucher.
       if (body.lines.length) await given(client.POST('/api/v1/orders/{order}/refunds', { params, body }));
       else await given(client.POST('/api/v1/orders/{order}/cancel', { params, body: { reason } }));
@@ -97,6 +104,7 @@
     <p><Filled text={word(order.unpaid ? 'desk.undo.unpaid' : 'desk.undo.more')} places={placesIn(withSeasonSeatsOnce(order))} amount={total} /></p>
     {#if lines.length}<p>{word('desk.undo.lines', { lines: lines.join(' · ') })}</p>{/if}
     {#if order.unpaid}<InvoiceEffect amount={order.total} unpaid={order.unpaid} />{/if}
+    <Reason {justification} />
   </Confirm>
 {/if}
 

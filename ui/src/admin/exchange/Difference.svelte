@@ -6,6 +6,7 @@
   import Returned from '../orders/Returned.svelte';
   import Tenders from '../paying/Tenders.svelte';
   import TillNote from '../paying/TillNote.svelte';
+  import Reason from '../unusual/Reason.svelte';
   import Credit from './Credit.svelte';
   import type { Settlement } from './settlement.svelte';
   import { word } from './words';
@@ -84,6 +85,7 @@
     {#key payment}<Tenders bind:this={tenders} {payment} isRestLarge={false} />{/key}
     <p class="small"><TillNote till={settlement.till} {currency} /></p>
   {/if}
+  <Reason justification={settlement.justification} isPayout />
 {:else}<p class="dim">{word('swap.difference.hint')}</p>{/if}
 
 <style>

@@ -8,6 +8,7 @@ import { Payment } from '../paying/payment.svelte';
 import { restOf } from '../paying/tenders';
 import { OwnTill } from '../paying/till.svelte';
 import { amountOf } from '../prices/amounts';
+import { Justification } from '../unusual/justification.svelte';
 
 type Body = Schemas['ExchangeBody'];
 export type Change = Pick<Body, 'tickets' | 'holds' | 'ticket_types'>;
@@ -25,6 +26,9 @@ export class Settlement {
   problem: Problem | undefined = $state.raw();
   isBusy = $state(false);
   readonly till = new OwnTill();
+  readonly justification = new Justification({
+    choices: () => this.payment?.terms.out && this.payment.tenders.map(({ method, amount }) => [method, amount]),
+  });
 
   readonly #body: Body | undefined;
   #previewed: Body | undefined = $state.raw();
@@ -80,7 +84,7 @@ export class Settlement {
     return methods.length > 0 && methods.every((method) => method === 'invoice');
   }
   get isReady(): boolean {
-    return this.isCurrent && !this.isBusy && !this.payment?.missing;
+    return this.isCurrent && !this.isBusy && !this.payment?.missing && !this.justification.isMissing;
   }
 
   #bodyFor(change: Change | undefined): Body | undefined {
@@ -120,12 +124,13 @@ export class Settlement {
     if (!this.#body || !this.isReady) return undefined;
     const params = { path: { order: this.order.id } };
     const payment = this.payment && { method: 'box_office', tenders: this.payment.tenders };
-    const body = { ...this.#body, payment, expected_difference: this.preview?.difference.amount };
+    const reason = this.justification.ifUnusual;
+    const body = { ...this.#body, payment, reason, expected_difference: this.preview?.difference.amount };
     this.isBusy = true;
     this.problem = undefined;
     try {
-      return await this.#once.send((headers) =>
-        given(client.POST('/api/v1/orders/{order}/exchanges', { params, headers, body })),
+      return await this.justification.attempt(() =>
+        this.#once.send((headers) => given(client.POST('/api/v1/orders/{order}/exchanges', { params, headers, body }))),
       );
     } catch (error) {
       const problem = problemOf(error);

@@ -13,6 +13,7 @@
   import Refusal from '../Refusal.svelte';
   import ChangeGift from './ChangeGift.svelte';
   import { historyOf } from './history';
+  import { isMasked } from './masked';
   import Printed from './Printed.svelte';
   import VoidGift from './VoidGift.svelte';
   import { may } from '../session.svelte';
@@ -57,7 +58,7 @@
     {#if gift.state === 'active' || gift.state === 'blocked'}
       {@const toggle = gift.state === 'active' ? 'block' : 'unblock'}
       {@const isVoidable = gift.voiding?.pay_out || gift.voiding?.order}
-      {#if gift.balance && gift.state === 'active'}<button class="button" type="button" onclick={print}>{word('gifts.print')}</button>{/if}
+      {#if gift.balance && gift.state === 'active' && !isMasked(gift.code)}<button class="button" type="button" onclick={print}>{word('gifts.print')}</button>{/if}
       {#if may('sell')}<p class="row">
         <button class="button" type="button" onclick={() => (asks = toggle)}>{word(`gifts.${toggle}`)}</button>
         <button class="button" type="button" disabled={!!gift.reserved} onclick={() => (asks = 'replace')}>{word('gifts.replace')}</button>

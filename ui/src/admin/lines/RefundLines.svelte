@@ -3,7 +3,6 @@
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
   import { lineName } from '../../lines/lines';
   import { tell as linesWord } from '../../lines/words';
   import Exact from '../../parts/Exact.svelte';
@@ -17,6 +16,8 @@
   import { word as orders } from '../orders/words';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
+  import { Justification } from '../unusual/justification.svelte';
+  import Reason from '../unusual/Reason.svelte';
   import { tell } from '../words';
   import DonateInstead from './DonateInstead.svelte';
   import { refundableLines } from './refundable';
@@ -39,7 +40,6 @@
   );
   let toVoucher = $state(false);
   let fund: string | null = $state(null);
-  let reason = $state('');
 
   const chosen = $derived(rows.filter(({ isChosen }) => isChosen));
   const isValid = $derived(
@@ -57,12 +57,14 @@
   // A request without lines would be about all tickets.
   const preview = new RefundPreview(() => (isValid ? { order: order.id, body: terms } : undefined));
   const sum = $derived(preview.problem ? undefined : preview.answer?.amount);
+  const justification = new Justification({ choices: () => terms.lines, previewed: () => preview.answer?.unusual });
   const isReady = $derived(isValid && preview.isCurrent);
 
   async function refund(): Promise<void> {
-    const request = { params: { path: { order: order.id } }, body: { ...terms, reason: reason.trim() } };
-    await once.send((headers) => given(client.POST('/api/v1/orders/{order}/refunds', { ...request, headers })));
-    ondone(!!request.body.donate_to);
+    const request = { params: { path: { order: order.id } }, body: { ...terms, reason: justification.reason.trim() } };
+    const send = () =>
+      once.send((headers) => given(client.POST('/api/v1/orders/{order}/refunds', { ...request, headers })));
+    if (await justification.attempt(send)) ondone(!!request.body.donate_to);
   }
 </script>
 
@@ -71,7 +73,7 @@
   does={word(!sum || !isReady ? 'give_back' : terms.donate_to ? 'give_back.donate.do' : 'give_back.do')}
   amount={sum && money(sum)}
   busy={work.busy}
-  ready={isReady}
+  ready={isReady && !justification.isMissing}
   onyes={() => work.do(refund)}
   {onno}
 >
@@ -115,10 +117,7 @@
     <p>{word('give_back.membership')}</p>
     <Ending {id} />
   {/each}
-  <label class="field">
-    <span>{tell('refund.reason')} <span class="dim">{say('optional')}</span></span>
-    <input maxlength="500" bind:value={reason} />
-  </label>
+  <Reason {justification} isOffered />
   {#if preview.problem}<Refusal problem={preview.problem} />{/if}
   {#if sum?.amount && order.unpaid}<InvoiceEffect amount={sum} unpaid={order.unpaid} />
   {:else if sum}

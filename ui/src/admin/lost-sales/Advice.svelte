@@ -5,6 +5,7 @@
   import Filled from '../../parts/Filled.svelte';
   import type { Wait } from './plan';
   import { isSale, isUnbooked, listPlaces, orderOf, type Sale } from './sales';
+  import { isMasked } from '../gifts/masked';
   import { word } from './words';
 
   /** `hasExchange` says that the list has an exchange of this order. */
@@ -49,7 +50,9 @@
 {#if isAboutOrder && sale.booking_reference}
   <a href="/admin/order/{orderOf(sale)}">{word('lost.order')}</a>
 {:else if changedGift}
-  <a href="/admin/gifts?code={encodeURIComponent(changedGift)}">{word('lost.change.gift')}</a>
+  {#if !isMasked(changedGift)}<a href="/admin/gifts?code={encodeURIComponent(changedGift)}">
+      {word('lost.change.gift')}
+    </a>{/if}
 {:else if obstacle === 'places_taken'}
   {#each contested as { id, title }, index (index)}
     <a href="/admin/house/{id}">{word('lost.performance', { title })}</a>

@@ -11,8 +11,8 @@
     tills: ['/admin/till', word('month.check.open')],
     credits: ['/admin/bank', word('month.check.open')],
     lost_sales: ['/admin/lost-sales', word('month.check.open')],
-    ...(may('manage') && {
-      example: ['/admin', word('month.check.open')],
+    ...(may('manage') && { example: ['/admin', word('month.check.open')] }),
+    ...(may('bank') && {
       payouts: ['/admin/bank', word('month.check.import')],
       statements: ['/admin/bank', word('month.check.import')],
     }),

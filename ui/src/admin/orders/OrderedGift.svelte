@@ -3,6 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import CodeLink from '../gifts/CodeLink.svelte';
   import { word } from './words';
 
   let { gift }: { gift: NonNullable<Schemas['Order']['gift']> } = $props();
@@ -11,7 +12,7 @@
 <h2 class="rule">{word('order.gift')}</h2>
 <dl class="pairs" data-gift>
   <dt>{word('order.gift.value')}</dt><dd><Exact text={money(gift.value)} /></dd>
-  {#if gift.code}<dt>{word('order.gift.code')}</dt><dd><a href="/admin/gifts?code={encodeURIComponent(gift.code)}"><Exact text={gift.code} /></a></dd>{/if}
+  {#if gift.code}<dt>{word('order.gift.code')}</dt><dd><CodeLink code={gift.code} /></dd>{/if}
   {#if gift.balance}<dt>{word('order.gift.balance')}</dt><dd><Exact text={money(gift.balance)} /></dd>{/if}
   {#if gift.message}<dt>{word('order.gift.message')}</dt><dd class="said">{gift.message}</dd>{/if}
 </dl>

@@ -14,6 +14,8 @@
   import { OwnTill } from '../paying/till.svelte';
   import TillNote from '../paying/TillNote.svelte';
   import Refusal from '../Refusal.svelte';
+  import { Justification } from '../unusual/justification.svelte';
+  import Reason from '../unusual/Reason.svelte';
   import { inMoney, usualPayout } from './owed';
   import { word } from './words';
 
@@ -22,19 +24,22 @@
   const [work, once, till] = [new Work(), new Once(), new OwnTill()];
   const due = $derived(inMoney(refund));
   const payment = new Payment({ due: () => due, ways: () => ['cash', 'card', 'transfer', 'gift'], till, out: true });
+  const justification = new Justification({ choices: () => payment.tenders.map(({ method, amount }) => [method, amount]) });
   const hasFailed = $derived(refund.state === 'failed');
   onMount(() => payment.propose(hasFailed ? [{ method: 'transfer', amount: due.amount }] : usualPayout(order, due.amount)));
 
   const pay = () => work.do(async () => {
-    const body = { refund: refund.id, tenders: payment.tenders };
-    ondone(await once.send((headers) => given(client.POST('/api/v1/orders/{order}/payouts', { params: { path: { order: order.id } }, headers, body }))));
+    const body = { refund: refund.id, tenders: payment.tenders, reason: justification.ifUnusual };
+    const paid = await justification.attempt(() => once.send((headers) => given(client.POST('/api/v1/orders/{order}/payouts', { params: { path: { order: order.id } }, headers, body }))));
+    if (paid) ondone(paid);
   });
 </script>
 
-<Confirm title={word('owed.payout.title')} does={word('owed.payout.do')} amount={money(payment.total)} busy={work.busy} ready={!payment.missing} onyes={pay} {onno}>
+<Confirm title={word('owed.payout.title')} does={word('owed.payout.do')} amount={money(payment.total)} busy={work.busy} ready={!payment.missing && !justification.isMissing} onyes={pay} {onno}>
   <p><Filled text={word(hasFailed ? 'owed.failed.payout.more' : 'owed.payout.more')} amount={money(due)} /></p>
   <Tenders {payment} />
   {#if order.payer_iban && payment.way === 'transfer'}<p><Filled text={word('owed.payout.iban')} iban={order.payer_iban} /> <Copy text={order.payer_iban.replace(/\s/g, '')} label={shared('books.iban.copy')} /></p>{/if}
+  <Reason {justification} isPayout />
   <p class="small"><TillNote {till} currency={payment.currency} /></p>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

@@ -10,6 +10,7 @@
   import { isOnlyDeducted } from '../../paying/cancellation';
   import { fromBank, type Posting } from '../corrections/effect';
   import Postings from '../corrections/Postings.svelte';
+  import CodeLink from '../gifts/CodeLink.svelte';
   import '../paying/words';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
@@ -41,7 +42,7 @@
 </script>
 
 {#snippet reference(method: string | null | undefined, text: string | null | undefined)}
-  {#if method === 'gift' && text}<a href="/admin/gifts?code={encodeURIComponent(text)}"><Exact text={text} /></a>{:else if method && text}<span class="dim small"><Exact text={text} /></span>{/if}
+  {#if method === 'gift' && text}<CodeLink code={text} />{:else if method && text}<span class="dim small"><Exact text={text} /></span>{/if}
 {/snippet}
 
 <h2 class="rule">{tell('order.payments')}</h2>
@@ -59,7 +60,7 @@
     <li class="dim" data-invoice-payment><span>{tell('step.invoice_paid')}: {way(tender.method)} {@render reference(tender.method, tender.reference)}</span><span class="num"><Exact text={show(tender.amount)} /></span></li>
   {/each}
 </ul>
-{#if isPaidFromBank && may('manage')}<p class="small dim">{word('owed.transfer.wrong')} <a href="/admin/bank/credits">{word('owed.transfer.correct')}</a></p>{/if}
+{#if isPaidFromBank && may('bank')}<p class="small dim">{word('owed.transfer.wrong')} <a href="/admin/bank/credits">{word('owed.transfer.correct')}</a></p>{/if}
 {#if order.refunds.length}
   <h2 class="rule">{isOnlyDeducted(order) && !order.exchanges?.length ? word('owed.cancel.list') : tell('order.refunds')}</h2>
   <ul class="plain" data-refunds>

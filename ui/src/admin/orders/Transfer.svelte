@@ -13,7 +13,7 @@
   const until = $derived(order.payments[0]?.pays_until);
 </script>
 
-{#snippet record()}{#if may('manage')}<button class="button push" type="button" onclick={onrecord}>{word('owed.transfer.record')}</button>{/if}{/snippet}
+{#snippet record()}{#if may('bank')}<button class="button push" type="button" onclick={onrecord}>{word('owed.transfer.record')}</button>{/if}{/snippet}
 
 {#if transfer && awaitsTransfer(order)}
   <div class="note warn row" data-transfer>
@@ -24,7 +24,7 @@
     {@render record()}
   </div>
 {:else if order.to_return?.amount}
-  <div class="note warn row"><strong><Filled text={word('owed.return')} amount={money(order.to_return)} /></strong>{#if may('manage')}<a class="button push" href="/admin/bank">{word('owed.return.do')}</a>{/if}</div>
+  <div class="note warn row"><strong><Filled text={word('owed.return')} amount={money(order.to_return)} /></strong>{#if may('bank')}<a class="button push" href="/admin/bank">{word('owed.return.do')}</a>{/if}</div>
 {:else if order.state === 'failed' && transferDue(order)}
   <div class="note row"><p>{word('owed.transfer.late')}</p>{@render record()}</div>
 {/if}

@@ -60,7 +60,7 @@
     {#each payment.ways as way (way)}
       <button type="button" aria-pressed={payment.way === way} aria-keyshortcuts={keys[way]} disabled={!isOpen(way, payment.parts)} onclick={() => choose(way)}>{word(`tender.${way}`)}{#if keys[way]}<kbd aria-hidden="true">{keys[way]}</kbd>{/if}</button>
     {/each}
-    <button type="button" aria-pressed={payment.splitting} disabled={payment.way === 'free' || payment.parts.length >= PARTS_MAX - 1} onclick={split}>{word('tender.split')}</button>
+    {#if payment.ways.length > 1}<button type="button" aria-pressed={payment.splitting} disabled={payment.way === 'free' || payment.parts.length >= PARTS_MAX - 1} onclick={split}>{word('tender.split')}</button>{/if}
   </div>
 
   {#if payment.way === 'gift' && !out}<GiftCode {payment} onfound={focus} />

@@ -1,6 +1,6 @@
 <!-- Which till the money counts in, or a link to open one. -->
 <script lang="ts">
-  import { usesOtherRegister } from '../session.svelte';
+  import { may, usesOtherRegister } from '../session.svelte';
   import type { OwnTill } from './till.svelte';
   import { word } from './words';
 
@@ -11,4 +11,4 @@
 
 {#if open}<span class="dim" data-till="open">{word('tender.till')}: <a href="/admin/till">{open.desk}</a></span>
 {:else if other}<span class="dim" data-till="other">{word('tender.till.other', { currency: other.currency })}</span>
-{:else if till.current && !usesOtherRegister()}<span class="dim" data-till="none">{word('tender.till.none')} <a href="/admin/till">{word('tender.till.open')}</a></span>{/if}
+{:else if till.current && may('sell') && !usesOtherRegister()}<span class="dim" data-till="none">{word('tender.till.none')} <a href="/admin/till">{word('tender.till.open')}</a></span>{/if}

@@ -2,12 +2,15 @@
 import type { Schemas } from '../../api/client';
 import type { Money } from '../../i18n/format';
 import { amountOf } from '../prices/amounts';
-import { usesOtherRegister } from '../session.svelte';
+import { may, usesOtherRegister } from '../session.svelte';
 import { cashOf, isOpen, type Part, restOf, type Way, withOtherRegister, withRest } from './tenders';
 import type { OwnTill } from './till.svelte';
 
 export type Missing = 'gift' | 'given' | 'part' | 'receipt';
 type Terms = { due: () => Money; ways: () => readonly Way[]; till: OwnTill; out?: boolean };
+
+/** The accountant has no till and no terminal. */
+export const recordsOnlyTransfers = (): boolean => may('bank') && !may('sell');
 
 export class Payment {
   /** Amounts that are settled already. `way` pays the rest. */
@@ -24,6 +27,7 @@ export class Payment {
   constructor(readonly terms: Terms) {}
 
   get ways(): readonly Way[] {
+    if (recordsOnlyTransfers()) return ['transfer'];
     return usesOtherRegister() ? withOtherRegister(this.terms.ways(), !!this.terms.out) : this.terms.ways();
   }
   get currency(): string {
@@ -56,7 +60,7 @@ export class Payment {
   }
 
   choose(wanted: Way): void {
-    const [way] = usesOtherRegister() ? withOtherRegister([wanted], !!this.terms.out) : [wanted];
+    const [way] = recordsOnlyTransfers() ? this.ways : usesOtherRegister() ? withOtherRegister([wanted], !!this.terms.out) : [wanted];
     if (!way || !isOpen(way, this.parts)) return;
     [this.way, this.reference, this.gift] = [way, '', undefined];
     if (way === 'free') this.splitting = false;
@@ -73,6 +77,7 @@ export class Payment {
 
   /** Fills in parts that add up to what is due. The last one stays open to change. */
   propose(proposed: Part[]): void {
+    if (recordsOnlyTransfers()) return this.choose('transfer');
     // What would be paid on site becomes one last part, for which staff enter the other register's receipt number.
     const isOnSite = ({ method }: Part) => usesOtherRegister() && (method === 'cash' || method === 'card');
     const parts = [...proposed.filter((part) => !isOnSite(part)), ...proposed.filter(isOnSite).slice(-1)];

@@ -1,78 +1,91 @@
-<!-- Offers to void the tickets of an order whose payment was charged back, and says first what is still refunded. -->
+<!-- Offers to void the tickets, memberships and extras of an order whose payment was charged back, and says first what is
+     still refunded. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { money } from '../../i18n/format';
+  import { lineName } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
+  import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import { chargebackOwed } from '../orders/balance';
-  import { previewRefund } from '../orders/refund-preview.svelte';
+  import { isSelectable } from '../orders/groups';
+  import { RefundPreview } from '../orders/refund-preview.svelte';
   import Returned from '../orders/Returned.svelte';
   import Refusal from '../Refusal.svelte';
+  import { Justification } from '../unusual/justification.svelte';
+  import Reason from '../unusual/Reason.svelte';
+  import { keptLines } from './kept';
   import { word } from './words';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
+  const work = new Work();
+  let isAsking = $state(false);
+  let chosen: number[] = $state([]);
+
   const valid = $derived(order.tickets.filter((ticket) => ticket.state === 'valid'));
+  const kept = $derived(keptLines(order));
+  const what = $derived(valid.length ? 'void' : 'take_back');
   const setOff = $derived(order.refunds.reduce((sum, refund) => sum + (refund.charged_back?.amount ?? 0), 0));
-  let rest: Schemas['RefundPreview'] | undefined = $state.raw();
+  /** A request that names lines voids only the tickets that it names too. */
+  const terms = $derived({
+    tickets: valid.length && chosen.length ? order.tickets.filter(isSelectable).map(({ id }) => id) : [],
+    lines: chosen.map((line) => ({ line })),
+  });
+  const hasChoice = $derived(valid.length > 0 || chosen.length > 0);
+  const preview = new RefundPreview(() => (isAsking && hasChoice ? { order: order.id, body: terms } : undefined));
+  const rest = $derived(preview.answer);
   const isCovered = $derived(rest?.returned.deducted.amount === rest?.amount.amount);
-  let problem: Problem | undefined = $state.raw();
-  let busy = $state(false);
+  const justification = new Justification({ choices: () => terms, previewed: () => rest?.unusual });
 
-  async function preview(): Promise<void> {
-    problem = undefined;
-    try {
-      rest = await previewRefund(order.id);
-    } catch (error) {
-      problem = problemOf(error);
-    }
+  function ask(): void {
+    [isAsking, chosen, work.problem] = [true, kept.map(({ line }) => line), undefined];
+    justification.reason = word('dispute.void.reason');
   }
-
-  async function voidTickets(): Promise<void> {
-    busy = true;
-    try {
-      const body = {
-        tickets: [],
-        lines: [],
-        donate_to: null,
-        keep_fees: false,
-        to_gift_voucher: false,
-        reason: word('dispute.void.reason'),
-      };
-      onchange(
-        await given(client.POST('/api/v1/orders/{order}/refunds', { params: { path: { order: order.id } }, body })),
-      );
-    } catch (error) {
-      problem = problemOf(error);
-    }
-    busy = false;
-    rest = undefined;
+  async function takeBack(): Promise<void> {
+    const reason = justification.reason.trim() || word('dispute.void.reason');
+    const body = { ...terms, donate_to: null, keep_fees: false, to_gift_voucher: false, reason };
+    const params = { path: { order: order.id } };
+    const changed = await given(client.POST('/api/v1/orders/{order}/refunds', { params, body }));
+    isAsking = false;
+    onchange(changed);
   }
 </script>
 
-{#if valid.length && chargebackOwed(order).amount}
+{#if (valid.length || kept.length) && chargebackOwed(order).amount}
   <p class="row">
-    {word('dispute.void.more')}
-    <button class="button" type="button" onclick={preview}>{word('dispute.void')}</button>
+    {word(`dispute.${what}.more`)}
+    <button class="button" type="button" onclick={ask}>{word(`dispute.${what}`)}</button>
   </p>
 {:else if setOff}
   <p><Filled text={word('dispute.void.done')} amount={money({ ...order.total, amount: setOff })} /></p>
 {/if}
-{#if problem}<Refusal {problem} />{/if}
 <!-- The wrapper keeps the surrounding note's colour and margins away from the dialog. -->
-{#if rest}
+{#if isAsking}
+  {@const problem = work.problem ?? preview.problem}
   <div>
     <Confirm
-      title={word('dispute.void.sure')}
-      does={word('dispute.void.do')}
+      title={word(`dispute.${what}.sure`)}
+      does={word(`dispute.${what}.do`)}
       grave
-      {busy}
-      onyes={voidTickets}
-      onno={() => (rest = undefined)}
+      busy={work.busy}
+      ready={preview.isCurrent && !justification.isMissing}
+      onyes={() => work.do(takeBack)}
+      onno={() => (isAsking = false)}
     >
-      <p>{word('dispute.void.sure.more', { places: valid.map((ticket) => ticket.label).join(', ') })}</p>
-      <p><strong>{word(isCovered ? 'dispute.void.nothing' : 'dispute.void.rest')}</strong></p>
-      <Returned returned={rest.returned} hidesDeducted />
+      <p>{word(`dispute.${what}.sure.more`, { places: valid.map((ticket) => ticket.label).join(', ') })}</p>
+      {#each kept as line (line.line)}
+        <!-- Extras always go back with the last ticket. -->
+        <label class="check">
+          <input type="checkbox" value={line.line} disabled={!!line.extra && valid.length > 0} bind:group={chosen} />
+          {word('dispute.take_back.line', { name: lineName({ ...line, quantity: line.quantity - line.refunded }) })}
+        </label>
+      {/each}
+      {#if rest}
+        <p><strong>{word(isCovered ? 'dispute.void.nothing' : 'dispute.void.rest')}</strong></p>
+        <Returned returned={rest.returned} hidesDeducted isStale={!preview.isCurrent} />
+      {/if}
+      <Reason {justification} />
+      {#if problem}<Refusal {problem} />{/if}
     </Confirm>
   </div>
 {/if}

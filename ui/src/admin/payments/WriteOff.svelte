@@ -30,7 +30,7 @@
   <p class="row">
     <span role="status">{word(balance.written_off ? 'dispute.written_off' : 'dispute.write_off.more')}</span>
     <!-- A payment goes to an unpaid amount first, which has its own button. -->
-    {#if may('sell') && !unpaid?.amount}
+    {#if (may('sell') || may('bank')) && !unpaid?.amount}
       <button class="button" type="button" onclick={onpay}>{orderWord('owed.record')}</button>
     {/if}
     {#if may('manage')}

@@ -1,7 +1,9 @@
 <!-- A settlement report: takings by the chosen grouping, with a section for each currency. All filters are in the URL. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { now } from '../../api/now.svelte';
   import { type Problem, problemOf } from '../../api/problem';
+  import { dayKey } from '../../i18n/format';
   import { here } from '../../router.svelte';
   import ArchiveGap from '../archive/ArchiveGap.svelte';
   import { localZone } from '../books/format';
@@ -10,10 +12,11 @@
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
   import Refusal from '../Refusal.svelte';
+  import UnusualRefunds from '../unusual/UnusualRefunds.svelte';
   import Attendance from './Attendance.svelte';
   import Export from './Export.svelte';
   import type { Report } from './figures';
-  import { EVERYTHING, type Filter, filterOf, paramsOf, pinned, urlOf } from './filter';
+  import { EVERYTHING, type Filter, openedAt, paramsOf, pinned, urlOf } from './filter';
   import Filters from './Filters.svelte';
   import Money from './Money.svelte';
   import { periodName } from './names';
@@ -30,7 +33,7 @@
   /** The node stops adding up a report that is no longer wanted. */
   let controller = new AbortController();
 
-  const filter = $derived(filterOf(here.query));
+  const filter = $derived(openedAt(here.query, dayKey(new Date(untrack(now)).toISOString(), localZone)));
   const loading = $derived(shown?.filter !== filter && !problem);
 
   async function load(): Promise<void> {
@@ -83,6 +86,7 @@
       </div>
     {/each}
     {#if report.sections.length && !report.sections.some((section) => section.money)}<p class="small dim no-print">{word('reports.money.hidden')}</p>{/if}
+    {#key report}<UnusualRefunds period={made} zone={report.time_zone} />{/key}
   </div>
   {#if exporting}<Export filter={pinned(made, report)} onclose={() => (exporting = false)} />{/if}
 {:else if !problem}

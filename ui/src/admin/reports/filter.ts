@@ -1,5 +1,7 @@
 //! Which report is shown. The page's URL has the same parameters as the API, so that e-mails can link to it.
-export const GROUPINGS = ['event', 'showtime', 'day', 'tier', 'ticket_type', 'tax', 'method', 'channel', 'person', 'voucher', 'reason'] as const;
+import { month } from './periods';
+
+export const GROUPINGS = ['event', 'showtime', 'day', 'tier', 'ticket_type', 'tax', 'method', 'channel', 'person', 'voucher', 'campaign', 'reason'] as const;
 export type Grouping = (typeof GROUPINGS)[number];
 
 /** An empty text leaves the report unrestricted; an empty `time_zone` is the reader's. */
@@ -17,13 +19,19 @@ export function filterOf(query: string): Filter {
   };
 }
 
+/** An address without filters opens this month, because all time can take a minute. Any filter leaves the rest unrestricted. */
+export function openedAt(query: string, today: string): Filter {
+  const params = new URLSearchParams(query);
+  return Object.keys(EVERYTHING).some((name) => params.has(name)) ? filterOf(query) : { ...EVERYTHING, ...month(today) };
+}
+
 /** The parameters that differ from the defaults. */
 export const paramsOf = (filter: Filter): Record<string, string> =>
   Object.fromEntries(Object.entries(filter).filter(([name, value]) => value !== EVERYTHING[name as keyof Filter]));
 
 export function urlOf(filter: Filter): string {
   const params = new URLSearchParams(paramsOf(filter));
-  return `/admin/reports${params.size ? `?${params}` : ''}`;
+  return `/admin/reports?${params.size ? params : `by=${filter.by}`}`;
 }
 
 /** The filter that gives the same figures again, whenever and wherever it is used. */

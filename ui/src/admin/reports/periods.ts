@@ -3,7 +3,7 @@ import { addDays } from '../wall';
 
 export const mondayOf = (day: string): string => addDays(day, -((new Date(day).getUTCDay() + 6) % 7));
 const firstOf = (day: string): string => `${day.slice(0, 8)}01`;
-const month = (day: string) => ({ from: firstOf(day), until: addDays(firstOf(addDays(firstOf(day), 31)), -1) });
+export const month = (day: string) => ({ from: firstOf(day), until: addDays(firstOf(addDays(firstOf(day), 31)), -1) });
 const week = (day: string) => ({ from: mondayOf(day), until: addDays(mondayOf(day), 6) });
 const year = (number: number) => ({ from: `${number}-01-01`, until: `${number}-12-31` });
 

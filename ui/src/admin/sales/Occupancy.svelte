@@ -26,7 +26,7 @@
             <tr data-date={date.id}>
               <th scope="row" class="whole"><a href={link(date)}>{dayShort(date.starts_at, zone)}, <Exact text={time(date.starts_at, zone)} /></a></th>
               <td>{date.title}</td>
-              <td class="n">{word('sales.of', { sold: date.places.sold, all: seatsOf(date.places) })}</td>
+              <td class="n">{word('sales.of', { sold: date.places.sold, all: seatsOf(date.places) })}{#if date.reserved}<span class="dim" data-reserved>, {word('sales.reserved', { n: date.reserved })}</span>{/if}</td>
               <td class="whole share"><div><svg aria-hidden="true"><rect width="{share}%" height="100%" /></svg><span class="n">{percent.format(share / 100)}</span></div></td>
             </tr>
           {/each}

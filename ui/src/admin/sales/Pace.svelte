@@ -45,10 +45,7 @@
 {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
 {#if current}
   {@const lead = (current.mine ?? 0) - (current.average ?? 0)}
-  <Twin {title}>
-    <p class="verdict">
-      {#if current.average === undefined}{word('sales.pace.first')}{:else}{word(lead > 0 ? 'sales.pace.ahead' : lead < 0 ? 'sales.pace.behind' : 'sales.pace.level', { n: Math.abs(lead) })}{/if}
-    </p>
+  <Twin {title} answer={current.average === undefined ? word('sales.pace.first') : word(lead > 0 ? 'sales.pace.ahead' : lead < 0 ? 'sales.pace.behind' : 'sales.pace.level', { n: Math.abs(lead) })}>
     {#snippet chart()}
       <Plot {title} count={points.length} values={points.flatMap((point) => [point.mine, ...point.others].map((tickets) => tickets ?? 0))} {today} format={count} label={(i) => count(points[i]?.before ?? 0)} {reading}>
         {#snippet marks({ x, y })}
@@ -77,7 +74,6 @@
 {/if}
 
 <style>
-  .verdict { max-inline-size: none; margin: 0; padding: var(--s3) var(--s4) var(--s1); font-weight: 550; }
   polyline { fill: none; stroke-linejoin: round; vector-effect: non-scaling-stroke; shape-rendering: geometricPrecision; }
   .other { stroke: var(--line); stroke-opacity: 0.6; }
   .average { stroke: var(--ink); stroke-width: 1.5; stroke-dasharray: 5 4; }

@@ -81,7 +81,7 @@
 <ArchiveGap />
 {#if events?.length}
   <div class="above">
-    <select class="input" aria-label={word('sales.event')} value={filter.event} onchange={(e) => go(to({ event: e.currentTarget.value, showtime: '' }), true)}>
+    <select class="input" aria-label={word('sales.event')} value={filter.event} onchange={(e) => go(to({ event: e.currentTarget.value, showtime: '', compare: '' }), true)}>
       <option value="">{word('sales.events.all')}</option>
       {#each events as event (event.id)}<option value={event.id}>{event.title}</option>{/each}
     </select>
@@ -92,7 +92,11 @@
       </select>
     {/if}
     {#if filter.showtime}<a class="button quiet" href="/admin/orders?showtime={filter.showtime}">{word('sales.orders.see')}</a>{/if}
+    {#if !filter.event}<p class="dim pointer">{word('sales.questions')}</p>{/if}
   </div>
+  {#if filter.event && !filter.showtime}
+    {#await import('../event-figures/EventFigures.svelte') then { default: EventFigures }}{#key filter.event}<EventFigures {filter} {events} />{/key}{/await}
+  {/if}
 {/if}
 {#if problem}<Refusal {problem} retry={load} />{:else if loading}<Waiting text={tell('figures.waiting')} />{/if}
 <p class="vh" role="status">{report ? word('sales.status', { n: total(report.current, tickets), days: report.filter.days }) : ''}</p>
@@ -144,6 +148,7 @@
 <style>
   select { max-inline-size: min(100%, 22rem); }
   p { max-inline-size: none; }
+  .pointer { flex: 1 1 18rem; align-self: center; margin: 0; }
   .figures { margin: 0; display: flex; flex-wrap: wrap; }
   .figures > div { flex: 1 1 10rem; }
   .stack > h2 { margin-block-end: calc(var(--s2) - var(--gap)); }

@@ -3,8 +3,8 @@
   import type { Snippet } from 'svelte';
   import { word } from './words';
 
-  /** `table` is the content of a table; `children` stands above both views. */
-  let { title, chart, table, children }: { title: string; chart: Snippet; table: Snippet; children?: Snippet } = $props();
+  /** `table` is the content of a table; `answer` and `children` stand above both views, and `note` below them. */
+  let { title, answer, note, chart, table, children }: { title: string; answer?: string; note?: string; chart: Snippet; table: Snippet; children?: Snippet } = $props();
   const id = $props.id();
   let asTable = $state(false);
 </script>
@@ -17,6 +17,7 @@
       <button type="button" aria-pressed={asTable} onclick={() => (asTable = true)}>{word('sales.table')}</button>
     </span>
   </header>
+  {#if answer}<p class="verdict" data-answer>{answer}</p>{/if}
   {@render children?.()}
   {#if asTable}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: a long table must scroll by keyboard -->
@@ -24,8 +25,10 @@
   {:else}
     {@render chart()}
   {/if}
+  {#if note}<footer class="small dim">{note}</footer>{/if}
 </section>
 
 <style>
+  .verdict { max-inline-size: none; margin: 0; padding: var(--s3) var(--s4) var(--s1); font-weight: 550; overflow-wrap: anywhere; }
   @media screen { .table-scroll { max-block-size: 22rem; } }
 </style>

@@ -20,10 +20,12 @@ export function comparable<T extends { id: string; event: string; starts_at: str
   return [...earlier.toReversed(), ...others.slice(earlier.length)].slice(0, MOST_OTHERS);
 }
 
+export const netTickets = (figures: Sections[number]['rows'][number]['figures']): number => figures.tickets - figures.returned + (figures.exchanged_in ?? 0) - (figures.exchanged_out ?? 0);
+
 /** From a report by day. Anything that happened after the show counts on its day. */
 export function curveOf(sections: Sections, showDay: string, today: string): Curve {
   const before = (day: string) => Math.max(0, daysBetween(day, showDay));
-  const sales = sections.flatMap(({ rows }) => rows).map(({ key, figures }) => ({ before: before(key), tickets: figures.tickets - figures.returned + (figures.exchanged_in ?? 0) - (figures.exchanged_out ?? 0) }));
+  const sales = sections.flatMap(({ rows }) => rows).map(({ key, figures }) => ({ before: before(key), tickets: netTickets(figures) }));
   return { left: before(today), sales };
 }
 

@@ -3,7 +3,8 @@ import type { Schemas } from '../../api/client';
 import { addDays } from '../wall';
 
 export type Day = Schemas['Sales']['days'][number];
-export type Filter = { days: number; event: string; showtime: string };
+/** `compare` has the events to compare with, separated by commas, or `none`. `measure` is `tickets` instead of the share of capacity. */
+export type Filter = { days: number; event: string; showtime: string; compare?: string; measure?: string };
 
 export const PERIODS = [7, 30, 90, 365];
 const DEFAULT_PERIOD = 30;
@@ -11,11 +12,11 @@ const DEFAULT_PERIOD = 30;
 export function filterOf(query: string): Filter {
   const params = new URLSearchParams(query);
   const days = Number(params.get('days'));
-  return { days: PERIODS.includes(days) ? days : DEFAULT_PERIOD, event: params.get('event') ?? '', showtime: params.get('showtime') ?? '' };
+  return { days: PERIODS.includes(days) ? days : DEFAULT_PERIOD, event: params.get('event') ?? '', showtime: params.get('showtime') ?? '', compare: params.get('compare') ?? undefined, measure: params.get('measure') ?? undefined };
 }
 
-export function urlOf({ days, event, showtime }: Filter): string {
-  const params = new URLSearchParams(Object.entries({ days: days === DEFAULT_PERIOD ? '' : String(days), event, showtime }).filter(([, value]) => value));
+export function urlOf({ days, event, showtime, compare = '', measure = '' }: Filter): string {
+  const params = new URLSearchParams(Object.entries({ days: days === DEFAULT_PERIOD ? '' : String(days), event, showtime, compare, measure }).filter(([, value]) => value));
   return `/admin/sales${params.size ? `?${params}` : ''}`;
 }
 

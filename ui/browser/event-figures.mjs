@@ -1,0 +1,92 @@
+// The four questions about an event on the sales page, and the tagged links that answer the last of them.
+import assert from 'node:assert/strict';
+import { button, clerk, look, nav } from './clerk.mjs';
+import { api } from './demo.mjs';
+import { eventWithDates, sell } from './programme.mjs';
+import { newHouse } from './season.mjs';
+import { fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { smallHouse } from './small-house.mjs';
+
+const card = (page, name) => page.getByRole('region', { name });
+const chooseEvent = (page, label) => page.getByRole('combobox', { name: 'Event', exact: true }).selectOption({ label });
+
+export const eventFigures = (demo) => ({
+  'sales figures: two inputs from Today answer the four questions about an event': async () => {
+    const { house, owner } = await newHouse(demo, `Monday ${Date.now()}`);
+    const [, earlier] = await eventWithDates(house, 'Lear', ['2099-04-01T18:00:00Z']);
+    const [, first, second, slow] = await eventWithDates(
+      house,
+      'Tempest',
+      [1, 2, 3].map((day) => `2099-05-0${day}T18:00:00Z`),
+    );
+    for (const showtime of [earlier, first, second]) await sell(house, showtime, 10);
+    const hold = await api(house, 'POST', `/api/v1/showtimes/${slow}/holds`, {
+      areas: [{ area: 'Standing', quantity: 3 }],
+    });
+    await api(house, 'POST', '/api/v1/reservations', { hold: hold.id, name: 'Hill School', minutes_before: 30 });
+
+    const page = await clerk(demo, '/admin', owner);
+    await nav(page, 'Reports');
+    await page.getByText('Choose an event to compare it').waitFor();
+    await page.locator(`[data-date=${slow}]`).getByText('3 reserved').waitFor();
+    await chooseEvent(page, 'Tempest');
+    const pace = card(page, /^How is it selling/);
+    await pace.getByText('ahead with 13% of its seats sold, against 0% for “Lear”').waitFor();
+    await card(page, /^Which nights/)
+      .getByText(/^1 performance is well behind the typical 20%.*3 May.*7 seats short/)
+      .waitFor();
+    await card(page, /first time/)
+      .getByText('0 of the 1 customers')
+      .waitFor();
+    await card(page, /campaign/)
+      .getByText('utm_source=newsletter')
+      .waitFor();
+    await look(page, 'event-figures');
+
+    await button(pace, 'Tickets').click();
+    await button(pace, 'Remove Lear').click();
+    await page.reload();
+    await pace.getByText('has sold 20 tickets, and there is nothing to compare').waitFor();
+    await pace.getByLabel('Compare with…').selectOption({ label: 'Lear' });
+    await pace.getByText('ahead with 20 tickets sold').waitFor();
+    for (const table of await button(page, 'Table').all()) await table.click();
+    await card(page, /^Which nights/)
+      .getByRole('row', { name: /3 May.* 0 0 3 0 50 6% 7$/ })
+      .waitFor();
+    await look(page, 'event-figures-tables');
+  },
+
+  'sales figures: an order from a tagged link counts for its campaign, in a report that opens on this month':
+    async () => {
+      const { owner, showtime, event, call } = await smallHouse(demo, 'Newsletter');
+      const buyer = await visitor(PHONE);
+      await buyer.goto(`${demo.url}/e/${event}?utm_source=poster&utm_campaign=old`);
+      await buyer.getByRole('heading', { level: 1 }).waitFor();
+      await buyer.goto(`${demo.url}/e/${event}?utm_source=Newsletter&utm_campaign=spring`);
+      await buyer.waitForFunction(() => sessionStorage.getItem('usher.campaign')?.includes('spring'));
+      await buyer.goto(`${demo.url}/s/${showtime}`);
+      await takeBest(buyer);
+      await buyer.getByLabel('Name', { exact: true }).waitFor();
+      await buyer.reload();
+      await fillIn(buyer);
+      await button(buyer, /^Pay/).click();
+      await pay(buyer);
+      await state(buyer, 'paid');
+
+      const { items } = await call('GET', '/orders?consistency=linearizable');
+      const page = await clerk(demo, `/admin/order/${items[0].id}`, owner);
+      await page.getByText('Campaign: newsletter / spring').waitFor();
+      await page.goto(`${demo.url}/admin/sales?event=${event}`);
+      await page
+        .getByText(/^“newsletter \/ spring” is the only campaign so far, and sold (\d+) of \1 tickets/)
+        .waitFor();
+      await nav(page, 'Takings');
+      const period = page.getByRole('combobox', { name: /^Period(?! applies)/ });
+      assert.equal(await period.inputValue(), 'month');
+      await period.selectOption('All time');
+      await page.reload();
+      assert.equal(await period.inputValue(), 'all');
+      await page.getByLabel('Group by').selectOption('Campaign');
+      await card(page, 'Takings by campaign').getByRole('rowheader', { name: 'newsletter / spring' }).waitFor();
+    },
+});
