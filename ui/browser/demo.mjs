@@ -135,7 +135,9 @@ export async function linkTo(demo, email) {
 /** A showtime of the first organization, like one that is on sale, with what a scenario needs changed. */
 export async function showtimeLike(demo, venue, change = {}) {
   const found = await api(demo, 'GET', '/api/v1/search?limit=100');
-  const hit = found.items.flatMap((e) => e.showtimes.map((s) => ({ ...s, event: e.id, organization: e.organization }))).find((s) => s.venue_name === venue && s.state === 'on_sale');
+  // Tonight's play comes first, but it is in the studio and has one price, and scenarios need the main house.
+  const events = found.items.filter((e) => e.title.map(({ text }) => text).join('') !== 'Lügen für Anfänger');
+  const hit = events.flatMap((e) => e.showtimes.map((s) => ({ ...s, event: e.id, organization: e.organization }))).find((s) => s.venue_name === venue && s.state === 'on_sale');
   if (!hit) throw new Error(`nothing is on sale at ${venue}`);
   const of = await api(demo, 'GET', `/api/v1/showtimes/${hit.id}`);
   const starts = new Date(Date.now() + 40 * 86_400_000).toISOString();
