@@ -141,6 +141,7 @@ export const staffExtras = (demo) => ({
     await page.getByRole('checkbox', { name: '2 × Wine, red' }).check();
     await page.getByLabel('How many to refund').fill('1');
     await shows(page.locator('[data-preview]'), 'To be refunded: €6.50');
+    await dialog(page).getByLabel('Reason').fill('Corked');
     await look(page, 'refund-lines');
     await button(page, 'Refund €6.50').click();
     await payOut(page, '€6.50');
