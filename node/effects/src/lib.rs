@@ -93,10 +93,11 @@ pub struct RetryPolicy {
 }
 
 impl RetryPolicy {
-    /// For a payment provider that responds within a few seconds.
+    /// For a payment provider that responds within a few seconds. If it takes 300 ms, one organization can make 850
+    /// calls a second, and an order takes two.
     pub const DEFAULT: Self = Self {
-        calls_max: 256,
-        calls_per_organization_max: 32,
+        calls_max: 1_024,
+        calls_per_organization_max: 256,
         calls_per_destination_max: usize::MAX,
         interval: Duration::ZERO,
         organization_interval: Duration::ZERO,
@@ -117,13 +118,8 @@ impl RetryPolicy {
     /// For Stripe, whose client paces its calls. Each of the four kinds of task may have 64 calls waiting or running,
     /// which keeps up with 24 a second while Stripe takes two seconds. Scans become rare, because Stripe allows an idle
     /// account only 10,000 reads a month.
-    pub const STRIPE: Self = Self {
-        calls_max: 1_024,
-        calls_per_organization_max: 256,
-        calls_per_destination_max: 64,
-        orphan_scan_interval_max: Duration::from_hours(1),
-        ..Self::DEFAULT
-    };
+    pub const STRIPE: Self =
+        Self { calls_per_destination_max: 64, orphan_scan_interval_max: Duration::from_hours(1), ..Self::DEFAULT };
     /// For a mail server, which may defer a message for some minutes.
     pub const MESSAGES: Self = Self {
         calls_max: 16,
@@ -136,7 +132,6 @@ impl RetryPolicy {
     /// For webhooks. The concurrency limit is per webhook, so one that hangs does not block the others. The back-off
     /// here pauses a whole webhook whose server is down; each delivery also has its own, longer back-off.
     pub const WEBHOOKS: Self = Self {
-        calls_max: 1_024,
         calls_per_organization_max: usize::MAX,
         calls_per_destination_max: 8,
         backoff_initial: Duration::from_secs(1),
@@ -147,6 +142,7 @@ impl RetryPolicy {
     /// are limited to 8 a second.
     pub const PASSES: Self = Self {
         calls_max: 64,
+        calls_per_organization_max: 32,
         calls_per_destination_max: 4,
         destination_interval: Duration::from_millis(125),
         backoff_initial: Duration::from_secs(1),

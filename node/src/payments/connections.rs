@@ -4,7 +4,8 @@ use std::sync::{Mutex, PoisonError};
 
 use client::{Address, Connection};
 
-const IDLE_MAX: usize = 32;
+/// As many as one organization uses in a rush, so that none of its calls waits for a handshake.
+const IDLE_MAX: usize = effects::RetryPolicy::DEFAULT.calls_per_organization_max;
 
 pub(super) struct ConnectionPool {
     address: Address,

@@ -2,8 +2,7 @@
 //! constantly.
 //!
 //! The commit time is not visible from outside, so latency is reported both from the buyer's request and from the
-//! buyer's response; the true value lies between. Frames are parsed by hand, because a WebSocket library's overhead
-//! would distort the result.
+//! buyer's response; the true value lies between.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -11,11 +10,11 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use anyhow::{Context, bail};
-use client::{Address, Connection, Method, NegativeResult, Output, Stream, header_map, new_idempotency_key};
+use client::{Address, Connection, Method, NegativeResult, Output, header_map, new_idempotency_key};
 use serde_json::json;
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::time::Instant;
 
+use super::live_socket::{Frame, LiveSocket};
 use super::machine::CpuSample;
 use super::setup::{self, SEATS_PER_ROW, Target};
 use super::{Latency, format_fields, histogram, us};
@@ -28,8 +27,6 @@ const TIMEOUT: Duration = Duration::from_mins(1);
 const WARMUP: Duration = Duration::from_secs(3);
 /// The benchmark fails if the 99th percentile of the time from response to socket exceeds this.
 const GOAL_MS: f64 = 250.0;
-const TEXT_FRAME: u8 = 0x81;
-const CLOSE_OPCODE: u8 = 8;
 
 /// State shared by the sockets and the buyers, which all run in one thread.
 #[derive(Default)]
@@ -129,81 +126,17 @@ async fn open_all(
 
 /// Runs one viewer: subscribes and records when frames arrive.
 async fn run_viewer(observations: &Observations, node: &Address, showtime: &str) -> anyhow::Result<()> {
-    let mut stream = Stream::connect(node).await?;
-    let upgrade_request = format!(
-        "GET /api/v1/live HTTP/1.1\r\nhost: {}:{}\r\nupgrade: websocket\r\nconnection: upgrade\r\n\
-         sec-websocket-version: 13\r\nsec-websocket-key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
-        node.host, node.port
-    );
-    stream.write_all(upgrade_request.as_bytes()).await?;
-    let mut buffer: Vec<u8> = Vec::with_capacity(2_048);
-    while !buffer.windows(4).any(|w| w == b"\r\n\r\n") {
-        read(&mut stream, &mut buffer).await?;
-    }
-    if !buffer.starts_with(b"HTTP/1.1 101") {
-        bail!("{}", String::from_utf8_lossy(&buffer));
-    }
-    let head = buffer.windows(4).position(|w| w == b"\r\n\r\n").map_or(0, |at| at + 4);
-    buffer.drain(..head);
-    stream.write_all(&masked_frame(json!({"subscribe": {"showtime": showtime}}).to_string().as_bytes())).await?;
+    let mut socket = LiveSocket::subscribe(node, showtime).await?;
     loop {
-        while let Some((opcode, body, end)) = parse_frame(&buffer) {
-            record_frame(observations, opcode, body)?;
-            buffer.drain(..end);
+        match socket.next().await? {
+            Frame::Subscribed => observations.subscribed.set(observations.subscribed.get() + 1),
+            Frame::Resync => observations.resyncs.set(observations.resyncs.get() + 1),
+            Frame::Changes { from, to } => {
+                observations.frames.set(observations.frames.get() + u64::from(observations.measuring.get()));
+                observations.arrivals.borrow_mut().push((from, to, Instant::now()));
+            }
         }
-        read(&mut stream, &mut buffer).await?;
     }
-}
-
-async fn read(stream: &mut Stream, buffer: &mut Vec<u8>) -> anyhow::Result<()> {
-    if stream.read_buf(buffer).await? == 0 {
-        bail!("closed");
-    }
-    Ok(())
-}
-
-fn record_frame(observations: &Observations, opcode: u8, body: &[u8]) -> anyhow::Result<()> {
-    if opcode == CLOSE_OPCODE {
-        bail!("closed by the node");
-    }
-    if body.starts_with(b"{\"subscribed\"") {
-        observations.subscribed.set(observations.subscribed.get() + 1);
-    } else if body.starts_with(b"{\"resync\"") {
-        observations.resyncs.set(observations.resyncs.get() + 1);
-    } else if let (Some(from), Some(to)) = (number(body, b"\"from\":"), number(body, b"\"to\":")) {
-        if observations.measuring.get() {
-            observations.frames.set(observations.frames.get() + 1);
-        }
-        observations.arrivals.borrow_mut().push((from, to, Instant::now()));
-    }
-    Ok(())
-}
-
-/// Parses the first frame in the buffer into its opcode, body and end offset. `None` if it is incomplete. Server frames
-/// are not masked.
-fn parse_frame(bytes: &[u8]) -> Option<(u8, &[u8], usize)> {
-    let (first, second) = (*bytes.first()?, *bytes.get(1)?);
-    let (len, head) = match second {
-        126 => (usize::from(u16::from_be_bytes(bytes.get(2..4)?.try_into().ok()?)), 4),
-        127 => (usize::try_from(u64::from_be_bytes(bytes.get(2..10)?.try_into().ok()?)).ok()?, 10),
-        len => (usize::from(len), 2),
-    };
-    Some((first & 0x0f, bytes.get(head..head + len)?, head + len))
-}
-
-/// Builds a client text frame of fewer than 126 bytes. Clients must mask frames; a mask of zeros leaves the text
-/// unchanged.
-fn masked_frame(text: &[u8]) -> Vec<u8> {
-    let mut frame = vec![TEXT_FRAME, 0x80 | text.len() as u8, 0, 0, 0, 0];
-    frame.extend_from_slice(text);
-    frame
-}
-
-/// The number after a JSON key, found without parsing the rest.
-fn number(body: &[u8], name: &[u8]) -> Option<u64> {
-    let at = body.windows(name.len()).position(|w| w == name)? + name.len();
-    let digits = body.get(at..)?.iter().take_while(|c| c.is_ascii_digit());
-    Some(digits.fold(0, |n, c| n * 10 + u64::from(c - b'0')))
 }
 
 /// Generates seat changes at a given rate.
@@ -283,19 +216,4 @@ fn match_latencies(observations: &Observations) -> anyhow::Result<(Latency, Late
     }
     let made = changes.values().map(Vec::len).sum::<usize>() as u64;
     Ok((Latency::from_histogram(&from_response), Latency::from_histogram(&from_request), made))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn parses_frames() {
-        assert_eq!(parse_frame(b"\x81\x02hi\x81"), Some((1, &b"hi"[..], 4)));
-        let long = [&[0x81, 126, 0, 200][..], &[b'x'; 200]].concat();
-        assert_eq!(parse_frame(&long).map(|f| (f.1.len(), f.2)), Some((200, 204)));
-        assert_eq!(parse_frame(&long[..100]), None);
-        assert_eq!(parse_frame(b"\x81"), None);
-        assert_eq!(number(br#"{"from":17,"to":23}"#, b"\"to\":"), Some(23));
-    }
 }

@@ -53,12 +53,12 @@ pub(super) struct Timing {
     pub(super) measured: Duration,
 }
 
-/// An acknowledged sale: the order's id, the showtime's index in the list, and the first of its two seats.
+/// An acknowledged sale: the order's id, the showtime's index in the list, and its seats.
 #[derive(Debug, Clone)]
 pub(super) struct Sale {
     pub(super) order: String,
     pub(super) showtime: usize,
-    pub(super) seat: u32,
+    pub(super) seats: Vec<u32>,
 }
 
 /// State shared by the buyers, which all run in one thread.
@@ -455,7 +455,7 @@ impl Buyer {
         if response.status == 201 {
             self.workload.sold.set(self.workload.sold.get() + 2);
             let mut tally = self.workload.tally.borrow_mut();
-            tally.sales.push(Sale { order: quoted(&response.body, b"\"ord_"), showtime, seat });
+            tally.sales.push(Sale { order: quoted(&response.body, b"\"ord_"), showtime, seats: vec![seat, seat + 1] });
             if measuring {
                 tally.order.saturating_record(us(response.took));
             }

@@ -5,11 +5,13 @@ mod attack;
 mod history;
 mod leader;
 mod live;
+mod live_socket;
 mod load;
 mod machine;
 mod memory;
 mod mix;
 mod noisy_neighbour;
+mod on_sale;
 mod orders;
 mod overload;
 mod queue;
@@ -32,6 +34,7 @@ use crate::local::clock::LaggingClock;
 use crate::local::{self, LocalCluster, Provider};
 use history::HistorySize;
 use load::{Placement, RunResult};
+use on_sale::MailServer;
 pub(crate) use random::Random;
 use setup::Target;
 
@@ -101,6 +104,17 @@ pub struct BenchArgs {
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..=30), conflicts_with_all =
         ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers", "queue", "attack"])]
     years: Option<u64>,
+    /// Measure a whole on-sale: people load the page, pass the queue, watch the live map, hold seats, pay by card and
+    /// get their e-mail. The leader is killed halfway.
+    #[arg(long, conflicts_with_all =
+        ["memory", "live", "kill_leader", "overload", "orders", "beside", "tokens", "servers", "queue", "attack", "years"])]
+    on_sale: bool,
+    /// For --on-sale: the people who come. Each wants two seats.
+    #[arg(long, default_value_t = 50_000, requires = "on_sale", value_parser = clap::value_parser!(u32).range(50..=500_000))]
+    people: u32,
+    /// For --on-sale: the seats, in whole rows of 100.
+    #[arg(long, default_value_t = 20_000, requires = "on_sale", value_parser = clap::value_parser!(u32).range(100..=50_000))]
+    seats: u32,
     /// For --years: the orders of each year. Performances and customers are in proportion.
     #[arg(long, default_value_t = 500_000, requires = "years", value_parser = clap::value_parser!(u64).range(1..=5_000_000))]
     orders_per_year: u64,
@@ -143,12 +157,16 @@ struct Bench {
     target: Target,
     local_cluster: Option<LocalCluster>,
     provider: Option<Provider>,
+    mail_server: Option<MailServer>,
     temp_dir: Option<PathBuf>,
 }
 
 /// Runs the selected benchmark and prints a table, or JSON. `key` is the API key of an already running cluster.
 pub async fn run(args: BenchArgs, key: Option<String>, output: Output) -> anyhow::Result<()> {
     client::raise_open_files();
+    if args.on_sale {
+        on_sale::check_size(args.people, args.seats)?;
+    }
     let mut bench = Bench::start(&args, key).await?;
     let mut signals = StopSignals::listen(false)?;
     let result = tokio::select! {
@@ -180,6 +198,7 @@ impl Bench {
                 target: Target { nodes: args.servers.clone(), pids, key },
                 local_cluster: None,
                 provider: None,
+                mail_server: None,
                 temp_dir: None,
             });
         }
@@ -195,6 +214,12 @@ impl Bench {
         let limit = if args.overload.is_some() && !args.no_limit { args.writes_per_second } else { 0 };
         let level = if args.log_requests { "info" } else { "warn" };
         let mut config = format!("[log]\nlevel = \"{level}\"\n[limits]\nwrites_per_second = {limit}\n");
+        let mail_server = if args.on_sale { Some(MailServer::start().await?) } else { None };
+        if let Some(mail_server) = &mail_server {
+            // The whole crowd comes from one address.
+            config.push_str("connections_per_address = 20000\nlive_sockets_per_address = 10000\n");
+            config.push_str(&mail_server.settings());
+        }
         if args.attack.is_some() {
             // The simulated buyers send their IP addresses in a proxy header.
             config.push_str("[http]\ntrusted_proxies = [\"127.0.0.1\"]\n");
@@ -208,7 +233,7 @@ impl Bench {
             let _ = write!(config, "[rates]\norganization = [{}, 1]\n", noisy_neighbour::ORGANIZATION_LIMIT_PER_S);
         }
         let mut provider = None;
-        if args.orders || args.history().is_some() {
+        if args.orders || args.on_sale || args.history().is_some() {
             let port = local::free_ports(1)?.first().context("a port")?.http;
             let prepared = Provider::prepare(&folder, port)?;
             config.push_str(&prepared.payment_settings().to_toml()?);
@@ -230,7 +255,7 @@ impl Bench {
             let urls: Vec<String> = target.nodes.iter().map(ToString::to_string).collect();
             provider.start(&urls, START_TIMEOUT).await?;
         }
-        Ok(Self { target, local_cluster: Some(local_cluster), provider, temp_dir })
+        Ok(Self { target, local_cluster: Some(local_cluster), provider, mail_server, temp_dir })
     }
 
     async fn shut_down(&mut self) {
@@ -247,6 +272,12 @@ impl Bench {
     }
 
     async fn measure(&mut self, args: &BenchArgs, output: Output) -> anyhow::Result<()> {
+        if let (Some(cluster), Some(provider), Some(mail_server)) =
+            (&mut self.local_cluster, &self.provider, &self.mail_server)
+        {
+            let house = on_sale::House { target: &self.target, cluster, provider, mail_server };
+            return Box::pin(on_sale::run(house, args.people, args.seats, output)).await;
+        }
         if args.live {
             return live::run(&self.target, args.sockets, args.changes, args.seconds, output).await;
         }

@@ -27,7 +27,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(2);
 const ORDER_TIMEOUT: Duration = Duration::from_secs(30);
 /// The time allowed for refunding all orders.
 const REFUND_TIMEOUT: Duration = Duration::from_mins(20);
-const CARD: &str = "4242424242424242";
+pub(super) const CARD: &str = "4242424242424242";
 /// The number of showtimes that the buyers are spread over.
 const SHOWTIMES: usize = 8;
 
@@ -216,7 +216,7 @@ async fn compare_totals(rest: &mut RestClient, provider: &Provider) -> Result<Op
 }
 
 /// The number at a JSON pointer, or 0 if it is missing.
-fn number(value: &Value, pointer: &str) -> i64 {
+pub(super) fn number(value: &Value, pointer: &str) -> i64 {
     value.pointer(pointer).and_then(Value::as_i64).unwrap_or(0)
 }
 

@@ -47,6 +47,12 @@ pub(super) fn place_id(seat: u32) -> String {
     format!("r{}s{}", seat / SEATS_PER_ROW, seat % SEATS_PER_ROW)
 }
 
+/// The inverse of [`place_id`].
+pub(super) fn seat_of(place: &str) -> Option<u32> {
+    let (row, seat) = place.strip_prefix('r')?.split_once('s')?;
+    Some(row.parse::<u32>().ok()? * SEATS_PER_ROW + seat.parse::<u32>().ok()?)
+}
+
 /// A plan in the open seating plan format, with 200 straight rows of 100 seats.
 pub(super) fn plan() -> Value {
     plan_with_rows(ROWS)
@@ -131,6 +137,7 @@ mod tests {
             .flat_map(|r| r["seats"].as_array().unwrap().iter().map(|s| text(s, "seat_guid")))
             .collect();
         assert_eq!(ids[205], place_id(205));
+        assert_eq!(seat_of(&ids[205]), Some(205));
         ids.sort();
         ids.dedup();
         assert_eq!(ids.len(), SEATS as usize);

@@ -69,7 +69,7 @@ fn compare(report: &mut CheckReport, acknowledged: &[&Sale], orders: &[Value], s
     }
     report.seats_with_two_owners += owners.values().filter(|n| **n > 1).count();
     for sale in acknowledged {
-        let places = BTreeSet::from([setup::place_id(sale.seat), setup::place_id(sale.seat + 1)]);
+        let places = sale.seats.iter().copied().map(setup::place_id).collect();
         report.missing_sales += usize::from(places_by_order.remove(&sale.order) != Some(places));
     }
     report.unacknowledged_sales += places_by_order.len();
@@ -89,7 +89,7 @@ mod tests {
     use serde_json::json;
 
     fn sale(order: &str, seat: u32) -> Sale {
-        Sale { order: order.to_owned(), showtime: 0, seat }
+        Sale { order: order.to_owned(), showtime: 0, seats: vec![seat, seat + 1] }
     }
 
     fn order(id: &str, seats: [u32; 2]) -> Value {
