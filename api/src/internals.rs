@@ -61,6 +61,9 @@ pub mod http {
     pub mod metrics {
         pub use crate::http::metrics::Class;
     }
+    pub mod normal_json {
+        pub use crate::http::normal_json::normal_form;
+    }
     pub mod patch {
         pub use crate::http::patch::{apply_merge_patch, patched};
     }

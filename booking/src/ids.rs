@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use std::str::FromStr;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use smallvec::SmallVec;
 
 /// Crockford's alphabet, lower case: no `i`, `l`, `o`, `u`.
 const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
@@ -37,9 +38,11 @@ pub fn time_from_text(text: &str) -> Option<u64> {
     read_digits(text.split_once('_')?.1).map(time_of)
 }
 
-fn write_digits(value: u128, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-    let mut text = [0_u8; DIGITS];
-    for (i, slot) in text.iter_mut().enumerate() {
+/// Writes the id in one piece, so that `to_string` allocates once.
+fn write_id(prefix: &str, value: u128, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    let mut text = SmallVec::<[u8; 32]>::from_slice(prefix.as_bytes());
+    text.resize(prefix.len() + DIGITS, 0);
+    for (i, slot) in text.iter_mut().skip(prefix.len()).enumerate() {
         let digit = (value >> (5 * (DIGITS - 1 - i))) & 31;
         *slot = ALPHABET.get(digit as usize).copied().unwrap_or(b'0');
     }
@@ -77,8 +80,7 @@ macro_rules! ids {
 
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str(concat!($prefix, "_"))?;
-                write_digits(self.0, f)
+                write_id(concat!($prefix, "_"), self.0, f)
             }
         }
 

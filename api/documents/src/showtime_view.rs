@@ -137,7 +137,7 @@ impl ShowtimeView {
     /// uses its section's.
     pub fn entrance(&self, place: TicketPlace) -> Option<String> {
         let entrance_in = |extra: &str| {
-            let extra: serde_json::Value = serde_json::from_str(extra).ok()?;
+            let extra: serde_json::Value = serde_json::from_str(Some(extra).filter(|extra| !extra.is_empty())?).ok()?;
             extra.get("entrance")?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
         };
         let section =

@@ -12,10 +12,10 @@ use booking::ids::OrganizationId;
 use booking::selling::door::Direction;
 use booking::{Payload, Rejection, ReplyType};
 use raft::CommandResult;
-use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use crate::app::{App, random_u128};
+use crate::http::normal_json::normal_form;
 use crate::http::problem::Problem;
 use crate::http::write_request::BODY_BYTES_MAX;
 
@@ -33,6 +33,10 @@ fn truncated_digest(hash: Sha256) -> u128 {
 
 /// Hashes several parts, each prefixed with its length so that their boundaries are unambiguous.
 pub(crate) fn hash_parts(parts: &[&[u8]]) -> u128 {
+    hash_each(parts.iter().copied())
+}
+
+fn hash_each<'a>(parts: impl Iterator<Item = &'a [u8]>) -> u128 {
     let mut hash = Sha256::new();
     for part in parts {
         hash.update((part.len() as u64).to_le_bytes());
@@ -76,22 +80,13 @@ pub(crate) fn for_request(
 /// The forms in which a body may have been fingerprinted: the one to record now, and the alternative if they differ.
 /// Older versions compare the raw bytes, so those are recorded for as long as the cluster may contain such a node.
 pub(crate) fn body_forms(app: &App, headers: &HeaderMap, body: &Bytes) -> (Bytes, Option<Bytes>) {
-    let normal = headers.contains_key(KEY_HEADER).then(|| normal_form(body)).flatten();
-    match normal.map(Bytes::from).filter(|normal| normal != body) {
+    // Large bodies, such as seating plans, must not be parsed on a thread that serves requests.
+    let is_small = (1..=BODY_BYTES_MAX).contains(&body.len());
+    let normal = (is_small && headers.contains_key(KEY_HEADER)).then(|| normal_form(body)).flatten();
+    match normal.filter(|normal| normal != body).map(Bytes::from) {
         Some(normal) if app.cluster.state().meta().rules_version >= NORMAL_FORM_SINCE => (normal, Some(body.clone())),
         normal => (body.clone(), normal),
     }
-}
-
-/// The JSON without whitespace and with sorted fields. `None` for other bodies, and for large ones such as seating
-/// plans, which must not be parsed on a thread that serves requests.
-fn normal_form(body: &[u8]) -> Option<Vec<u8>> {
-    if body.is_empty() || body.len() > BODY_BYTES_MAX {
-        return None;
-    }
-    let mut value: Value = serde_json::from_slice(body).ok()?;
-    value.sort_all_objects();
-    serde_json::to_vec(&value).ok()
 }
 
 /// A request with its idempotency key, plus the fingerprint of the body's alternative form (see [`body_forms`]).
@@ -133,8 +128,7 @@ pub(crate) fn minted() -> Idempotency {
 /// A hash of the tokens exactly as sent, which distinguishes buyers who choose the same key.
 fn tokens_hash(headers: &HeaderMap) -> u128 {
     let names = ["authorization", "x-hold-token"];
-    let values: Vec<&[u8]> = names.iter().flat_map(|name| headers.get_all(*name)).map(HeaderValue::as_bytes).collect();
-    hash_parts(&values)
+    hash_each(names.iter().flat_map(|name| headers.get_all(*name)).map(HeaderValue::as_bytes))
 }
 
 fn actor_bytes(actor: Actor) -> [u8; 16] {

@@ -25,6 +25,7 @@ pub(crate) mod key_usage;
 mod masking;
 pub(crate) mod metrics;
 pub(crate) mod middleware;
+pub(crate) mod normal_json;
 pub(crate) mod outcome;
 pub(crate) mod pagination;
 pub(crate) mod patch;

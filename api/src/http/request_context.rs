@@ -15,7 +15,7 @@ use booking::ids::OrganizationId;
 use crate::app::App;
 use crate::http::caller::Caller;
 use crate::http::client_address::ClientAddress;
-use crate::http::headers::REQUEST_ID;
+use crate::http::headers::{REQUEST_ID, SHORT_TEXT_BYTES_MAX, ShortText, short_text};
 use crate::http::problem::Problem;
 use crate::http::rate_limits::RateLimitStatus;
 use crate::http::router::RouteMatch;
@@ -29,7 +29,7 @@ pub(crate) struct RequestContext {
     pub(crate) client: Option<ClientAddress>,
     pub(crate) route_match: RouteMatch,
     /// The request id, as used in the response, the log and the audit log.
-    pub(crate) id: String,
+    pub(crate) id: ShortText,
     caller: OnceLock<CallerInfo>,
 }
 
@@ -89,27 +89,29 @@ impl RequestContext {
         }
         let caller_info = self.caller.get();
         let caller = match caller_info.map(|caller_info| caller_info.actor) {
-            Some(Actor::Key(id)) => id.to_string(),
-            Some(Actor::User(id)) => id.to_string(),
-            Some(Actor::Client(id)) => id.to_string(),
-            Some(Actor::Buyer | Actor::Node) | None => "-".to_owned(),
+            Some(Actor::Key(id)) => short_text(id),
+            Some(Actor::User(id)) => short_text(id),
+            Some(Actor::Client(id)) => short_text(id),
+            Some(Actor::Buyer | Actor::Node) | None => short_text("-"),
         };
-        let organization = caller_info
-            .and_then(|caller_info| caller_info.organization)
-            .map_or_else(|| "-".to_owned(), |id| id.to_string());
+        let organization = caller_info.and_then(|caller_info| caller_info.organization);
+        let organization = organization.map_or_else(|| short_text("-"), short_text);
         tracing::info!(
             target: REQUEST_LOG_TARGET,
-            %method, route = self.route_match.path, status, bytes, us = elapsed.as_micros(), request_id = self.id,
-            caller, organization
+            %method, route = self.route_match.path, status, bytes, us = elapsed.as_micros(), request_id = &*self.id,
+            caller = &*caller, organization = &*organization
         );
     }
 }
 
 /// The caller's request id if it is well-formed, or else a new one.
-fn request_id(app: &App, headers: &HeaderMap) -> String {
+fn request_id(app: &App, headers: &HeaderMap) -> ShortText {
     let supplied = headers.get(REQUEST_ID).and_then(|v| v.to_str().ok());
     let is_well_formed = |id: &&str| {
-        (8..=64).contains(&id.len()) && id.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'))
+        (8..=SHORT_TEXT_BYTES_MAX).contains(&id.len())
+            && id.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'))
     };
-    supplied.filter(is_well_formed).map_or_else(|| hex::encode(app.http.request_id().to_be_bytes()), str::to_owned)
+    supplied
+        .filter(is_well_formed)
+        .map_or_else(|| short_text(format_args!("{:016x}", app.http.request_id())), short_text)
 }

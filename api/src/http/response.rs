@@ -1,5 +1,6 @@
 //! Successful responses: JSON or bytes with log index, `ETag` and caching headers.
 
+use std::cell::Cell;
 use std::ops::Deref;
 
 use axum::body::{Body, Bytes};
@@ -10,7 +11,7 @@ use serde::Serialize;
 use sha2::{Digest, Sha256};
 
 use crate::http::compression::{self, Precompressed};
-use crate::http::headers::{LOG_INDEX, REPLAYED};
+use crate::http::headers::{LOG_INDEX, REPLAYED, log_index};
 use crate::http::problem::{Kind, Problem};
 
 /// May be cached, but must be revalidated on every use.
@@ -21,6 +22,12 @@ const CACHE_PUBLIC: &str = "public, max-age=60";
 const CACHE_NO_STORE: &str = "no-store";
 /// The typical number of headers once the middleware has added its own. Reserving this many avoids reallocation.
 const TYPICAL_HEADER_COUNT: usize = 12;
+const SCRATCH_BYTES_MAX: usize = 16 * 1024;
+
+thread_local! {
+    /// JSON is written here first, so that a small response allocates once, however long it turns out to be.
+    static SCRATCH: Cell<Vec<u8>> = const { Cell::new(Vec::new()) };
+}
 
 /// A successful HTTP response. It is not cacheable unless one of its methods makes it so.
 #[derive(Clone)]
@@ -38,18 +45,30 @@ pub(crate) struct ApiResponse {
 impl ApiResponse {
     /// An uncacheable JSON response with the given status.
     pub(crate) fn json(status: StatusCode, body: &impl Serialize) -> Result<Self, Problem> {
-        let mut bytes = Vec::with_capacity(640);
+        let mut bytes = SCRATCH.take();
         let written = serde_json::to_writer(&mut bytes, body);
         Self::from_json_bytes(status, written, bytes)
     }
 
     /// Separate from `json`, so that it is not compiled for each type of body.
-    fn from_json_bytes(status: StatusCode, written: serde_json::Result<()>, bytes: Vec<u8>) -> Result<Self, Problem> {
+    fn from_json_bytes(
+        status: StatusCode,
+        written: serde_json::Result<()>,
+        mut bytes: Vec<u8>,
+    ) -> Result<Self, Problem> {
         written.map_err(|error| {
             tracing::error!(%error, "cannot write a response");
             Kind::Internal.problem()
         })?;
-        Ok(Self { status, ..Self::bytes("application/json", bytes.into()) })
+        let body = if bytes.capacity() <= SCRATCH_BYTES_MAX {
+            let copy = Bytes::copy_from_slice(&bytes);
+            bytes.clear();
+            SCRATCH.set(bytes);
+            copy
+        } else {
+            bytes.into()
+        };
+        Ok(Self { status, ..Self::bytes("application/json", body) })
     }
 
     /// 200 with a JSON body.
@@ -189,7 +208,7 @@ impl IntoResponse for ApiResponse {
         }
         headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(self.cache_control));
         if let Some(index) = self.index {
-            headers.insert(LOG_INDEX, index.into());
+            headers.insert(LOG_INDEX, log_index(index));
         }
         if let Some(etag) = self.etag.and_then(|e| HeaderValue::try_from(e).ok()) {
             headers.insert(header::ETAG, etag);

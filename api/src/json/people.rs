@@ -33,7 +33,11 @@ fn invalid_field(pointer: &str, why: &str) -> Problem {
 /// Whether a mail client would turn this word into a link.
 fn looks_like_url(word: &str) -> bool {
     // Browsers treat these characters as dots.
-    let word = word.replace(['\u{3002}', '\u{ff0e}', '\u{ff61}'], ".");
+    const DOTS: [char; 4] = ['.', '\u{3002}', '\u{ff0e}', '\u{ff61}'];
+    if !word.contains(DOTS) {
+        return word.contains("://");
+    }
+    let word = word.replace(DOTS, ".");
     let lowercase = word.to_lowercase();
     if lowercase.contains("://") || lowercase.starts_with("www.") {
         return true;
@@ -73,7 +77,8 @@ pub(crate) fn parse_email(pointer: &str, typed: &str) -> Result<Box<str>, Proble
 
 /// Like `parse_email`, but allows an empty address.
 pub(crate) fn parse_optional_email(pointer: &str, typed: &str) -> Result<Box<str>, Problem> {
-    if tidy(typed).is_empty() { Ok(Box::default()) } else { parse_email(pointer, typed) }
+    parse_email(pointer, typed)
+        .or_else(|problem| if tidy(typed).is_empty() { Ok(Box::default()) } else { Err(problem) })
 }
 
 pub fn normalize_email(typed: &str) -> Option<Box<str>> {
@@ -95,7 +100,7 @@ pub fn normalize_email(typed: &str) -> Option<Box<str>> {
         return None;
     }
     // Keep an ASCII domain as it was typed, so that people recognize their address.
-    let address = format!("{local}@{}", if domain.is_ascii() { domain } else { &ascii });
+    let address = [local, "@", if domain.is_ascii() { domain } else { &ascii }].concat();
     (address.len() <= ADDRESS_BYTES_MAX).then(|| address.into())
 }
 

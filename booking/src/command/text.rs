@@ -7,8 +7,9 @@ use crate::store::digest;
 /// The index key of an e-mail address, ignoring case and surrounding whitespace; `None` if the address is empty. Keys
 /// can collide, so compare the addresses as well.
 pub(crate) fn address_key(email: &str) -> Option<u128> {
-    let email = email.trim_ascii().to_ascii_lowercase();
-    (!email.is_empty()).then(|| digest::hash(email.as_str()))
+    let email = email.trim_ascii();
+    let lowercase = email.bytes().any(|byte| byte.is_ascii_uppercase()).then(|| email.to_ascii_lowercase());
+    (!email.is_empty()).then(|| digest::hash(lowercase.as_deref().unwrap_or(email)))
 }
 
 /// Whether two e-mail addresses are equal, ignoring case and surrounding whitespace.

@@ -67,6 +67,14 @@ impl CustomerDetails {
         Self { name: buyer.name.clone(), emails, phone, ..Self::default() }
     }
 
+    /// Whether [`Self::absorb`] would add any of the buyer's details.
+    pub(super) fn would_absorb(&self, buyer: &Buyer) -> bool {
+        let email = buyer.email.trim_ascii();
+        (self.name.is_empty() && !buyer.name.is_empty())
+            || (self.phone.is_empty() && buyer.phone.as_ref().is_some_and(|phone| !phone.is_empty()))
+            || (!email.is_empty() && !self.emails.iter().any(|own| own.eq_ignore_ascii_case(email)))
+    }
+
     pub fn has_email(&self, email: &str) -> bool {
         self.emails.iter().any(|own| text::is_same_address(own, email))
     }

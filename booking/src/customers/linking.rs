@@ -59,12 +59,14 @@ pub(crate) fn link(
     if !state.follows(rules_version::CUSTOMERS) || !is_identifiable(buyer) {
         return None;
     }
-    let typed = CustomerDetails::of_buyer(buyer);
-    let Some(known) = state.recognise(organization, &typed).cloned() else {
-        return Some(create(state, cx, organization, typed));
+    let typed = || CustomerDetails::of_buyer(buyer);
+    let known = match buyer.email.trim_ascii() {
+        "" => state.recognise(organization, &typed()),
+        email => state.customer_by_email(organization, email),
     };
-    if by == EnteredBy::Staff && known.details.clone().absorb(&typed) != CustomerDetails::default() {
-        update(state, cx, known.id, |customer| drop(customer.details.absorb(&typed)));
+    let Some(known) = known.cloned() else { return Some(create(state, cx, organization, typed())) };
+    if by == EnteredBy::Staff && known.details.would_absorb(buyer) {
+        update(state, cx, known.id, |customer| drop(customer.details.absorb(&typed())));
         refusals::recall(state, cx, known.id);
     }
     // The record that brought the address gets the order, and so takes it along if a merge is undone.

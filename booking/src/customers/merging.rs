@@ -14,7 +14,8 @@ use crate::{Added, limits, rules_version};
 impl State {
     /// The record of a customer that brought an e-mail address.
     pub fn record_of_address(&self, id: CustomerId, email: &str) -> Option<&Arc<Customer>> {
-        self.records_of_customer(id).into_iter().rfind(|record| record.details.has_email(email))
+        let merged = self.merged_into(id).filter_map(|record| self.record_of_address(record.id, email)).last();
+        merged.or_else(|| self.customer_record(id).filter(|record| record.details.has_email(email)))
     }
 
     /// What the owner of an address may see. A merge can be a mistake, so nothing that it brought is included.

@@ -2,6 +2,7 @@
 //! how it is sent. `composer` writes its content, and decides whether it can wait for the end of quiet hours.
 
 use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
 
 use super::owners::SettingChange;
 use super::showtime::{ScheduleChange, ScheduleMessage};
@@ -197,7 +198,7 @@ impl MessageKind {
     }
 
     /// The messages that deliver a paid order. A gift voucher has its own, because the buyer passes it on.
-    pub(crate) fn for_paid_order(order: &Order) -> Vec<Self> {
+    pub(crate) fn for_paid_order(order: &Order) -> SmallVec<[Self; 2]> {
         let main = if order.parts.is_empty() { Self::Confirmation(order.id) } else { Self::Tickets(order.id) };
         let gift = order.gift_line().filter(|(nth, _)| order.is_only_gift() || order.left_of_line(*nth) > 0);
         (!order.is_only_gift()).then_some(main).into_iter().chain(gift.map(|_| Self::Gift(order.id))).collect()

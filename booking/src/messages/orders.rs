@@ -18,8 +18,8 @@ use crate::{limits, rules_version};
 
 /// Queues a message to an order's buyer. Does nothing if the order does not exist.
 pub(crate) fn notify_buyer(state: &mut State, cx: &mut Context, order: OrderId, kind: MessageKind) {
-    if let Some(to) = state.order(order).map(|order| order.buyer.email.clone()) {
-        messages::enqueue(state, cx, &to, kind);
+    if let Some(order) = state.order(order).cloned() {
+        messages::enqueue(state, cx, &order.buyer.email, kind);
     }
 }
 

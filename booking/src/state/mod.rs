@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
 
 use crate::catalogue::{self, blocks, example, images};
 use crate::command::change::{Applied, Change};
@@ -159,6 +160,19 @@ impl State {
     /// Applies one proposal; this is the only way to change the state. A rejected command changes only its idempotency
     /// record, apart from work that was due anyway, such as expiring holds.
     pub fn apply(&mut self, at: Position, proposal: &Proposal) -> Applied {
+        self.apply_reusing(at, proposal, Vec::new(), Vec::new())
+    }
+
+    /// Like [`Self::apply`], with the memory of an earlier result's `changes` and `touched`.
+    pub fn apply_reusing(
+        &mut self,
+        at: Position,
+        proposal: &Proposal,
+        mut changes: Vec<Change>,
+        touched: Vec<RecordKey>,
+    ) -> Applied {
+        changes.clear();
+        changes.reserve(8);
         let request = &proposal.request;
         // Invariant: cluster time never decreases along the log, whatever a leader stamped, except by `SetTime`.
         self.meta.now_ms = self.meta.now_ms.max(self.time_of_stamp(proposal.at_ms));
@@ -170,8 +184,8 @@ impl State {
             at,
             actor: request.actor,
             idempotency_key: request.idempotency.map(|idempotency| idempotency.key),
-            changes: Vec::with_capacity(8),
-            journal: self.new_journal(),
+            changes,
+            journal: self.journal_reusing(touched),
             tasks_created: 0,
             refunds_created: 0,
             messages_created: 0,
@@ -240,10 +254,15 @@ impl State {
     }
 
     pub(crate) fn new_journal(&self) -> Journal {
+        self.journal_reusing(Vec::new())
+    }
+
+    fn journal_reusing(&self, mut touched: Vec<RecordKey>) -> Journal {
+        touched.clear();
         // Sized for a typical sale, to avoid reallocations.
-        let mut touched = Vec::with_capacity(16);
+        touched.reserve(16);
         touched.push(RecordKey::Meta);
-        Journal { digest: self.digest, legacy_offset: self.legacy_offset(), touched, replaced: Vec::new() }
+        Journal { digest: self.digest, legacy_offset: self.legacy_offset(), touched, replaced: SmallVec::new() }
     }
 
     /// Removes a few records that are no longer needed.

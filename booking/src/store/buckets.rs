@@ -102,18 +102,21 @@ impl<V: Clone> Bucket<V> {
     }
 
     fn take_all(&mut self) -> Vec<(u128, V)> {
-        Arc::make_mut(&mut self.slots).iter_mut().filter_map(Option::take).collect()
+        // One more, for the entry that did not fit.
+        let mut entries = Vec::with_capacity(self.len + 1);
+        entries.extend(Arc::make_mut(&mut self.slots).iter_mut().filter_map(Option::take));
+        entries
     }
 
     /// Builds a half-full bucket from sorted entries.
     fn half_full(entries: Vec<(u128, V)>) -> Self {
         let (len, homes) = (entries.len(), 2 * entries.len());
-        let mut slots = Vec::with_capacity(homes + len);
+        let mut slots = Vec::with_capacity(homes + len + len.div_ceil(16));
         for (key, value) in entries {
             slots.resize(slots.len().max(home_of(key, homes)), None);
             slots.push(Some((key, value)));
         }
-        slots.resize(slots.len().max(homes) + len / 16, None);
+        slots.resize(slots.len().max(homes) + len.div_ceil(16), None);
         Self { slots: slots.into(), homes, len }
     }
 }

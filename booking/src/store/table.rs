@@ -9,6 +9,8 @@ use std::marker::PhantomData;
 use std::ops::RangeBounds;
 use std::sync::Arc;
 
+use smallvec::SmallVec;
+
 use crate::limits;
 use crate::state::State;
 use crate::store::buckets::BucketMap;
@@ -29,7 +31,7 @@ pub(crate) struct Journal {
     /// The keys of the changed records, in order; a key may repeat.
     pub(crate) touched: Vec<RecordKey>,
     /// The value before each change, for the kinds of records that the change feed reports.
-    pub(crate) replaced: Vec<(RecordKey, Option<Record>)>,
+    pub(crate) replaced: SmallVec<[(RecordKey, Option<Record>); 2]>,
 }
 
 /// A saved copy of a journal's digest, for [`Journal::roll_back`].

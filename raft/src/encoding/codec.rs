@@ -4,6 +4,8 @@
 //! Every stored value starts with a version byte, which `docs/operating/upgrade.md` calls the format. Enums are
 //! append-only. Decoding is limited to the size of the input, so a corrupt length cannot cause a larger allocation.
 
+use std::cell::Cell;
+
 use bincode::Options as _;
 use booking::store::added::{self, UnknownLayout};
 use booking::store::legacy::commands::legacy_request;
@@ -27,6 +29,8 @@ const NORMAL: u8 = 1;
 const MEMBERSHIP: u8 = 2;
 /// Enough bytes for a typical request, such as a hold, or its result, so that encoding one allocates only once.
 const INITIAL_CAPACITY: usize = 256;
+/// A thread keeps a buffer of at most this size for its next message.
+const SCRATCH_BYTES_MAX: usize = 16 * 1024;
 /// The size of a batch's header: version (1 byte), kind (1), time (8) and number of requests (4).
 const BATCH_HEADER_BYTES: usize = 1 + 1 + 8 + 4;
 
@@ -99,7 +103,16 @@ pub fn encode<T: Serialize>(value: &T) -> Vec<u8> {
 
 /// Appends the result of [`encode`] to a buffer.
 pub fn put<T: Serialize>(buffer: &mut BytesMut, value: &T) {
-    buffer.put_slice(&encode(value));
+    thread_local! {
+        static SCRATCH: Cell<Vec<u8>> = const { Cell::new(Vec::new()) };
+    }
+    let mut bytes = SCRATCH.take();
+    write(&mut bytes, value);
+    buffer.put_slice(&bytes);
+    if bytes.capacity() <= SCRATCH_BYTES_MAX {
+        bytes.clear();
+        SCRATCH.set(bytes);
+    }
 }
 
 /// Decodes a value without a version byte.

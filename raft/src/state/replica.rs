@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, RwLock, RwLockReadGuard};
 use std::time::Duration;
 
 use booking::operations::archive::ArchiveStore;
-use booking::{Applied, Change, Position, Proposal, Request, State};
+use booking::{Change, Position, Proposal, RecordKey, Request, State};
 use tokio::sync::oneshot;
 
 use crate::encoding::types::{LogId, Outcome, Outcomes, StoredMembership};
@@ -112,12 +112,32 @@ pub struct Replica {
     pub(crate) requests: AtomicU64,
 }
 
-fn run(state: &mut State, id: LogId, at_ms: u64, requests: Vec<Request>) -> Vec<Applied> {
-    let apply = |(offset, request): (u32, Request)| {
-        let position = Position { index: id.index, offset };
-        state.apply(position, &Proposal { at_ms, request })
+/// What the requests of one entry have done.
+struct AppliedEntry {
+    outcomes: Vec<Outcome>,
+    changes: Vec<Change>,
+    touched: Vec<RecordKey>,
+    touched_all: bool,
+}
+
+fn run(state: &mut State, id: LogId, at_ms: u64, requests: Vec<Request>) -> AppliedEntry {
+    let mut entry = AppliedEntry {
+        outcomes: Vec::with_capacity(requests.len()),
+        changes: Vec::with_capacity(3 * requests.len()),
+        touched: Vec::with_capacity(8 * requests.len()),
+        touched_all: false,
     };
-    (0_u32..).zip(requests).map(apply).collect()
+    let (mut changes, mut touched) = (Vec::new(), Vec::new());
+    for (offset, request) in (0_u32..).zip(requests) {
+        let position = Position { index: id.index, offset };
+        let applied = state.apply_reusing(position, &Proposal { at_ms, request }, changes, touched);
+        (changes, touched) = (applied.changes, applied.touched);
+        entry.outcomes.push(Outcome { replayed: applied.replayed, reply: applied.reply });
+        entry.changes.append(&mut changes);
+        entry.touched.append(&mut touched);
+        entry.touched_all |= applied.touched_all;
+    }
+    entry
 }
 
 impl Replica {
@@ -181,32 +201,23 @@ impl Replica {
         }
     }
 
-    fn publish(&self, id: LogId, at_ms: u64, change: impl FnOnce(&mut State) -> Vec<Applied>) -> Outcomes {
+    fn publish(&self, id: LogId, at_ms: u64, change: impl FnOnce(&mut State) -> AppliedEntry) -> Outcomes {
         let mut current = write(&self.current);
-        let results = change(&mut current.state);
+        let AppliedEntry { outcomes: list, changes, touched: keys, touched_all } = change(&mut current.state);
         if self.track_touched {
             // Locked together with the state, so that the cache writer gets a state and keys that match.
             let mut touched = lock(&self.touched);
-            for applied in &results {
-                touched.record(&applied.touched);
-                if applied.touched_all {
-                    touched.require_rebuild();
-                }
+            touched.record(&keys);
+            if touched_all {
+                touched.require_rebuild();
             }
         }
         current.applied = Some(id);
         self.time_offset_ms.store(current.state.time_offset_ms(), Ordering::Release);
         self.record_digest(&current);
         drop(current);
-        let count = results.len() as u64;
-        let mut list = Vec::with_capacity(results.len());
-        let mut changes: Vec<Change> = Vec::with_capacity(3 * results.len());
-        for applied in results {
-            list.push(Outcome { replayed: applied.replayed, reply: applied.reply });
-            changes.extend(applied.changes);
-        }
         self.entries.fetch_add(1, Ordering::Relaxed);
-        self.requests.fetch_add(count, Ordering::Relaxed);
+        self.requests.fetch_add(list.len() as u64, Ordering::Relaxed);
         self.feed.push(id.index, changes);
         self.notify_applied(id.index);
         Outcomes { at_ms: at_ms.saturating_add_signed(self.time_offset_ms.load(Ordering::Acquire)), list }

@@ -19,7 +19,7 @@ use tokio::time::Instant;
 
 use crate::app::App;
 use crate::http::client_address::ClientAddress;
-use crate::http::headers::{LOG_INDEX, REQUEST_ID, min_index};
+use crate::http::headers::{LOG_INDEX, REQUEST_ID, log_index, min_index};
 use crate::http::metrics::Class;
 use crate::http::problem::{Kind, Problem};
 use crate::http::request_context::RequestContext;
@@ -168,7 +168,7 @@ fn with_timeout_and_panic_guard(
         Ok(Err(_)) => Kind::OutcomeUnknown.problem().into_response(),
         Err(_) => {
             app.metrics.panics.fetch_add(1, Ordering::Relaxed);
-            tracing::error!(request_id = context.id, "a request handler panicked");
+            tracing::error!(request_id = &*context.id, "a request handler panicked");
             Kind::Internal.problem().into_response()
         }
     })
@@ -205,7 +205,7 @@ fn make_not_modified(response: &mut Response) {
 
 fn add_index_and_request_id(app: &App, context: &RequestContext, headers: &mut HeaderMap) {
     if !headers.contains_key(LOG_INDEX) {
-        headers.insert(LOG_INDEX, app.cluster.applied().into());
+        headers.insert(LOG_INDEX, log_index(app.cluster.applied()));
     }
     if let Ok(id) = HeaderValue::from_str(&context.id) {
         headers.insert(REQUEST_ID, id);

@@ -389,7 +389,10 @@ impl DerivedKeys {
     /// request is retried.
     pub fn api_key(&self, id: KeyId) -> String {
         let hash = self.api_keys.clone().chain_update(b"key").chain_update(id.0.to_be_bytes()).finalize();
-        format!("usk_{}", URL_SAFE_NO_PAD.encode(hash.into_bytes()))
+        let mut text = String::with_capacity(48);
+        text.push_str("usk_");
+        URL_SAFE_NO_PAD.encode_string(hash.into_bytes(), &mut text);
+        text
     }
 }
 

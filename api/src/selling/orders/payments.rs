@@ -127,6 +127,9 @@ pub(super) fn exchange_payments<'a>(
     order: &Order,
     viewer: OrderViewer,
 ) -> Vec<PaymentJson<'a>> {
+    if order.exchanges().is_empty() {
+        return Vec::new();
+    }
     let payments = state.payments_of(order).into_iter().filter_map(|OrderPayment { tender, exchange, provider }| {
         let mut json = PaymentJson { exchange: Some(exchange?.id), ..PaymentJson::at_desk(order, &tender, viewer) };
         if let Some(paid) = provider {

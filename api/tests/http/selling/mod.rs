@@ -3,6 +3,7 @@
 mod access;
 pub(crate) mod answers;
 pub(crate) mod booking_references;
+mod costs;
 pub(crate) mod csv_exports;
 pub(crate) mod desk;
 pub(crate) mod door;

@@ -6,6 +6,7 @@
 use std::hash::{Hash, Hasher};
 
 use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
 
 use crate::Added;
 use crate::catalogue::prices::Prices;
@@ -418,12 +419,12 @@ impl PricedPlaces {
 
     /// The total of each fee and tax in minor units, in the order in which `prices` lists them. Taxes that are included
     /// in the prices are listed too.
-    pub fn breakdown(&self, prices: &Prices) -> Vec<(Charge, i64)> {
-        let mut parts: Vec<(Charge, i64)> = Vec::new();
+    pub fn breakdown(&self, prices: &Prices) -> SmallVec<[(Charge, i64); 4]> {
+        let mut parts = SmallVec::<[(Charge, i64); 4]>::new();
         if self.complimentary {
             return parts;
         }
-        let mut add = |part, amount: i64| match parts.iter_mut().find(|(existing, _)| *existing == part) {
+        let mut add = |part: Charge, amount: i64| match parts.iter_mut().find(|(existing, _)| *existing == part) {
             Some((_, sum)) => *sum += amount,
             None => parts.push((part, amount)),
         };

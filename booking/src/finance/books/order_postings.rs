@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
 
 use crate::command::change::Change;
 use crate::command::{Actor, Command};
@@ -61,8 +62,12 @@ pub(crate) fn post_changes(state: &mut State, cx: &mut Context, actor: Actor, co
         return;
     }
     let changed = |change: &Change| if let Change::OrderChanged(id) = change { Some(*id) } else { None };
-    let mut seen = BTreeSet::new();
-    let orders: Vec<OrderId> = cx.changes.iter().filter_map(changed).filter(|id| seen.insert(*id)).collect();
+    let mut orders: SmallVec<[OrderId; 2]> = cx.changes.iter().filter_map(changed).collect();
+    orders.dedup();
+    if orders.len() > 1 {
+        let mut seen = BTreeSet::new();
+        orders.retain(|id| seen.insert(*id));
+    }
     // No real money is taken for the sales in example data, so they count in no till.
     let clerk = (!matches!(command, Command::MakeExample(_))).then_some(actor);
     for id in &orders {

@@ -1,6 +1,8 @@
 //! Building blocks for the `audit` column of the command table. A draft is made before the command is applied, so that
 //! it can still read the name of a record that the command deletes.
 
+use smallvec::{SmallVec, smallvec};
+
 use crate::catalogue::ShowtimeState;
 use crate::command::{
     self, Access, Actor, ChangeMerchant, ChangeWallet, ChangeWebhook, FollowLink, MerchantChange, Overrides, Pay,
@@ -20,7 +22,7 @@ use crate::time::Span;
 
 /// An audit entry that is written if its command succeeds.
 pub(crate) struct Draft {
-    pub(super) logs: Vec<AuditLog>,
+    pub(super) logs: SmallVec<[AuditLog; 2]>,
     /// Overrides the request's actor.
     pub(super) actor: Option<Actor>,
     pub(super) action: Action,
@@ -32,7 +34,15 @@ pub(crate) struct Draft {
 
 pub(crate) fn entry(log: impl Into<AuditLog>, action: Action, object: impl ToString + Copy) -> Draft {
     let object = object.to_string().into();
-    Draft { logs: vec![log.into()], actor: None, action, object, name: Box::default(), count: 0, changes: Vec::new() }
+    Draft {
+        logs: smallvec![log.into()],
+        actor: None,
+        action,
+        object,
+        name: Box::default(),
+        count: 0,
+        changes: Vec::new(),
+    }
 }
 
 /// An entry for the log of each of the user's organizations, and for the cluster's log if the user is an operator. For
@@ -124,7 +134,7 @@ pub(crate) fn invited(c: &command::Invite) -> Draft {
     if c.as_operator.is_none() {
         return draft;
     }
-    Draft { logs: vec![c.organization.into(), AuditLog::Cluster], action: Action::OperatorInvited, ..draft }
+    Draft { logs: smallvec![c.organization.into(), AuditLog::Cluster], action: Action::OperatorInvited, ..draft }
 }
 
 pub(crate) fn desk_settings(c: &command::SetDeskSettings) -> Draft {

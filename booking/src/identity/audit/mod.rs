@@ -6,12 +6,13 @@
 //! places for itself, scans (a ticket has its own history), secrets, and people's names and addresses (ids are resolved
 //! when the log is read, as long as the account exists).
 
-use std::fmt::Write as _;
+use std::fmt::{self, Write as _};
 use std::net::IpAddr;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
+use smallvec::SmallVec;
 
 use crate::command::rejection::{Rejection, Violation};
 use crate::command::reply::Reply;
@@ -115,33 +116,44 @@ impl AuditEntry {
             id: AuditEntryId { log, number }, at_ms, actor, action, object, name, count, origin, previous, ..
         } = self;
         let organization = OrganizationId::from(*log);
-        let mut lines = String::with_capacity(384);
+        let mut lines = Lines::default();
         let digits = previous.iter().flat_map(|byte| [byte >> 4, byte & 15]);
-        lines.extend(digits.filter_map(|digit| char::from_digit(digit.into(), 16)));
-        // Writing to a `String` cannot fail.
+        lines.0.extend(digits.map(|digit| if digit < 10 { b'0' + digit } else { b'a' + digit - 10 }));
+        // Writing to memory cannot fail.
         let _ = write!(lines, "\n{organization}\n{number}\n{at_ms}\n{actor}\n{}\n{object}\n{count}\n", action.name());
         if let Some(address) = origin.as_ref().and_then(|origin| origin.address) {
             let _ = write!(lines, "{address}");
         }
-        lines.extend(["\n", origin.as_ref().map_or("", |origin| &origin.request_id), "\n", name]);
-        Sha256::digest(lines).into()
+        let _ = write!(lines, "\n{}\n{name}", origin.as_ref().map_or("", |origin| &origin.request_id));
+        Sha256::digest(lines.0).into()
+    }
+}
+
+/// The text of an entry that is hashed. It is usually short enough for the stack.
+#[derive(Default)]
+struct Lines(SmallVec<[u8; 512]>);
+
+impl fmt::Write for Lines {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        self.0.extend_from_slice(text.as_bytes());
+        Ok(())
     }
 }
 
 /// The entries that a command will get if it succeeds.
-pub(crate) fn drafts(state: &State, command: &Command) -> Vec<Draft> {
+pub(crate) fn drafts(state: &State, command: &Command) -> SmallVec<[Draft; 1]> {
     if let Command::ChangeShowtimes(c) = command {
-        return drafts::showtimes_changed(state, c);
+        return drafts::showtimes_changed(state, c).into();
     } else if let Command::DecideShowtimeChange(c) = command {
-        return drafts::change_decided(state, c);
+        return drafts::change_decided(state, c).into();
     } else if let Command::ChangeBlocks(c) = command {
-        return drafts::blocks_changed(state, c);
+        return drafts::blocks_changed(state, c).into();
     }
-    let Some(mut draft) = command.audit_draft(state) else { return Vec::new() };
+    let Some(mut draft) = command.audit_draft(state) else { return SmallVec::new() };
     if state.follows(rules_version::AUDIT_CHANGES) {
         draft.changes = comparing::changes(state, command).unwrap_or_default();
     }
-    vec![draft]
+    [draft].into()
 }
 
 /// Appends the draft to its logs if the command succeeded.
@@ -159,7 +171,9 @@ pub(crate) fn write(
         return;
     }
     let Draft { logs, actor, action, object, name, count, changes } = draft;
-    for log in logs {
+    // The last log gets the texts themselves instead of copies.
+    let texts = std::iter::repeat_n((object, name), logs.len());
+    for (log, (object, name)) in logs.into_iter().zip(texts) {
         let last = state.audit_entries(log).next_back();
         let (number, previous) = last.map_or((1, [0; 32]), |last| (last.id.number + 1, last.hash()));
         let id = AuditEntryId { log, number };
@@ -168,8 +182,8 @@ pub(crate) fn write(
             at_ms: cx.now_ms,
             actor: actor.unwrap_or(request.actor),
             action,
-            object: object.clone(),
-            name: name.clone(),
+            object,
+            name,
             count,
             origin: request.origin.clone(),
             previous,

@@ -3,6 +3,8 @@
 
 use std::sync::Arc;
 
+use smallvec::{SmallVec, smallvec};
+
 use crate::catalogue::{Event, Showtime, ShowtimeState};
 use crate::customers::Customer;
 use crate::finance::refunds::{Refund, RefundState};
@@ -12,7 +14,7 @@ use crate::selling::orders::{Order, OrderState, OrderStep, Ticket};
 use crate::selling::waitlist::{Entry, EntryState};
 use crate::store::record::Record;
 
-type EventList = Vec<(Kind, Object)>;
+type EventList = SmallVec<[(Kind, Object); 4]>;
 
 pub(super) fn change_events(
     before: Option<&Record>,
@@ -44,10 +46,10 @@ type BeforeAndAfter<T> = (Option<Arc<T>>, Option<Arc<T>>);
 
 fn diff_event(latest: &Event, both: BeforeAndAfter<Event>) -> EventList {
     match both {
-        (_, None) => vec![(Kind::EventDeleted, Object::DeletedEvent(latest.id))],
-        (None, Some(after)) => vec![(Kind::EventCreated, Object::Event(after))],
-        (Some(before), Some(after)) if before != after => vec![(Kind::EventChanged, Object::Event(after))],
-        (Some(_), Some(_)) => Vec::new(),
+        (_, None) => smallvec![(Kind::EventDeleted, Object::DeletedEvent(latest.id))],
+        (None, Some(after)) => smallvec![(Kind::EventCreated, Object::Event(after))],
+        (Some(before), Some(after)) if before != after => smallvec![(Kind::EventChanged, Object::Event(after))],
+        (Some(_), Some(_)) => EventList::new(),
     }
 }
 
@@ -57,33 +59,33 @@ fn diff_customer(latest: &Customer, both: BeforeAndAfter<Customer>) -> EventList
         (None, Some(_)) => Kind::CustomerCreated,
         (Some(before), Some(after)) => match (&before.maintenance.merged, &after.maintenance.merged) {
             (None, Some(_)) => Kind::CustomerMerged,
-            (Some(_), Some(_)) => return Vec::new(),
+            (Some(_), Some(_)) => return EventList::new(),
             (_, None) => Kind::CustomerChanged,
         },
     };
-    vec![(kind, Object::Customer(latest.id))]
+    smallvec![(kind, Object::Customer(latest.id))]
 }
 
 fn diff_showtime(latest: &Showtime, (before, after): BeforeAndAfter<Showtime>) -> EventList {
     let Some(mut after) = after else {
-        return vec![(Kind::ShowtimeDeleted, Object::DeletedShowtime(Box::new((latest.event, latest.id))))];
+        return smallvec![(Kind::ShowtimeDeleted, Object::DeletedShowtime(Box::new((latest.event, latest.id))))];
     };
     let is_cancelled = |showtime: &Showtime| showtime.details.state == ShowtimeState::Cancelled;
     let kind = match before {
         None => Kind::ShowtimeCreated,
         Some(before) if is_cancelled(&after) && !is_cancelled(&before) => Kind::ShowtimeCancelled,
         Some(before) if before.details != after.details || before.choice != after.choice => Kind::ShowtimeChanged,
-        Some(_) => return Vec::new(),
+        Some(_) => return EventList::new(),
     };
     // A briefing may name people, and personal data stays out of the feed.
     if after.briefing.is_some() {
         Arc::make_mut(&mut after).briefing.take();
     }
-    vec![(kind, Object::Showtime(after))]
+    smallvec![(kind, Object::Showtime(after))]
 }
 
 fn diff_entry(latest: &Entry, (before, after): BeforeAndAfter<Entry>) -> EventList {
-    let Some(after) = after else { return vec![(Kind::EntryDeleted, Object::DeletedEntry(latest.id))] };
+    let Some(after) = after else { return smallvec![(Kind::EntryDeleted, Object::DeletedEntry(latest.id))] };
     let was = before.as_ref();
     let is_offered = matches!(after.state, EntryState::Offered(_)) && was.is_none_or(|was| was.state != after.state);
     let differs =
@@ -98,19 +100,19 @@ fn diff_entry(latest: &Entry, (before, after): BeforeAndAfter<Entry>) -> EventLi
 
 /// Returns the events of the order itself first, then those of its tickets and their scans, then those of its refunds.
 fn diff_order(latest: &Order, (before, after): BeforeAndAfter<Order>) -> EventList {
-    let Some(after) = after else { return vec![(Kind::OrderDeleted, Object::DeletedOrder(latest.id))] };
+    let Some(after) = after else { return smallvec![(Kind::OrderDeleted, Object::DeletedOrder(latest.id))] };
     let before = before.as_deref();
     // Moving to another version of the plan only renumbers the same seats, and the feed does not expose internal seat
     // numbers.
     let is_renumbered =
         |before: &Order| before.parts.iter().zip(&after.parts).any(|(was, is)| was.places.plan != is.places.plan);
     if before.is_some_and(is_renumbered) {
-        return Vec::new();
+        return EventList::new();
     }
     let mut part_events = diff_tickets(before.map_or(&[], |before| &before.tickets), &after);
     part_events.extend(diff_refunds(before.map_or(&[], |before| &before.refunds), &after));
     let placed = before.is_none().then_some(Kind::OrderPlaced);
-    let mut kinds: Vec<Kind> = placed.into_iter().chain(transition(before, &after)).collect();
+    let mut kinds: SmallVec<[Kind; 2]> = placed.into_iter().chain(transition(before, &after)).collect();
     let parts_differ = part_events.iter().any(|(kind, _)| *kind != Kind::ScanRecorded);
     if kinds.is_empty() && (parts_differ || before.is_some_and(|before| differs(before, &after))) {
         kinds.push(Kind::OrderChanged);
@@ -150,7 +152,7 @@ fn differs(before: &Order, after: &Order) -> bool {
 
 /// Compares tickets by position, because they are only ever appended.
 fn diff_tickets(before: &[Ticket], order: &Order) -> EventList {
-    let mut events = Vec::new();
+    let mut events = EventList::new();
     for (nth, ticket) in order.tickets.iter().enumerate().filter(|(nth, ticket)| before.get(*nth) != Some(ticket)) {
         let plan = order.parts.get(usize::from(ticket.part)).map(|part| part.places.plan).unwrap_or_default();
         let redacted = || TicketSnapshot { order: order.id, plan, ticket: personal::redacted_ticket(ticket) };
@@ -180,7 +182,7 @@ fn new_scans<'a>(before: &'a [Scan], after: &'a [Scan]) -> impl Iterator<Item = 
 
 /// Compares refunds by position, because they are only ever appended.
 fn diff_refunds(before: &[Refund], order: &Order) -> EventList {
-    let mut events = Vec::new();
+    let mut events = EventList::new();
     for (nth, refund) in order.refunds.iter().enumerate() {
         let was = before.get(nth).map(|was| was.state);
         let state_change = match refund.state {

@@ -204,8 +204,8 @@ pub(crate) fn record_changes(state: &mut State, cx: &mut Context) {
     if replaced.is_empty() || !state.follows(rules_version::CHANGE_FEED) {
         return;
     }
-    let mut seen = BTreeSet::new();
-    for (key, before) in replaced.into_iter().filter(|(key, _)| seen.insert(*key)) {
+    let (is_single, mut seen) = (replaced.len() == 1, BTreeSet::new());
+    for (key, before) in replaced.into_iter().filter(|(key, _)| is_single || seen.insert(*key)) {
         let after = state.record(&key);
 
         for change_event in diff::change_events(before.as_ref(), after.as_ref()) {

@@ -11,6 +11,9 @@ mod together;
 
 use std::ops::Range;
 
+use itertools::Itertools as _;
+use smallvec::SmallVec;
+
 use crate::catalogue::plans::{Plan, Point, Run, Seat, attribute};
 use crate::catalogue::{OrphanRule, Showtime};
 use crate::command::BestAvailable;
@@ -112,16 +115,15 @@ fn criteria_from_preferences(preferences: &Preferences) -> BestAvailable {
 
 /// Whether the seats are all adjacent, and how many rows they span.
 pub fn quality(plan: &Plan, seats: &[u32]) -> (bool, usize) {
-    let mut sorted = seats.to_vec();
+    let mut sorted = SmallVec::<[u32; 8]>::from_slice(seats);
     sorted.sort_unstable();
     let in_line = sorted.windows(2).all(|pair| matches!(pair, [a, b] if a + 1 == *b));
     let one_run = sorted
         .first()
         .zip(sorted.last())
         .is_some_and(|(a, b)| plan.run_of(*a).is_some_and(|run| run.seats().contains(b)));
-    let mut rows: Vec<u32> = sorted.iter().filter_map(|n| plan.seats.get(*n as usize)).map(|seat| seat.row).collect();
-    rows.dedup();
-    (in_line && one_run, rows.len())
+    let rows = sorted.iter().filter_map(|n| plan.seats.get(*n as usize)).map(|seat| seat.row).dedup();
+    (in_line && one_run, rows.count())
 }
 
 /// A range of adjacent seats, with their mean squared distance from the target point.

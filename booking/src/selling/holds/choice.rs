@@ -3,6 +3,8 @@
 
 use std::cmp::Reverse;
 
+use smallvec::SmallVec;
+
 use crate::catalogue::Showtime;
 use crate::catalogue::blocks::Block;
 use crate::catalogue::plans::attribute;
@@ -199,7 +201,7 @@ impl Chooser<'_> {
     /// Validates the requested places and prices them.
     pub(super) fn choose(&self, c: &PlaceHold) -> Result<Choice, Rejection> {
         self.check_quantity(c)?;
-        let mut seats = c.seats.clone();
+        let mut seats = SmallVec::<[u32; 8]>::from_slice(&c.seats);
         check_seats(self.inventory, &seats, |owner| self.block().is_some_and(|block| block.serial == owner))?;
         let areas = self.check_areas(&c.areas)?;
         if let Some(criteria) = &c.best {

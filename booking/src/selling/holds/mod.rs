@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
 
 use crate::catalogue::plan_migration::Renumbering;
 use crate::catalogue::prices::places::PricedPlaces;
@@ -400,7 +401,7 @@ pub(crate) fn check_seats(
     if seats.iter().any(|s| inventory.seat(*s).is_none()) {
         return Err(Rejection::NotFound(Resource::Place));
     }
-    let mut sorted = seats.to_vec();
+    let mut sorted = SmallVec::<[u32; 8]>::from_slice(seats);
     sorted.sort_unstable();
     if sorted.windows(2).any(|pair| matches!(pair, [a, b] if a == b)) {
         return Err(Violation::DuplicatePlace.into());

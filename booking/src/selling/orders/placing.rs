@@ -3,6 +3,8 @@
 
 use std::sync::Arc;
 
+use smallvec::SmallVec;
+
 use crate::catalogue::ShowtimeState;
 use crate::catalogue::prices::quotas;
 use crate::command::change::Change;
@@ -40,7 +42,8 @@ pub(crate) fn place(
         return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
     }
     let hold_ids = state.with_package_dates(&c.holds);
-    let showtimes: Vec<ShowtimeId> = hold_ids.iter().filter_map(|h| state.hold(*h)).map(|h| h.showtime).collect();
+    let showtimes: SmallVec<[ShowtimeId; 2]> =
+        hold_ids.iter().filter_map(|h| state.hold(*h)).map(|h| h.showtime).collect();
     for showtime in showtimes {
         holds::expire_due(state, cx, showtime);
     }

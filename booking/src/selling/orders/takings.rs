@@ -1,5 +1,7 @@
 //! The part of the order index that keeps a running total of the amount paid for each showtime's valid tickets.
 
+use smallvec::SmallVec;
+
 use crate::finance::refunds::charges::OrderCharge;
 use crate::ids::ShowtimeId;
 use crate::selling::orders::Order;
@@ -13,7 +15,7 @@ pub(crate) struct Takings(ChunkMap<ShowtimeId, i64>);
 impl Takings {
     pub(super) fn update(&mut self, before: Option<&Order>, after: Option<&Order>) {
         let paid = |order: Option<&Order>| {
-            order.into_iter().flat_map(Order::sold).map(|sold| (sold.showtime, sold.paid)).collect::<Vec<_>>()
+            order.into_iter().flat_map(Order::sold).map(|sold| (sold.showtime, sold.paid)).collect::<SmallVec<[_; 2]>>()
         };
         let (was, now) = (paid(before), paid(after));
         if was != now {

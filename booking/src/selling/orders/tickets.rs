@@ -1,6 +1,7 @@
 //! Tickets: one for each place of a paid order. Their codes are signed in `api`, and they are printed in `documents`.
 
 use serde::{Deserialize, Serialize};
+use smallvec::SmallVec;
 
 use crate::Added;
 use crate::catalogue::prices::places::{Line, Unit};
@@ -89,7 +90,8 @@ pub(crate) fn derive_id(now_ms: u64, at: Position, nth: usize) -> u128 {
 }
 
 pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Shared<[Ticket]> {
-    let mut tickets = Vec::with_capacity(parts.iter().map(|part| part.places.count() as usize).sum());
+    let count = parts.iter().map(|part| part.places.count() as usize).sum();
+    let mut tickets = SmallVec::<[Ticket; 4]>::with_capacity(count);
     for (part, order_part) in (0_u16..).zip(parts) {
         for Unit { place, line, .. } in order_part.places.units() {
             let id = TicketId(derive_id(cx.now_ms, cx.at, cx.tickets_created));
@@ -108,7 +110,7 @@ pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Shared<[Ticket]> {
             });
         }
     }
-    tickets.into_iter().collect()
+    tickets.iter().cloned().collect()
 }
 
 /// Issues the tickets of those `parts` that the order does not have yet.

@@ -4,6 +4,7 @@ mod blocking_pool;
 mod client_address;
 mod compression;
 mod conditional;
+mod normal_json;
 mod patch;
 mod rate_limits;
 mod reasons;
