@@ -77,10 +77,11 @@ export const desk = (demo) => ({
     const page = await clerk(demo, `/admin/desk/${dates[0]}`, owner, { ...DESK, viewport: { width: 1280, height: 800 } });
     await hold(page, 2);
     for (const id of dates.slice(1)) {
-      // "Other date" keeps the sale just as "Add a date" does.
+      // "Other performance" asks whether to keep the sale.
       await page.keyboard.type(id === dates[1] ? 'd' : 'a');
       await page.getByRole('heading', { name: 'In this sale' }).waitFor();
       await page.locator(`[data-date=${id}] a`).press('Enter');
+      if (id === dates[1]) await button(page, 'As well: add to this sale').press('Enter');
       await hold(page, 1);
     }
     await page.locator('[data-total]').getByText('€52.00').waitFor();
@@ -111,6 +112,7 @@ export const desk = (demo) => ({
     };
     await holdWithCode();
     await page.locator('.dates a:not([aria-current])').first().click();
+    await button(page, 'As well: add to this sale').click();
     await page.locator(`[data-item=${dates[0]}]`).waitFor();
     await holdWithCode();
     for (const line of [/FIVE counts only once per order\s*€5.00/, /Order fees charged only once\s*.€2.00/, /To pay\s*€17.00/]) await page.getByText(line).waitFor();

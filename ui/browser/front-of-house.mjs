@@ -140,6 +140,10 @@ export const frontOfHouse = (demo) => ({
     await page.keyboard.press('Enter');
     await focused(page, '.given input');
     await shows(total(page), '€90.00');
+    await page.locator('.dates a:not([aria-current])').first().click();
+    await focused(page, '[data-unfinished] .main');
+    await page.goBack();
+    await shows(total(page), '€90.00');
     await page.goBack();
     await page.getByRole('link', { name: 'Continue the sale' }).waitFor();
     await bookAgain(0);

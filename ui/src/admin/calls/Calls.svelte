@@ -9,7 +9,7 @@
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import Call from './Call.svelte';
-  import { OUTCOMES } from './outcomes';
+  import { changeInWords, OUTCOMES } from './outcomes';
   import { word } from './words';
 
   let { shown }: { shown: Shown } = $props();
@@ -26,6 +26,7 @@
   /** Those who have been rung keep their place, so that no row moves from under the pointer. */
   const toRing = $derived(having('to_ring', 'rung'));
   const unreachable = $derived(having('no_contact'));
+  const change = $derived(changeInWords({ ...shown.showtime, title: shown.event.title, zone: shown.zone }));
   const hasOutcomes = $derived(
     !!shown.showtime.choice || !!list?.outcomes.some(({ outcome }) => outcome !== 'undecided'),
   );
@@ -65,6 +66,7 @@
 {/snippet}
 
 {#snippet people(isPaper = true)}
+  {#if isPaper}<p><strong>{change}</strong></p>{/if}
   {@render rows(toRing, 'ring', isPaper)}
   {#if unreachable.length}
     <p class="unreachable">
@@ -103,7 +105,11 @@
         </button>
       {/if}
     </header>
+    <p><strong>{change}</strong></p>
     {#if counts.to_ring}<p class="dim">{word('calls.hint')}</p>{/if}
+    {#if outcomes.some(({ outcome }) => outcome === 'automatic' || outcome === 'refunded')}
+      <p class="dim">{word('calls.refunds.hint')}</p>
+    {/if}
     {#if work.problem}<div class="in"><Refusal problem={work.problem} /></div>{/if}
     {@render people(false)}
     {#each ['by_email', 'has_chosen'] as const as status (status)}

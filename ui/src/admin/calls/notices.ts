@@ -3,15 +3,14 @@ import { client, given, type Schemas } from '../../api/client';
 import { dayShort } from '../../i18n/format';
 import type { Listed } from '../programme';
 import { isChoosing } from '../programme/needs';
-import { outcomesInWords } from './outcomes';
+import { changeInWords, outcomesInWords } from './outcomes';
 import { word } from './words';
 
 export type Notice = { kind: 'ring' | 'choosing'; date: Listed; text: string; more: string[]; does: string };
 
 function noticesOf(date: Listed, { counts, outcomes }: Schemas['CallList'], now: number): Notice[] {
   const zone = date.zone ?? 'UTC';
-  const change = date.state === 'cancelled' || date.state === 'postponed' ? date.state : 'moved';
-  const about = word(`calls.about.${change}`, { title: date.title, when: dayShort(date.starts_at, zone) });
+  const about = changeInWords(date);
   const notices: Notice[] = [];
   if (counts.to_ring) {
     const text = word('calls.left', { n: counts.to_ring });

@@ -1,6 +1,6 @@
 <!-- Selling for one date, in three columns: tickets, seats and payment. A number and Enter twice make a sale. -->
 <script lang="ts">
-  import { tick, untrack } from 'svelte';
+  import { onDestroy, tick, untrack } from 'svelte';
   import '../../seats/seats.css';
   import type { Schemas } from '../../api/client';
   import { dayShort, time } from '../../i18n/format';
@@ -20,6 +20,7 @@
   import { word as subscriptions } from '../subscriptions/words';
   import { tell } from '../words';
   import { sumOf } from './basket';
+  import { leaveSale } from './items.svelte';
   import { forCustomer, openFor, openRenewal, setBuyer } from './customer';
   import Grid from './Grid.svelte';
   import { shortcuts } from './keys';
@@ -114,9 +115,14 @@
     if (!sale.ready) await sale.find();
     else await pay?.focus();
   }
+  let isAddingDate = false;
   async function addDate(): Promise<void> {
-    if (await sale.keep()) go('/admin/desk');
+    isAddingDate = await sale.keep();
+    if (isAddingDate) go('/admin/desk');
   }
+  onDestroy(() => {
+    if (!isAddingDate) leaveSale();
+  });
   async function reserve(): Promise<void> {
     if (await sale.prepareToReserve()) asks = 'reserve';
   }

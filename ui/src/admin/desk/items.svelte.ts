@@ -33,7 +33,7 @@ export const wholeSale: {
 } = $state({ terms: undefined, isOnlyOpened: false, lines: [] });
 
 let items: SaleItem[] = $state.raw([]);
-/** Whether the clerk has been on a page other than the desk since the sale was last shown. */
+/** Whether the clerk has left the sale since it was last shown, other than to add a performance. */
 let isLeft = $state(false);
 /** The cluster's time, as the answers about holds tell it. */
 export const skew = new Skew();

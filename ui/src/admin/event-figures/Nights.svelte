@@ -14,9 +14,11 @@
 
   let { occupancy }: { occupancy: Schemas['EventOccupancy'] } = $props();
   const NAMED = 3;
+  const COLUMNS = ['sold', 'of_which', 'reserved', 'blocked', 'kept', 'capacity', 'share', 'behind_by'] as const;
   const title = $derived(word('run.nights'));
   const { showtimes: nights, median_permille: median } = $derived(occupancy);
-  const shareOf = (permille: number) => percent(permille / 1000);
+  /** Rounded down like every other occupancy, so that only a full house reads 100%. */
+  const shareOf = (permille: number) => percent(Math.floor(permille / 10) / 100);
   const part = (name: string, tone: 'dark' | 'full' | 'light' | 'gap', seats: (night: Night) => number) => ({
     name,
     tone,
@@ -43,6 +45,14 @@
       nights: new Intl.ListFormat(language()).format(named),
     });
   });
+  const seatsOf = ({ sold, subscribers, reserved, blocked, kept, capacity }: Night) => [
+    sold,
+    subscribers,
+    reserved,
+    blocked,
+    kept,
+    capacity,
+  ];
   const reading = (night: Night) =>
     word('run.nights.reading', {
       when: nightName(night),
@@ -68,7 +78,7 @@
     <thead>
       <tr>
         <th scope="col">{sales('sales.date')}</th>
-        {#each ['sold', 'of_which', 'reserved', 'kept', 'capacity', 'share', 'behind_by'] as const as column (column)}
+        {#each COLUMNS as column (column)}
           <th scope="col" class="n">{word(`run.nights.${column}`)}</th>
         {/each}
       </tr>
@@ -77,7 +87,7 @@
       {#each nights as night (night.showtime)}
         <tr>
           <th scope="row"><a href="/admin/house/{night.showtime}"><Exact text={nightName(night)} /></a></th>
-          {#each [night.sold, night.subscribers, night.reserved, night.kept, night.capacity] as seats, nth (nth)}
+          {#each seatsOf(night) as seats, nth (nth)}
             <td class="n">{count(seats)}</td>
           {/each}
           <td class="n">{shareOf(night.permille)}</td>

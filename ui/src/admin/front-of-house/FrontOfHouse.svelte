@@ -1,5 +1,6 @@
 <!-- One sheet with what staff need to know on the evening of a performance. -->
 <script lang="ts">
+  import { flushSync } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
   import { time } from '../../i18n/format';
@@ -36,6 +37,8 @@
   repeat(EVERY_MS, load);
 </script>
 
+<!-- A printout does not show the search, so it must not be narrowed by one. -->
+<svelte:window onbeforeprint={() => flushSync(() => (search = ''))} />
 {#if page}
   {@const { shown, sheet } = page}
   {@const { event, showtime, zone } = shown}

@@ -112,5 +112,6 @@
   .change { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: 0 var(--s3); min-block-size: 4.5rem; padding: var(--s3) var(--s4); border-radius: var(--r-control); background: var(--ink); color: var(--card); font-weight: 600; }
   .change.idle { background: var(--soft); color: var(--ink-2); }
   .change b { font-size: 2.75rem; line-height: 1; letter-spacing: -0.035em; }
+  .change.idle b { font-size: 1.5rem; letter-spacing: 0; }
   @media (forced-colors: active) { .ways button[aria-pressed='true'] { forced-color-adjust: none; background: Highlight; color: HighlightText; } }
 </style>
