@@ -163,6 +163,7 @@ fn waitlist() {
     for (id, (seats, areas)) in (1..).zip(seats.chain([(Vec::new(), floor)])) {
         let (id, organization, reason) = (BlockId(id), SHOP, "sold elsewhere".into());
         fixture.must(Command::BlockPlaces(BlockPlaces {
+            release_minutes_before: booking::Added(None),
             id,
             organization,
             showtime,

@@ -177,6 +177,7 @@ fn sell(
             let command = if sales.is_multiple_of(2) {
                 let seats = vec![first, first + 1];
                 Command::BlockPlaces(BlockPlaces {
+                    release_minutes_before: Added(None),
                     id,
                     organization,
                     showtime: showtime_id,

@@ -213,7 +213,7 @@ fn crates_import_only_what_the_layout_allows() {
         dependency_names(&manifest("booking"), "dependencies").into_iter().collect();
     assert_eq!(
         booking_dependencies,
-        ["elsa", "itertools", "jiff", "serde", "sha2", "thiserror"],
+        ["elsa", "itertools", "jiff", "serde", "sha2", "smallvec", "thiserror"],
         "the rules need nothing else"
     );
     assert_no_violations(&violations);

@@ -30,7 +30,7 @@ pub(crate) type Handler = fn(Request, App) -> Pin<Box<dyn Future<Output = Respon
 
 /// Authorises the request and calls its route's handler, or serves the web UI if no route has this path.
 pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: Parts, body: Body) -> Response {
-    let (is_head, is_read) = (parts.method == Method::HEAD, parts.method.is_safe());
+    let (is_head, is_safe) = (parts.method == Method::HEAD, parts.method.is_safe());
     let handler: Handler = match target.route {
         Some(route) => match route.access().enforce(app, &mut parts).await {
             Ok(()) => route.handler(),
@@ -58,7 +58,7 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         response.headers_mut().insert("usher-archive-gap", gap);
     }
     // The server takes the length from the body, which the response to a HEAD request or a 304 no longer has.
-    if let Some(bytes) = response.body().size_hint().exact().filter(|_| is_read) {
+    if let Some(bytes) = response.body().size_hint().exact().filter(|_| is_safe) {
         response.headers_mut().entry(header::CONTENT_LENGTH).or_insert_with(|| bytes.into());
     }
     if is_head {

@@ -1,6 +1,6 @@
 //! Selling tickets and admitting their holders: availability and the live feed, queues, holds, reservations, promo
 //! codes, orders, extras, memberships, packages and their renewal, waitlists, tickets, wallet passes and scans. Also
-//! what front of house needs for an evening, the figures of an event, the widget, and orders imported from other systems.
+//! what front of house needs for an evening, the figures of an event, the widget, and imported orders.
 
 pub(crate) mod availability;
 pub(crate) mod door;

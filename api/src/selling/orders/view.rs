@@ -443,10 +443,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         unpaid: state.as_ref().and_then(|state| unless_zero(state.unpaid(order.organization, order.id))),
         invoice_payments: state.as_ref().map(|state| invoice_payments(state, order, viewer)).unwrap_or_default(),
         transfer: state.as_ref().and_then(|state| TransferInstructions::for_order(state, order)),
-        to_return: state
-            .as_ref()
-            .filter(|state| !order.awaits_transfer() && (staff || !state.has_unconfirmed_credit(order.id)))
-            .and_then(|state| unless_zero(state.unused_credit_amount(order.id))),
+        to_return: state.as_ref().and_then(|state| unless_zero(to_return(state, order, viewer))),
         payer_iban: for_staff.and_then(|state| remote::payer_iban(state, order)),
         gift: state.as_ref().and_then(|state| remote::gift(state, order, viewer)),
         test: matches!(account, Some((Mode::Test, _))).then_some(true),
@@ -475,4 +472,9 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     };
     drop(state);
     if staff { json } else { OrderJson { transfer: json.transfer.map(TransferInstructions::with_qr_svg), ..json } }
+}
+
+fn to_return(state: &State, order: &Order, viewer: OrderViewer) -> i64 {
+    let is_shown = viewer == OrderViewer::Staff || !state.has_unconfirmed_credit(order.id);
+    if is_shown && !order.awaits_transfer() { state.unused_credit_amount(order.id) } else { 0 }
 }

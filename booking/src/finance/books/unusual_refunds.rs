@@ -60,7 +60,8 @@ impl State {
             // A show that is abandoned is refunded to people who came.
             if matches!(showtime.details.state, ShowtimeState::Cancelled | ShowtimeState::Postponed) {
                 continue;
-            } else if ticket.admission.is_some() {
+            }
+            if ticket.admission.is_some() {
                 why.insert(Unusual::Admitted);
             } else if showtime.details.starts_at_ms <= at_ms {
                 why.insert(Unusual::AfterStart);

@@ -4,8 +4,8 @@
 
 use std::sync::Arc;
 
+use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
-use smallvec::SmallVec;
 
 use crate::catalogue::plan_migration::Renumbering;
 use crate::catalogue::prices::places::PricedPlaces;
@@ -401,9 +401,7 @@ pub(crate) fn check_seats(
     if seats.iter().any(|s| inventory.seat(*s).is_none()) {
         return Err(Rejection::NotFound(Resource::Place));
     }
-    let mut sorted = SmallVec::<[u32; 8]>::from_slice(seats);
-    sorted.sort_unstable();
-    if sorted.windows(2).any(|pair| matches!(pair, [a, b] if a == b)) {
+    if !seats.is_sorted_by(|a, b| a < b) && !seats.iter().all_unique() {
         return Err(Violation::DuplicatePlace.into());
     }
     let is_available =

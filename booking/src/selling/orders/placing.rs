@@ -17,7 +17,7 @@ use crate::finance::gift_vouchers::shop;
 use crate::finance::lost_sales::contents::OrderContents;
 use crate::finance::money::Money;
 use crate::finance::refunds::resale;
-use crate::ids::{HoldId, OrganizationId, ShowtimeId, UserId};
+use crate::ids::{CustomerId, HoldId, OrganizationId, ShowtimeId, UserId};
 use crate::messages;
 use crate::operations::archive::ArchiveKey;
 use crate::selling::holds::{self, Hold, HoldState};
@@ -57,12 +57,8 @@ pub(crate) fn place(
     linking::check_named(state, c.organization, *c.customer)?;
     let ticked = c.consent.as_deref().map(ConsentAnswer::at_checkout);
     ticked.iter().try_for_each(|answer| text::name("buyer.email", &c.buyer.email).and_then(|()| answer.check()))?;
-    let of_hold = |hold: &HoldId| {
-        let reserved = state.reservation(*hold).and_then(|reservation| reservation.customer_for(&c.buyer));
-        reserved.or_else(|| state.renewing_customer(*hold))
-    };
     let customer = earlier.as_ref().and_then(|order| *order.customer).or(*c.customer);
-    let customer = Added(customer.or_else(|| c.holds.iter().find_map(of_hold)));
+    let customer = Added(customer.or_else(|| customer_of_holds(state, c)));
     state.require_in_memory([ArchiveKey::Order(c.id)])?;
     if state.orders.all.contains(&c.id) {
         return Err(Conflict::OrderIdTaken.into());
@@ -428,4 +424,12 @@ fn charge_order_fees_once(state: &State, parts: &mut [OrderPart]) {
             part.places.waive(&part_prices);
         }
     }
+}
+
+/// The customer for whom one of the holds is reserved or renewed.
+fn customer_of_holds(state: &State, c: &PlaceOrder) -> Option<CustomerId> {
+    c.holds.iter().find_map(|hold| {
+        let reserved = state.reservation(*hold).and_then(|reservation| reservation.customer_for(&c.buyer));
+        reserved.or_else(|| state.renewing_customer(*hold))
+    })
 }

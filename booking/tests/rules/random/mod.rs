@@ -175,7 +175,7 @@ impl Generator {
             seats: self.seats(state, showtime),
             areas: self.areas(),
             reason: "camera".into(),
-            release_minutes_before: Added((self.last_id % 3 == 0).then_some(60)),
+            release_minutes_before: Added(self.last_id.is_multiple_of(3).then_some(60)),
         })
     }
 

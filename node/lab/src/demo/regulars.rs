@@ -130,8 +130,9 @@ impl Booking {
     async fn send(&self, rest: &mut RestClient, number: usize, drink: Option<&Value>) -> anyhow::Result<()> {
         let (key, showtime) = (|step: &str| format!("demo-regular-{step}-{number}"), &self.showtime);
         let wanted = json!({"best_available": {"quantity": self.places}});
-        let held = rest.post_with_key(&format!("/api/v1/showtimes/{showtime}/holds"), &wanted, &key("hold")).await?;
-        let (hold, (name, phone)) = (text(&held, "id"), self.buyer());
+        let response =
+            rest.post_with_key(&format!("/api/v1/showtimes/{showtime}/holds"), &wanted, &key("hold")).await?;
+        let (hold, (name, phone)) = (text(&response, "id"), self.buyer());
         let campaign = CAMPAIGNS.iter().find(|(.., began)| (began.saturating_sub(6)..=*began).contains(&self.days_ago));
         let campaign = campaign.filter(|_| number.is_multiple_of(3) && matches!(self.kind, Kind::Plain));
         let (mut waiver, mut extras) = (Value::Null, Vec::new());
@@ -139,16 +140,18 @@ impl Booking {
         match self.kind {
             Kind::HouseSeats => {
                 rest.delete(&format!("/api/v1/holds/{hold}")).await?;
-                let places: Vec<_> = items(&held, "places").iter().map(|place| text(place, "id")).collect();
+                let places: Vec<_> = items(&response, "places").iter().map(|place| text(place, "id")).collect();
                 let block = json!({
                     "showtimes": [showtime], "places": places, "reason": "House seats",
                     "release_minutes_before": HOUSE_SEATS_MINUTES,
                 });
-                return Ok(drop(rest.post_with_key("/api/v1/blocks", &block, &key("block")).await?));
+                rest.post_with_key("/api/v1/blocks", &block, &key("block")).await?;
+                return Ok(());
             }
             Kind::Reservation => {
                 let reservation = json!({"hold": hold, "name": name, "phone": phone, "minutes_before": 15});
-                return Ok(drop(rest.post_with_key("/api/v1/reservations", &reservation, &key("reserve")).await?));
+                rest.post_with_key("/api/v1/reservations", &reservation, &key("reserve")).await?;
+                return Ok(());
             }
             Kind::Comps(reason) => {
                 (waiver, payment) = (json!({"reason": reason}), json!({"method": "box_office", "kind": "comp"}));

@@ -31,8 +31,10 @@ impl MailServer {
         let (port, inbox, mut listening) = (listener.local_addr()?.port(), Arc::default(), JoinSet::new());
         let shared = Arc::clone(&inbox);
         listening.spawn(async move {
+            let mut sessions = JoinSet::new();
             while let Ok((stream, _)) = listener.accept().await {
-                tokio::spawn(serve(stream, Arc::clone(&shared)));
+                while sessions.try_join_next().is_some() {}
+                sessions.spawn(serve(stream, Arc::clone(&shared)));
             }
         });
         Ok(Self { port, inbox, _listening: listening })
