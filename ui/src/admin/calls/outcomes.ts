@@ -15,7 +15,7 @@ export const OUTCOMES = [
 export const outcomesInWords = (counts: Schemas['OutcomeCount'][]): string =>
   counts.map(({ outcome, tickets }) => `${word(`calls.outcome.${outcome}`)}: ${tickets}`).join(' · ');
 
-type Changed = { title: string; state: string; starts_at: string; zone?: string | null | undefined };
+type Changed = { title: string; state?: string | undefined; starts_at: string; zone?: string | null | undefined };
 
 /** What the people on the list have to be told. A performance may have moved within its day, so the time is given. */
 export function changeInWords({ title, state, starts_at, zone }: Changed): string {
