@@ -56,8 +56,8 @@ async fn the_sheet_has_everybody_who_needs_something_and_nobody_else() {
 
     let path = format!("showtimes/{}/front-of-house", fixture.showtime);
     let sheet = get(&node, &path).await;
-    let names = ["access", "groups", "comps", "reservations", "pickups"].map(|list| column(&sheet[list], "name"));
-    assert_eq!(json!(names), json!([["Ada"], ["Lindenschule"], ["Lindenschule"], ["Mrs Zeller"], ["Bruno"]]));
+    let listed = ["access", "groups", "comps", "reservations", "pickups"].map(|list| column(&sheet[list], "name"));
+    assert_eq!(json!(listed), json!([["Ada"], ["Lindenschule"], ["Lindenschule"], ["Mrs Zeller"], ["Bruno"]]));
     assert_eq!(sheet["access"][0]["places"], json!(["Hall 1-1", "Hall 1-2"]));
     assert_eq!((&sheet["comps"][0]["comps"], &sheet["comps"][0]["reason"]), (&json!(2), &json!("Teachers")));
     assert_eq!((&sheet["reserved"], &sheet["reservations"][0]["to_pay"]["amount"]), (&json!(2), &json!(9_300)));
