@@ -87,9 +87,11 @@ def check_door_list(demo, showtime, tickets, keys):
     expect((200, "application/jose"), (status, headers["content-type"]), "the signed list")
     signed, long_ago = body.decode(), datetime(2000, 1, 1, tzinfo=timezone.utc)
     listed = door_list(signed, keys, showtime, long_ago)
+    tiers = {tier["id"]: tier for tier in demo.staff("GET", f"/api/v1/showtimes/{showtime}")["price_tiers"]}
     for ticket in tickets:
+        tier = tiers[ticket["tier"]]
         expected = {"ticket": ticket["id"], "number": ticket["number"], "label": ticket["label"], "generation": 0, "inside": False}
-        expected |= {"ticket_type_name": "Full price", "came": False}
+        expected |= {"ticket_type_name": "Full price" if tier.get("ticket_types") else tier["name"], "came": False}
         # Which seats are free, and so whether they have attributes, depends on the demo's content.
         found = {name: value for name, value in listed.get(ticket["id"], {}).items() if name != "attributes"}
         expect(expected, found, "a ticket of the list")

@@ -59,7 +59,7 @@ async fn staff_change_orders_and_buyers_their_names() {
     assert_eq!((csv.status.as_u16(), csv.header("content-type")), (200, "text/csv; charset=utf-8; header=present"));
     let lines = table(&csv);
     assert_eq!(lines.len(), 1, "{lines:?}");
-    let end = format!(",sits in a wheelchair,{}", updated["booking_reference"].as_str().unwrap());
+    let end = format!(",sits in a wheelchair,{},,", updated["booking_reference"].as_str().unwrap());
     assert!(lines[0].starts_with(id(&updated).as_str()) && lines[0].ends_with(&end), "{lines:?}");
     let failed = node.staff("GET", "/api/v1/orders.csv?state=failed", &Value::Null).await;
     assert!(table(&failed).is_empty());
