@@ -51,7 +51,7 @@ export const eventFigures = (demo) => ({
     await pace.getByText('ahead with 20 tickets sold').waitFor();
     for (const table of await button(page, 'Table').all()) await table.click();
     await card(page, /^Which nights/)
-      .getByRole('row', { name: /3 May.* 0 0 3 0 50 6% 7$/ })
+      .getByRole('row', { name: /3 May.* 0 0 3 0 0 50 6% 7$/ })
       .waitFor();
     await look(page, 'event-figures-tables');
   },

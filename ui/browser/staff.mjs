@@ -198,7 +198,7 @@ export const staff = (demo) => ({
     await until('counts', async () => (await page.locator('td[data-count=blocked]').textContent()) === '2');
     await buyer.getByRole('gridcell', { name: /not on sale/ }).nth(1).waitFor();
     assert.deepEqual(await barriers(page), []);
-    await page.getByRole('button', { name: 'Release' }).click();
+    await page.getByRole('button', { name: 'Release', exact: true }).click();
     await page.getByRole('dialog').getByText('2 seats go back on sale').waitFor();
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('dialog').getByRole('button', { name: 'Release' }).click();
@@ -222,7 +222,7 @@ export const staff = (demo) => ({
     await page.getByRole('dialog').getByRole('button', { name: 'Block 7 seats' }).click();
     await page.locator('[data-block]').getByText(/^7 × \w/).waitFor();
     await until('counts', async () => (await page.locator('td[data-count=blocked]').textContent()) === '7');
-    await page.getByRole('button', { name: 'Release' }).click();
+    await page.getByRole('button', { name: 'Release', exact: true }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Release' }).click();
     await until('counts', async () => (await page.locator('td[data-count=blocked]').textContent()) === '0');
     good(page);
