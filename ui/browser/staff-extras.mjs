@@ -204,7 +204,7 @@ export const staffExtras = (demo) => ({
     assert.equal(await cash(), 6_000 + 400 + 750);
 
     await open(`order/${id}`);
-    await page.getByRole('checkbox').last().check();
+    await page.locator('[data-ticket]').getByRole('checkbox').last().check();
     await button(page, 'Refund 1 ticket').click();
     await page.getByLabel('Donate instead').check();
     await shows(page.locator('[data-preview]'), 'To be donated: €10.00');
