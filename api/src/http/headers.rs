@@ -24,7 +24,7 @@ pub(crate) fn min_index(headers: &HeaderMap) -> Result<Option<u64>, Problem> {
 pub(crate) const SHORT_TEXT_BYTES_MAX: usize = 64;
 pub(crate) type ShortText = ArrayString<SHORT_TEXT_BYTES_MAX>;
 
-/// Writes an id or a number without allocating. A longer text is cut short.
+/// Writes an id or a number without allocating. Parts that do not fit are left out.
 pub(crate) fn short_text(value: impl Display) -> ShortText {
     let mut text = ShortText::new();
     let _ = write!(text, "{value}");

@@ -12063,7 +12063,7 @@ export interface components {
              * @description The last showtime, in days before the opening.
              */
             closes: number;
-            /** @description That of the first showtime. `takings` leaves out other currencies. */
+            /** @description The currency of the first showtime. Sales in other currencies are not in `takings`. */
             currency: string;
             event: string;
             /** @description The start of its first showtime. */

@@ -52,7 +52,7 @@ struct CurveJson {
     /// The start of its first showtime.
     opens_at: Time,
     zone: String,
-    /// That of the first showtime. `takings` leaves out other currencies.
+    /// The currency of the first showtime. Sales in other currencies are not in `takings`.
     #[schema(value_type = String)]
     currency: Currency,
     showtimes: usize,

@@ -125,7 +125,7 @@ pub(crate) fn set_rung(state: &mut State, cx: &mut Context, by: Actor, c: &SetRu
     Ok(())
 }
 
-/// Whoever was rung about the last change has not heard of this one.
+/// Clears the ticks, because everybody has to be told about the new change.
 pub(crate) fn begin_again(state: &mut State, cx: &mut Context, showtime: ShowtimeId) {
     for key in keys_at(state, showtime) {
         edit(state, cx, key, |call| call.rung = None);
