@@ -2,11 +2,12 @@
 //! embeds Latin, Greek, Cyrillic and musical symbols. Fonts for other scripts come from a folder that the operator
 //! configures.
 
+use std::collections::HashMap;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
-use krilla::text::{Font, TextDirection};
-use rustybuzz::{Direction, Face, UnicodeBuffer};
+use krilla::text::{Font, GlyphId, KrillaGlyph};
+use rustybuzz::{Direction, Face, Script, ShapePlan, UnicodeBuffer};
 use unicode_bidi::ParagraphBidiInfo;
 
 /// The most bytes of fonts to load from the folder, as they stay in memory. Files beyond the limit are skipped.
@@ -18,15 +19,18 @@ const MISSING_GLYPH_WIDTH: f32 = 0.6;
 /// Printed in place of characters that no font has and that have no readable Latin spelling.
 pub(crate) const OMISSION: &str = "[…]";
 
-/// A font, loaded both for embedding in PDFs and for measuring text.
+/// A font, loaded both for embedding in PDFs and for shaping text.
 struct LoadedFont {
     font: Font,
     face: Face<'static>,
+    /// Making a plan takes longer than shaping a line with it.
+    shape_plans: Mutex<HashMap<(Direction, Script), Arc<ShapePlan>>>,
 }
 
 impl LoadedFont {
     fn parse(bytes: &'static [u8]) -> Option<Arc<Self>> {
-        Some(Arc::new(Self { font: Font::new(bytes.into(), 0)?, face: Face::from_slice(bytes, 0)? }))
+        let (font, face) = (Font::new(bytes.into(), 0)?, Face::from_slice(bytes, 0)?);
+        Some(Arc::new(Self { font, face, shape_plans: Mutex::default() }))
     }
 
     fn has_glyph(&self, c: char) -> bool {
@@ -44,14 +48,32 @@ impl LoadedFont {
         advance.map_or(MISSING_GLYPH_WIDTH, |units| self.units_to_em(units.into()))
     }
 
-    /// The width of a text after shaping, as a multiple of the font size.
-    fn measure(&self, text: &str, direction: Direction) -> f32 {
+    fn shape_plan(&self, direction: Direction, script: Script) -> Arc<ShapePlan> {
+        let mut plans = self.shape_plans.lock().unwrap_or_else(PoisonError::into_inner);
+        let new_plan = || Arc::new(ShapePlan::new(&self.face, direction, Some(script), None, &[]));
+        Arc::clone(plans.entry((direction, script)).or_insert_with(new_plan))
+    }
+
+    /// A text's glyphs from left to right. Each names the bytes that it stands for, so that the PDF can be searched.
+    fn shape(&self, text: &str, direction: Direction) -> Vec<KrillaGlyph> {
         let mut buffer = UnicodeBuffer::new();
         buffer.push_str(text);
         buffer.guess_segment_properties();
         buffer.set_direction(direction);
-        let shaped = rustybuzz::shape(&self.face, &[], buffer);
-        self.units_to_em(shaped.glyph_positions().iter().map(|glyph| glyph.x_advance).sum())
+        let shaped = rustybuzz::shape_with_plan(&self.face, &self.shape_plan(direction, buffer.script()), buffer);
+        let mut starts: Vec<usize> = shaped.glyph_infos().iter().map(|info| info.cluster as usize).collect();
+        starts.sort_unstable();
+        let end_of = |start| starts.get(starts.partition_point(|other| *other <= start)).map_or(text.len(), |end| *end);
+        let glyphs = shaped.glyph_infos().iter().zip(shaped.glyph_positions()).map(|(info, position)| KrillaGlyph {
+            glyph_id: GlyphId::new(info.glyph_id),
+            text_range: info.cluster as usize..end_of(info.cluster as usize),
+            x_advance: self.units_to_em(position.x_advance),
+            y_advance: self.units_to_em(position.y_advance),
+            x_offset: self.units_to_em(position.x_offset),
+            y_offset: self.units_to_em(position.y_offset),
+            location: None,
+        });
+        glyphs.collect()
     }
 }
 
@@ -62,9 +84,14 @@ pub(crate) struct FontStack(Vec<Arc<LoadedFont>>);
 pub(crate) struct TextRun<'a> {
     pub(crate) text: &'a str,
     pub(crate) font: Font,
-    pub(crate) direction: TextDirection,
+    pub(crate) glyphs: Vec<KrillaGlyph>,
+}
+
+impl TextRun<'_> {
     /// As a multiple of the font size.
-    pub(crate) width: f32,
+    pub(crate) fn width(&self) -> f32 {
+        self.glyphs.iter().map(|glyph| glyph.x_advance).sum()
+    }
 }
 
 impl FontStack {
@@ -120,16 +147,11 @@ impl FontStack {
             if is_rtl {
                 parts.reverse();
             }
-            let (direction, shaping_direction) = if is_rtl {
-                (TextDirection::RightToLeft, Direction::RightToLeft)
-            } else {
-                (TextDirection::LeftToRight, Direction::LeftToRight)
-            };
+            let direction = if is_rtl { Direction::RightToLeft } else { Direction::LeftToRight };
             pieces.extend(parts.into_iter().map(|(text, loaded)| TextRun {
                 text,
                 font: loaded.font.clone(),
-                direction,
-                width: loaded.measure(text, shaping_direction),
+                glyphs: loaded.shape(text, direction),
             }));
         }
         pieces
@@ -354,13 +376,25 @@ mod tests {
             let mut transliterated = line.to_owned();
             assert!(fonts.transliterate(&mut transliterated), "{line}");
             let runs = fonts.plain.text_runs(line, line);
-            assert!(runs.iter().all(|run| run.width > 0.0));
-            runs.iter().map(|p| (p.text.to_owned(), p.direction == TextDirection::RightToLeft)).collect()
+            assert!(runs.iter().all(|run| run.width() > 0.0));
+            runs.iter().map(|run| (run.text.to_owned(), run.glyphs[0].text_range.start > 0)).collect()
         };
         let run = |text: &str, is_rtl| (text.to_owned(), is_rtl);
         assert_eq!(lay_out("Ada שלום עולם 2"), [run("Ada ", false), run("2", false), run("שלום עולם ", true)]);
         assert_eq!(lay_out("שלום Ada!"), [run("!", true), run("Ada", false), run("שלום ", true)]);
         assert_eq!(lay_out("Ada"), [run("Ada", false)]);
+    }
+
+    #[test]
+    fn each_glyph_names_the_text_that_it_stands_for() {
+        let fonts = with_hebrew();
+        let texts = |line: &'static str| -> Vec<&str> {
+            fonts.plain.text_runs(line, line)[0].glyphs.iter().map(|glyph| &line[glyph.text_range.clone()]).collect()
+        };
+        assert_eq!(texts("Süß 1"), ["S", "ü", "ß", " ", "1"]);
+        assert_eq!(texts("q\u{301}a"), ["q\u{301}", "q\u{301}", "a"], "a letter and its accent");
+        assert_eq!(texts("12"), ["1", "2"], "without a script");
+        assert_eq!(texts("של"), ["ל", "ש"]);
     }
 
     #[test]

@@ -127,8 +127,9 @@ impl PdfPage<'_, '_> {
         let TextStyle { font, size, colour } = style;
         self.surface.set_fill(Some(fill(colour)));
         for piece in font.text_runs(line, full_text) {
-            self.surface.draw_text(Point::from_xy(x, baseline), piece.font, size, piece.text, false, piece.direction);
-            x += piece.width * size;
+            let start = Point::from_xy(x, baseline);
+            x += piece.width() * size;
+            self.surface.draw_glyphs(start, &piece.glyphs, piece.font, piece.text, size, false);
         }
     }
 
