@@ -59,17 +59,21 @@ pub(crate) fn start(node: &Arc<Node>, raft: &Raft) {
 
 async fn track_leadership(node: Arc<Node>, raft: Raft) {
     let mut metrics = raft.server_metrics();
-    let mut last_led_term = None;
+    let (mut last_led_term, mut membership, mut voters) = (None, None, Vec::new());
     loop {
-        let (now, leads, voters) = {
+        let (now, leads) = {
             let m = metrics.borrow_watched();
             let term = m.vote.leader_id.term;
             let leads = m.state == ServerState::Leader;
-            let voters: Vec<u64> = m.membership_config.voter_ids().collect();
+            // On a follower, the metrics change with every message from the leader.
+            if membership.as_ref() != Some(&m.membership_config) {
+                voters = m.membership_config.voter_ids().collect();
+                membership = Some(m.membership_config.clone());
+            }
             node.was_member.fetch_or(m.membership_config.get_node(&m.id).is_some(), Ordering::Relaxed);
-            (Leadership { leader: m.current_leader, term }, leads, voters)
+            (Leadership { leader: m.current_leader, term }, leads)
         };
-        node.proposer.set_role(if leads { now.term } else { 0 }, voters);
+        node.proposer.set_role(if leads { now.term } else { 0 }, &voters);
         // Losing a leader and finding the next is one change, and the first leader after a start is none.
         if now.leader.is_some() && last_led_term.replace(now.term).is_some_and(|term| term != now.term) {
             increment(&node.counters.leader_changes);
