@@ -185,6 +185,9 @@ pub mod selling {
         pub mod frames {
             pub use crate::selling::live::frames::{Frame, FrameHeader};
         }
+        pub mod hub {
+            pub use crate::selling::live::hub::frame_interval;
+        }
     }
     pub mod orders {
         pub mod csv {
@@ -202,7 +205,7 @@ pub mod selling {
             pub use crate::selling::queues::draw::{CACHE_TTL_MS, DrawCache, positions, seed_hash};
         }
         pub mod pacing {
-            pub use crate::selling::queues::pacing::health_after;
+            pub use crate::selling::queues::pacing::{health_after, refresh_seconds};
         }
         pub mod proofs {
             pub use crate::selling::queues::proofs::Proofs;

@@ -4,7 +4,7 @@
 use krilla::Document;
 use krilla::color::rgb;
 use krilla::error::KrillaError;
-use krilla::geom::{PathBuilder, Point, Rect};
+use krilla::geom::{PathBuilder, Point, Rect, Transform};
 use krilla::metadata::Metadata;
 use krilla::page::PageSettings;
 use krilla::paint::{Fill, FillRule};
@@ -116,9 +116,10 @@ impl PdfPage<'_, '_> {
         let at = |modules: usize| modules as f32;
         let unit = side / at(code.side + 2 * QUIET_ZONE);
         let (x, y) = (left + unit * at(QUIET_ZONE), top + unit * at(QUIET_ZONE));
-        let runs = code.runs();
-        let dark = runs.map(|(column, row, width)| (x + unit * at(column), y + unit * at(row), unit * at(width), unit));
-        self.rectangles(dark, (0, 0, 0));
+        // Whole numbers are much quicker to write and to compress than positions on the page.
+        self.surface.push_transform(&Transform::from_row(unit, 0.0, 0.0, unit, x, y));
+        self.rectangles(code.runs().map(|(column, row, width)| (at(column), at(row), at(width), 1.0)), (0, 0, 0));
+        self.surface.pop();
     }
 
     /// Draws one line at the given baseline. `full_text` is the paragraph that the line was wrapped from, and decides

@@ -14,6 +14,7 @@ use booking::messages::contacts::{Channel, phone_number};
 use composer::{Composer, Email, Links, PendingEmail, held_until};
 use effects::{CallError, RetryPolicy, SendError};
 use raft::{Clock, Cluster, SystemClock, Tasks};
+use tokio::sync::{Semaphore, oneshot};
 
 use crate::alerts::HealthWatch;
 use crate::config::{Config, ConfigErrors, Mail, Push};
@@ -132,18 +133,21 @@ impl EmailSender {
     }
 }
 
-/// Renders an e-mail's codes and PDFs on a thread of its own, which yields to those that serve buyers. The number of
-/// connections to the mail server limits how many such threads there are.
+/// Renders an e-mail's codes and PDFs on a thread of its own, which yields to those that serve buyers.
 async fn finish(pending: PendingEmail) -> Result<Email, SendError> {
     const NICE_VALUE: i32 = 10;
+    // Each thread gets its own share of a busy processor, so many of them would outweigh sales however nice they are.
+    static THREADS: Semaphore = Semaphore::const_new(2);
     if !pending.has_files_to_render() {
         return Ok(pending.finish());
     }
-    let (sender, receiver) = tokio::sync::oneshot::channel();
+    let permit = THREADS.acquire().await;
+    let (sender, receiver) = oneshot::channel();
     let render = move || {
         // On Linux this affects only the calling thread. If it fails, the thread merely runs at normal priority.
         let _ = rustix::process::nice(NICE_VALUE);
         drop(sender.send(pending.finish()));
+        drop(permit);
     };
     let started = std::thread::Builder::new().name("e-mail".to_owned()).spawn(render);
     started.map_err(|error| CallError::Busy(format!("cannot start a thread for the attachments: {error}")))?;

@@ -2502,7 +2502,7 @@ export interface paths {
          *
          *     Send `{"subscribe": {"showtime": "sht_…", "from_index": 17}}` (`from_index` is optional) or `{"unsubscribe": {"showtime": "sht_…"}}`. The reply `{"subscribed": {showtime, channel, epoch, index}}` means that you will get every change after `index`.
          *
-         *     Frames are `{channel, showtime, epoch, from, to, changes: [[seat, state], …], areas: [[area, free], …]}`. Each has the latest state of the places that changed within 50 ms (longer under load). Seats and areas are numbered as in the geometry's `places` and `areas`. `from` is exclusive and equals `to` of the showtime's previous frame. `{"heartbeat": index}` follows every 10 s, after all frames up to that index. `{"resync": {showtime}}` and a new `subscribed` mean that frames were skipped: load the seats again. Errors are `{"error": {showtime?, code, detail}}`.
+         *     Frames are `{channel, showtime, epoch, from, to, changes: [[seat, state], …], areas: [[area, free], …]}`. Each has the latest state of the places that changed within 50 ms, or up to 2 s with many viewers. Seats and areas are numbered as in the geometry's `places` and `areas`. `from` is exclusive and equals `to` of the showtime's previous frame. `{"heartbeat": index}` follows every 10 s, after all frames up to that index. `{"resync": {showtime}}` and a new `subscribed` mean that frames were skipped: load the seats again. Errors are `{"error": {showtime?, code, detail}}`.
          *
          *     After `subscribed`, get the seats with `X-Min-Log-Index: index`. Ignore frames with `to` ≤ your index, apply frames with `from` ≤ your index, and otherwise start over.
          *

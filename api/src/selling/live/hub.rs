@@ -24,11 +24,12 @@ use super::frames::{self, Frame, FrameHeader};
 
 /// Shortest time between two frames of a showtime.
 const TICK: Duration = Duration::from_millis(50);
-/// Longest time between two ticks. It applies while the previous tick's frames are slow to write.
-const TICK_MAX: Duration = Duration::from_millis(100);
+/// Longest time between two frames of a showtime that has changes.
+const FRAME_INTERVAL_MAX: Duration = Duration::from_secs(2);
+/// A thread needs about a tenth of a core to write this many frames. Without a limit, viewers slow down sales, and slow
+/// sales keep more viewers on the map.
+const FRAMES_PER_S_PER_THREAD: u32 = 4_000;
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(10);
-/// If writing a tick's frames to the sockets takes longer than this, the next tick is delayed to `TICK_MAX`.
-const SLOW_WRITE_THRESHOLD: Duration = Duration::from_millis(15);
 /// The capacity of a viewer's queue; a viewer that falls further behind must resync. It holds 9 s of one showtime's
 /// frames, or the messages that resync all the showtimes that a viewer may watch.
 const QUEUE_LEN: usize = 192;
@@ -97,10 +98,6 @@ pub(crate) struct Hub {
     tasks: Mutex<JoinSet<()>>,
     sockets: AtomicUsize,
     sockets_max: usize,
-    /// Messages that are queued for viewers but not yet written.
-    unwritten: AtomicUsize,
-    /// When `unwritten` last dropped to the tolerated backlog.
-    written_at: Mutex<Instant>,
     frames: AtomicU64,
     pub(super) resyncs: AtomicU64,
     closing: watch::Sender<bool>,
@@ -148,8 +145,6 @@ impl Hub {
             tasks: Mutex::new(JoinSet::new()),
             sockets: AtomicUsize::new(0),
             sockets_max,
-            unwritten: AtomicUsize::new(0),
-            written_at: Mutex::new(Instant::now()),
             frames: AtomicU64::new(0),
             resyncs: AtomicU64::new(0),
             closing: watch::Sender::new(false),
@@ -157,11 +152,11 @@ impl Hub {
         let weak = Arc::downgrade(&hub);
         hub.spawn(async move {
             let now = Instant::now();
-            let mut ticks = Ticks { next: now + TICK, last_frames_at: now, heartbeat: now + HEARTBEAT_INTERVAL };
+            let mut due = Due { frames: now, heartbeat: now + HEARTBEAT_INTERVAL };
             loop {
-                tokio::time::sleep_until(ticks.next).await;
+                tokio::time::sleep(TICK).await;
                 let Some(hub) = weak.upgrade() else { return };
-                hub.tick(&mut ticks);
+                hub.tick(&mut due, threads);
             }
         });
         Ok(hub)
@@ -262,7 +257,7 @@ impl Hub {
         let number = channel.number;
         let is_new = number == next;
         channel.viewers.insert(viewer.id, viewer.clone());
-        let send = |message| self.enqueue(viewer, message);
+        let send = |message| viewer.enqueue(message);
         match from_index.filter(|from| *from < channel.to) {
             None => send(frames::subscribed(showtime, number, epoch, from_index.unwrap_or(index).min(index))),
             Some(from) => {
@@ -290,83 +285,56 @@ impl Hub {
         }
     }
 
-    /// Queues a message for a viewer. If the queue is full, the viewer resyncs once it has drained the queue.
-    pub(super) fn enqueue(&self, viewer: &Viewer, message: Message) {
-        if viewer.is_lagging() {
-            return;
-        }
-        // Count the message before queueing it, so that the socket cannot decrement the counter first.
-        self.unwritten.fetch_add(1, Ordering::Relaxed);
-        if viewer.queue.try_send(message).is_err() {
-            self.record_written();
-            viewer.request_resync();
-        }
-    }
-
-    /// Records that a queued message was written or dropped.
-    pub(super) fn record_written(&self) {
-        let before = self.unwritten.fetch_sub(1, Ordering::Relaxed);
-        if before == self.tolerated_backlog() + 1 {
-            *self.written_at.lock().unwrap_or_else(PoisonError::into_inner) = Instant::now();
-        }
-    }
-
-    /// How many unwritten messages are ignored, so that a few stalled viewers do not slow down the frames of the
-    /// others.
-    fn tolerated_backlog(&self) -> usize {
-        self.sockets() / 4
-    }
-
-    /// How long after `built_at` the frames of that tick were written. `None` while they are still being written.
-    fn written_after(&self, built_at: Instant) -> Option<Duration> {
-        if self.unwritten.load(Ordering::Relaxed) > self.tolerated_backlog() {
-            return None;
-        }
-        let at = *self.written_at.lock().unwrap_or_else(PoisonError::into_inner);
-        Some(at.saturating_duration_since(built_at))
-    }
-
-    fn tick(&self, ticks: &mut Ticks) {
+    fn tick(&self, due: &mut Due, threads: usize) {
         let now = Instant::now();
         let mut state = self.state();
         state.drain(&self.cluster);
-        // If the previous frames are still unwritten or were slow to write, the node is under load: wait until
-        // `TICK_MAX`, so that more changes share a frame.
-        let quick = self.written_after(ticks.last_frames_at).is_some_and(|after| after < SLOW_WRITE_THRESHOLD);
-        if !quick && now < ticks.last_frames_at + TICK_MAX {
-            ticks.next = ticks.last_frames_at + TICK_MAX;
+        if now < due.frames {
             return;
         }
-        (ticks.last_frames_at, ticks.next) = (now, now + TICK);
         let epoch = self.cluster.state().meta().epoch;
-        let index = state.index;
+        let (index, mut sent) = (state.index, 0);
         for (showtime, channel) in &mut state.channels {
             if let Some(frame) = channel.build_frame(*showtime, epoch, index) {
                 for viewer in channel.viewers.values() {
-                    self.enqueue(viewer, frame.message(viewer.packed));
+                    viewer.enqueue(frame.message(viewer.packed));
                 }
-                self.frames.fetch_add(channel.viewers.len() as u64, Ordering::Relaxed);
+                sent += channel.viewers.len();
             }
         }
+        self.frames.fetch_add(sent as u64, Ordering::Relaxed);
+        due.frames = now + frame_interval(sent, threads);
         state.channels.retain(|_, c| !c.viewers.is_empty() || now < c.idle_since + IDLE_CHANNEL_TTL);
-        if now >= ticks.heartbeat {
-            ticks.heartbeat = now + HEARTBEAT_INTERVAL;
+        if now >= due.heartbeat {
+            due.heartbeat = now + HEARTBEAT_INTERVAL;
             let message = frames::heartbeat(index);
             for viewer in state.viewers.values() {
-                self.enqueue(viewer, message.clone());
+                viewer.enqueue(message.clone());
             }
         }
     }
 }
 
-struct Ticks {
-    next: Instant,
-    /// When frames were last built.
-    last_frames_at: Instant,
+/// When the hub next sends each kind of message.
+struct Due {
+    frames: Instant,
     heartbeat: Instant,
 }
 
+/// How long changes are collected after this many frames have been sent at once.
+pub fn frame_interval(frames: usize, threads: usize) -> Duration {
+    let per_thread = u32::try_from(frames.div_ceil(threads.max(1))).unwrap_or(u32::MAX);
+    (Duration::from_secs(1) / FRAMES_PER_S_PER_THREAD * per_thread).clamp(TICK, FRAME_INTERVAL_MAX)
+}
+
 impl Viewer {
+    /// Queues a message. If the queue is full, the viewer resyncs once it has drained the queue.
+    pub(super) fn enqueue(&self, message: Message) {
+        if !self.is_lagging() && self.queue.try_send(message).is_err() {
+            self.request_resync();
+        }
+    }
+
     /// Whether the viewer has lost frames and has not resynced yet.
     pub(super) fn is_lagging(&self) -> bool {
         self.needs_resync.load(Ordering::Acquire)

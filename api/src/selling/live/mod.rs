@@ -5,7 +5,7 @@
 //! frame is told to resync. The initial snapshot is served by `selling::seats`.
 
 pub(crate) mod frames;
-mod hub;
+pub(crate) mod hub;
 mod socket;
 
 use axum::body::Body;
@@ -83,10 +83,11 @@ where
         `{\"unsubscribe\": {\"showtime\": \"sht_…\"}}`. The reply `{\"subscribed\": {showtime, channel, epoch, \
         index}}` means that you will get every change after `index`.\n\nFrames are `{channel, showtime, epoch, from, \
         to, changes: [[seat, state], …], areas: [[area, free], …]}`. Each has the latest state of the places that \
-        changed within 50 ms (longer under load). Seats and areas are numbered as in the geometry's `places` and \
-        `areas`. `from` is exclusive and equals `to` of the showtime's previous frame. `{\"heartbeat\": index}` \
-        follows every 10 s, after all frames up to that index. `{\"resync\": {showtime}}` and a new `subscribed` mean \
-        that frames were skipped: load the seats again. Errors are `{\"error\": {showtime?, code, detail}}`.\n\nAfter \
+        changed within 50 ms, or up to 2 s with many viewers. Seats and areas are numbered as in the geometry's \
+        `places` and `areas`. `from` is exclusive and equals `to` of the showtime's previous frame. \
+        `{\"heartbeat\": index}` follows every 10 s, after all frames up to that index. \
+        `{\"resync\": {showtime}}` and a new `subscribed` mean that frames were skipped: load the seats again. \
+        Errors are `{\"error\": {showtime?, code, detail}}`.\n\nAfter \
         `subscribed`, get the seats with `X-Min-Log-Index: index`. Ignore frames with `to` ≤ your index, apply frames \
         with `from` ≤ your index, and otherwise start over.\n\nBinary frames are little-endian: u8 version 1, u8 kind \
         1, u16 0, u32 channel, u64 epoch, u64 from, u64 to, u32 number of seats, u32 number of areas, then u32 seat·4 \

@@ -77,9 +77,7 @@ pub(super) async fn run<S: AsyncRead + AsyncWrite + Unpin>(
             }
             message = queue.recv() => {
                 let Some(message) = message else { break };
-                let sent = send(&mut stream, message).await;
-                hub.record_written();
-                if !sent {
+                if !send(&mut stream, message).await {
                     break;
                 }
                 if queue.is_empty() {
@@ -94,8 +92,7 @@ pub(super) async fn run<S: AsyncRead + AsyncWrite + Unpin>(
                     }
                 }
                 Some(Ok(Message::Binary(_))) => {
-                    let error = frames::error(None, "malformed-request", "expected text");
-                    hub.enqueue(&session.viewer, error);
+                    session.viewer.enqueue(frames::error(None, "malformed-request", "expected text"));
                 }
                 Some(Ok(Message::Ping(_) | Message::Pong(_) | Message::Frame(_))) => {}
                 Some(Ok(Message::Close(_))) => {
@@ -110,11 +107,6 @@ pub(super) async fn run<S: AsyncRead + AsyncWrite + Unpin>(
                 }
             }
         }
-    }
-    // Discard the queued messages, keeping the hub's count of unwritten messages correct.
-    queue.close();
-    while queue.try_recv().is_ok() {
-        hub.record_written();
     }
     hub.remove_viewer(&session.viewer, session.showtimes.into_iter());
 }
@@ -160,13 +152,9 @@ impl Session {
                     self.app.selling.hub.unsubscribe(&self.viewer, showtime);
                 }
             }
-            Err(error) => self.enqueue(frames::error(None, "malformed-request", &error.to_string())),
+            Err(error) => self.viewer.enqueue(frames::error(None, "malformed-request", &error.to_string())),
         }
         Ok(())
-    }
-
-    fn enqueue(&self, message: Message) {
-        self.app.selling.hub.enqueue(&self.viewer, message);
     }
 
     fn can_see(&self, showtime: ShowtimeId) -> bool {
@@ -179,12 +167,12 @@ impl Session {
     async fn subscribe(&mut self, request: &Subscribe) -> Result<(), raft::Error> {
         let not_found = || not_found(&request.showtime);
         let Ok(showtime) = request.showtime.parse::<ShowtimeId>() else {
-            self.enqueue(not_found());
+            self.viewer.enqueue(not_found());
             return Ok(());
         };
         if self.showtimes.len() >= SUBSCRIPTIONS_MAX && !self.showtimes.contains(&showtime) {
             let error = frames::error(Some(&request.showtime), "too-many-places", "at most 64 showtimes at a time");
-            self.enqueue(error);
+            self.viewer.enqueue(error);
             return Ok(());
         }
         // A viewer that comes from another node may be ahead of this one.
@@ -198,13 +186,13 @@ impl Session {
         if !self.can_see(showtime) {
             self.app.cluster.linearizable().await?;
             if !self.can_see(showtime) {
-                self.enqueue(not_found());
+                self.viewer.enqueue(not_found());
                 return Ok(());
             }
         }
         if behind {
             self.app.selling.hub.resyncs.fetch_add(1, Ordering::Relaxed);
-            self.enqueue(frames::resync(showtime));
+            self.viewer.enqueue(frames::resync(showtime));
             from_index = None;
         }
         self.showtimes.insert(showtime);
@@ -228,12 +216,12 @@ impl Session {
             self.showtimes.iter().partition(|id| state.showtime(**id).is_some())
         };
         for showtime in deleted {
-            self.enqueue(not_found(&showtime.to_string()));
+            self.viewer.enqueue(not_found(&showtime.to_string()));
         }
         self.showtimes = existing;
         for showtime in &self.showtimes {
             hub.resyncs.fetch_add(1, Ordering::Relaxed);
-            self.enqueue(frames::resync(*showtime));
+            self.viewer.enqueue(frames::resync(*showtime));
             hub.subscribe(&self.viewer, *showtime, None);
         }
     }

@@ -54,10 +54,6 @@ use crate::json::time::Time;
 use crate::selling::availability;
 use tickets::Ticket;
 
-/// The polling interval in seconds. People who are about to be admitted get the shorter [`REFRESH_NEAR_S`].
-const REFRESH_S: u32 = 10;
-const REFRESH_NEAR_S: u32 = 2;
-
 /// A node's local queue data, which is not part of the replicated state.
 #[derive(Default)]
 pub(crate) struct WaitingRoom {
@@ -260,11 +256,6 @@ fn ticket_view(
     }
 }
 
-/// Whether the ticket could be admitted before the next poll, in which case the client should poll more often.
-fn is_near_front(queue: &Queue, ticket: &TicketJson) -> bool {
-    ticket.ahead.is_some_and(|ahead| ahead <= queue.admission_rate() * REFRESH_S / 60)
-}
-
 impl From<Phase> for StateJson {
     fn from(phase: Phase) -> Self {
         match phase {
@@ -294,7 +285,6 @@ fn queue_view(
             TierJson { name: tier.name.to_string(), free, held }
         })
     });
-    let near_front = ticket.as_ref().is_some_and(|ticket| is_near_front(queue, ticket));
     let opens_ms = showtime.details.on_sale_from_ms;
     let presales = showtime.details.presales();
     let presale_ms = presales.iter().map(|presale| presale.from_ms).min().filter(|ms| Some(*ms) < opens_ms);
@@ -315,7 +305,7 @@ fn queue_view(
             public: queue.line(Line::Public).drawn,
             members: queue.line(Line::Members).drawn,
         },
-        refresh_seconds: if near_front { REFRESH_NEAR_S } else { REFRESH_S },
+        refresh_seconds: pacing::refresh_seconds(&queue.settings, ticket.as_ref().and_then(|ticket| ticket.ahead)),
         ticket,
     }
 }

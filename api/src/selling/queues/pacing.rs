@@ -1,11 +1,13 @@
 //! Once a second, the leader advances every queue that is due. The latency of those commands measures the cluster's
 //! load: the admission rate is halved when they are slow, and otherwise recovers by ten percentage points a second.
+//! Those who wait are told how often to ask for their position.
 
 use std::convert::Infallible;
 use std::time::Duration;
 
 use booking::command::MoveQueue;
 use booking::ids::ShowtimeId;
+use booking::selling::queues::Settings;
 use futures_util::future::join_all;
 use tokio::time::{Instant, MissedTickBehavior, interval};
 
@@ -15,6 +17,22 @@ const TICK_INTERVAL: Duration = Duration::from_secs(1);
 /// If a tick's commands take longer than this, the admission rate is halved, because buyers would notice the delay.
 const SLOW_THRESHOLD: Duration = Duration::from_millis(250);
 const HEALTH_MIN: u8 = 10;
+const REFRESH_S: u32 = 10;
+const REFRESH_MIN_S: u32 = 2;
+const REFRESH_MAX_S: u32 = 60;
+/// Far back in a long line, people ask a second later for every so many who are ahead of them. Otherwise their requests
+/// would take the processor from those who are buying.
+const AHEAD_PER_REFRESH_S: u32 = 500;
+
+/// The seconds until somebody should ask again. `ahead` is `None` unless they are waiting with a position.
+pub fn refresh_seconds(settings: &Settings, ahead: Option<u32>) -> u32 {
+    let Some(ahead) = ahead else { return REFRESH_S };
+    let shortest_wait_s = ahead.saturating_mul(60) / settings.rate_per_minute.max(1);
+    // Staff may raise the pace, and nobody must miss much of their turn then.
+    let quarter_turn_s = u32::try_from(settings.window_ms / 4_000).unwrap_or(u32::MAX);
+    let longest = (ahead / AHEAD_PER_REFRESH_S).min(quarter_turn_s).clamp(REFRESH_S, REFRESH_MAX_S);
+    (shortest_wait_s / 2).clamp(REFRESH_MIN_S, longest)
+}
 
 pub fn health_after(before: u8, was_quick: bool) -> u8 {
     if was_quick { (before + 10).min(100) } else { (before / 2).max(HEALTH_MIN) }

@@ -1,6 +1,6 @@
-//! A fast path for the request that a full waiting room makes thousands of times a second: a status poll from someone
-//! far back in the line. It bypasses the handler, and serialises the part that is the same for everyone only once per
-//! log entry. Anything unusual falls through to the normal route, which gives the same response.
+//! A fast path for the request that a full waiting room makes thousands of times a second: a status poll. It bypasses
+//! the handler, and serialises the part that is the same for everyone only once per log entry. Anything unusual
+//! falls through to the normal route, which gives the same response.
 
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -12,7 +12,7 @@ use booking::ids::ShowtimeId;
 use booking::selling::queues::Queue;
 
 use super::tickets::{self, Ticket};
-use super::{QueueSnapshot, TicketHolder, close_if_busy, draw, is_near_front, public_queue, queue_view, ticket_view};
+use super::{QueueSnapshot, TicketHolder, close_if_busy, draw, pacing, public_queue, queue_view, ticket_view};
 use crate::app::App;
 use crate::http::caller::has_credentials;
 use crate::http::response::ApiResponse;
@@ -31,7 +31,7 @@ struct CommonPart {
     index: u64,
     queue: Arc<Queue>,
     snapshot: QueueSnapshot,
-    /// The JSON up to the value of `ticket`, which is the last field.
+    /// The JSON up to the value of `refresh_seconds`. Only `ticket` follows that field.
     json_prefix: Vec<u8>,
 }
 
@@ -40,8 +40,7 @@ impl CommonPart {
         let (showtime, queue) = public_queue(state, id)?;
         let snapshot = QueueSnapshot::new(app, state, id, &queue);
         let mut json_prefix = serde_json::to_vec(&queue_view(state, &showtime, &queue, snapshot, None)).ok()?;
-        json_prefix.pop();
-        json_prefix.extend_from_slice(b",\"ticket\":");
+        json_prefix.truncate(json_prefix.iter().rposition(|byte| *byte == b':')? + 1);
         Some(Self { showtime: id, index, queue, snapshot, json_prefix })
     }
 }
@@ -87,11 +86,10 @@ pub(crate) fn try_respond(app: &App, request: &Parts) -> Option<Response> {
     let ticket =
         ticket_view(&state, queue, common.snapshot, &TicketHolder { ticket, position }, ticket_token.to_owned());
     drop(state);
-    if is_near_front(queue, &ticket) {
-        return None;
-    }
     let mut body = Vec::with_capacity(common.json_prefix.len() + TICKET_BYTES);
     body.extend_from_slice(&common.json_prefix);
+    serde_json::to_writer(&mut body, &pacing::refresh_seconds(&queue.settings, ticket.ahead)).ok()?;
+    body.extend_from_slice(b",\"ticket\":");
     serde_json::to_writer(&mut body, &ticket).ok()?;
     body.push(b'}');
     app.metrics.queue_shortcuts.fetch_add(1, Ordering::Relaxed);

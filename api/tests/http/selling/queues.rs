@@ -201,7 +201,7 @@ async fn the_shortcut_responds_as_the_route_does() {
     let compare = async |when: &str| {
         for ticket in joined.iter().map(ticket_token).chain(["uqt_forged"]) {
             let (queue, used_shortcut) = position(&room.node, &path, &[("x-queue-ticket", ticket)]).await;
-            let is_eligible = queue["ticket"]["token"] == ticket && queue["refresh_seconds"] == 10;
+            let is_eligible = queue["ticket"]["token"] == ticket;
             assert_eq!(used_shortcut, is_eligible, "{when}: {queue}");
         }
     };

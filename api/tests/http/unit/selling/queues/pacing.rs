@@ -1,9 +1,39 @@
-//! Tests how a queue's admission rate drops when the cluster is slow, and how it recovers.
+//! Tests how a queue's admission rate drops when the cluster is slow, how it recovers, and how often people ask.
 
-use api::internals::selling::queues::pacing::health_after;
+use api::internals::selling::queues::pacing::{health_after, refresh_seconds};
+use booking::selling::queues::Settings;
 
 #[test]
 fn admission_rate_drops_quickly_never_reaches_zero_and_recovers() {
     let after = |from, steps, was_quick| (0..steps).fold(from, |health, _| health_after(health, was_quick));
     assert_eq!([after(100, 2, false), after(100, 20, false), after(10, 9, true)], [25, 10, 100]);
+}
+
+fn settings(rate_per_minute: u32, turn_s: u64) -> Settings {
+    Settings { rate_per_minute, window_ms: turn_s * 1_000, ..Settings::default() }
+}
+
+#[test]
+fn people_ask_often_near_the_front_and_seldom_far_back() {
+    let after = |ahead| refresh_seconds(&settings(120, 600), ahead);
+    assert_eq!(after(None), 10);
+    assert_eq!([0, 20, 100, 5_000, 10_000, 999_999].map(Some).map(after), [2, 5, 10, 10, 20, 60]);
+}
+
+#[test]
+fn nobody_asks_too_late_for_their_turn() {
+    for (pace, turn_s) in [(1, 10), (120, 60), (20_000, 600), (100_000, 3_600)] {
+        for ahead in (0..1_000_000).step_by(97) {
+            let refresh_s = refresh_seconds(&settings(pace, turn_s), Some(ahead));
+            assert!(refresh_s <= (ahead * 60 / pace).max(2), "{ahead} ahead at {pace} a minute: {refresh_s} s");
+            assert!(u64::from(refresh_s) <= (turn_s / 4).max(10), "a turn of {turn_s} s: {refresh_s} s");
+        }
+    }
+}
+
+#[test]
+fn a_hundred_thousand_people_ask_fewer_than_four_thousand_times_a_second() {
+    let settings = settings(20_000, 600);
+    let per_s: f64 = (0..100_000).map(|ahead| 1.0 / f64::from(refresh_seconds(&settings, Some(ahead)))).sum();
+    assert!(per_s < 4_000.0, "{per_s}");
 }
