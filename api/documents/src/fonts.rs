@@ -381,7 +381,7 @@ mod tests {
         };
         let run = |text: &str, is_rtl| (text.to_owned(), is_rtl);
         assert_eq!(lay_out("Ada שלום עולם 2"), [run("Ada ", false), run("2", false), run("שלום עולם ", true)]);
-        assert_eq!(lay_out("שלום Ada!"), [run("!", true), run("Ada", false), run("שלום ", true)]);
+        assert_eq!(lay_out("שלום Ada?!"), [run("?!", true), run("Ada", false), run("שלום ", true)]);
         assert_eq!(lay_out("Ada"), [run("Ada", false)]);
     }
 

@@ -169,8 +169,8 @@ pub async fn run(args: BenchArgs, key: Option<String>, output: Output) -> anyhow
     }
     let mut bench = Bench::start(&args, key).await?;
     let mut signals = StopSignals::listen(false)?;
-    // A crowd is thousands of futures in one task. Tokio's budget would let only 128 of them proceed at a time, and wake
-    // all the others again, which takes quadratic time.
+    // A crowd is thousands of futures in one task. Tokio's budget would let only 128 of them proceed at a time, and
+    // wake all the others again, which takes quadratic time.
     let result = tokio::select! {
         result = tokio::task::unconstrained(bench.measure(&args, output)) => result,
         _ = signals.recv() => Err(NegativeResult("stopped".to_owned()).into()),

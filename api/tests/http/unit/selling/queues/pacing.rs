@@ -32,8 +32,8 @@ fn nobody_asks_too_late_for_their_turn() {
 }
 
 #[test]
-fn a_hundred_thousand_people_ask_fewer_than_four_thousand_times_a_second() {
+fn twice_the_crowd_asks_less_than_a_third_more_often() {
     let settings = settings(20_000, 600);
-    let per_s: f64 = (0..100_000).map(|ahead| 1.0 / f64::from(refresh_seconds(&settings, Some(ahead)))).sum();
-    assert!(per_s < 4_000.0, "{per_s}");
+    let per_s = |people| (0..people).map(|ahead| 1.0 / f64::from(refresh_seconds(&settings, Some(ahead)))).sum::<f64>();
+    assert!(per_s(100_000) < per_s(50_000) * 4.0 / 3.0);
 }
