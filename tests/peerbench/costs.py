@@ -28,7 +28,7 @@ SOFTWARE, TRACEPOINT = 1, 2
 TASK_CLOCK, PAGE_FAULTS = 1, 2
 ATTRIBUTE_BYTES = 72
 ALLOCATING = r"_rjem_(malloc|calloc|realloc|mallocx|rallocx)"
-HASHING = r"sha2::sha256::(x86_sha|aarch64_sha2|soft::unroll)::compress"
+HASHING = r"sha2::sha256::compress256"
 LOAD_WITHIN_S = 60
 SHOWS = 200
 
