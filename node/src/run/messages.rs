@@ -136,7 +136,7 @@ impl EmailSender {
 /// Renders an e-mail's codes and PDFs on a thread of its own, which yields to those that serve buyers.
 async fn finish(pending: PendingEmail) -> Result<Email, SendError> {
     const NICE_VALUE: i32 = 10;
-    // Each thread gets its own share of a busy processor, so many of them would outweigh sales however nice they are.
+    // Each thread gets its own share of a busy processor, so many of them would slow sales even at low priority.
     static THREADS: Semaphore = Semaphore::const_new(2);
     if !pending.has_files_to_render() {
         return Ok(pending.finish());

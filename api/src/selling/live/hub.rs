@@ -26,8 +26,7 @@ use super::frames::{self, Frame, FrameHeader};
 const TICK: Duration = Duration::from_millis(50);
 /// Longest time between two frames of a showtime that has changes.
 const FRAME_INTERVAL_MAX: Duration = Duration::from_secs(2);
-/// A thread needs about a tenth of a core to write this many frames. Without a limit, viewers slow down sales, and slow
-/// sales keep more viewers on the map.
+/// Without a limit, viewers slow down sales, and slow sales keep more viewers on the map.
 const FRAMES_PER_S_PER_THREAD: u32 = 4_000;
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(10);
 /// The capacity of a viewer's queue; a viewer that falls further behind must resync. It holds 9 s of one showtime's

@@ -20,15 +20,15 @@ const HEALTH_MIN: u8 = 10;
 const REFRESH_S: u32 = 10;
 const REFRESH_MIN_S: u32 = 2;
 const REFRESH_MAX_S: u32 = 60;
-/// Far back in a long line, people ask a second later for every so many who are ahead of them. Otherwise their requests
-/// would take the processor from those who are buying.
+/// In a long line, the polling interval grows by one second for this many people ahead. Otherwise polls would take CPU
+/// time away from sales.
 const AHEAD_PER_REFRESH_S: u32 = 500;
 
 /// The seconds until somebody should ask again. `ahead` is `None` unless they are waiting with a position.
 pub fn refresh_seconds(settings: &Settings, ahead: Option<u32>) -> u32 {
     let Some(ahead) = ahead else { return REFRESH_S };
     let shortest_wait_s = ahead.saturating_mul(60) / settings.rate_per_minute.max(1);
-    // Staff may raise the pace, and nobody must miss much of their turn then.
+    // Staff may raise the pace, so a late poll must still leave most of the turn.
     let quarter_turn_s = u32::try_from(settings.window_ms / 4_000).unwrap_or(u32::MAX);
     let longest = (ahead / AHEAD_PER_REFRESH_S).min(quarter_turn_s).clamp(REFRESH_S, REFRESH_MAX_S);
     (shortest_wait_s / 2).clamp(REFRESH_MIN_S, longest)
