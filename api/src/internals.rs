@@ -185,8 +185,8 @@ pub mod selling {
         pub mod frames {
             pub use crate::selling::live::frames::{Frame, FrameHeader};
         }
-        pub mod hub {
-            pub use crate::selling::live::hub::frame_interval;
+        pub mod pacing {
+            pub use crate::selling::live::pacing::{FramePacer, TICK};
         }
     }
     pub mod orders {

@@ -21,13 +21,8 @@ use tokio::time::Instant;
 use tokio_tungstenite::tungstenite::Message;
 
 use super::frames::{self, Frame, FrameHeader};
+use super::pacing::{FramePacer, TICK};
 
-/// Shortest time between two frames of a showtime.
-const TICK: Duration = Duration::from_millis(50);
-/// Longest time between two frames of a showtime that has changes.
-const FRAME_INTERVAL_MAX: Duration = Duration::from_secs(2);
-/// Without a limit, viewers slow down sales, and slow sales keep more viewers on the map.
-const FRAMES_PER_S_PER_THREAD: u32 = 4_000;
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(10);
 /// The capacity of a viewer's queue; a viewer that falls further behind must resync. It holds 9 s of one showtime's
 /// frames, or the messages that resync all the showtimes that a viewer may watch.
@@ -150,12 +145,11 @@ impl Hub {
         });
         let weak = Arc::downgrade(&hub);
         hub.spawn(async move {
-            let now = Instant::now();
-            let mut due = Due { frames: now, heartbeat: now + HEARTBEAT_INTERVAL };
+            let (mut pacer, mut next_heartbeat) = (FramePacer::new(threads), Instant::now() + HEARTBEAT_INTERVAL);
             loop {
                 tokio::time::sleep(TICK).await;
                 let Some(hub) = weak.upgrade() else { return };
-                hub.tick(&mut due, threads);
+                hub.tick(&mut pacer, &mut next_heartbeat);
             }
         });
         Ok(hub)
@@ -284,46 +278,34 @@ impl Hub {
         }
     }
 
-    fn tick(&self, due: &mut Due, threads: usize) {
+    fn tick(&self, pacer: &mut FramePacer, next_heartbeat: &mut Instant) {
         let now = Instant::now();
         let mut state = self.state();
         state.drain(&self.cluster);
-        if now < due.frames {
-            return;
+        let is_heartbeat_due = now >= *next_heartbeat;
+        if is_heartbeat_due {
+            // A heartbeat tells viewers that they have seen everything up to its index, so no change may wait.
+            pacer.end_pauses();
         }
-        let epoch = self.cluster.state().meta().epoch;
-        let (index, mut sent) = (state.index, 0);
-        for (showtime, channel) in &mut state.channels {
-            if let Some(frame) = channel.build_frame(*showtime, epoch, index) {
-                for viewer in channel.viewers.values() {
-                    viewer.enqueue(frame.message(viewer.packed));
-                }
-                sent += channel.viewers.len();
+        let (epoch, index) = (self.cluster.state().meta().epoch, state.index);
+        let changed = state.channels.iter().filter(|(_, channel)| channel.has_changes());
+        for showtime in pacer.select(now, changed.map(|(showtime, channel)| (*showtime, channel.viewers.len()))) {
+            let Some(channel) = state.channels.get_mut(&showtime) else { continue };
+            let frame = channel.build_frame(showtime, epoch, index);
+            for viewer in channel.viewers.values() {
+                viewer.enqueue(frame.message(viewer.packed));
             }
+            self.frames.fetch_add(channel.viewers.len() as u64, Ordering::Relaxed);
         }
-        self.frames.fetch_add(sent as u64, Ordering::Relaxed);
-        due.frames = now + frame_interval(sent, threads);
         state.channels.retain(|_, c| !c.viewers.is_empty() || now < c.idle_since + IDLE_CHANNEL_TTL);
-        if now >= due.heartbeat {
-            due.heartbeat = now + HEARTBEAT_INTERVAL;
+        if is_heartbeat_due {
+            *next_heartbeat = now + HEARTBEAT_INTERVAL;
             let message = frames::heartbeat(index);
             for viewer in state.viewers.values() {
                 viewer.enqueue(message.clone());
             }
         }
     }
-}
-
-/// When the hub next sends each kind of message.
-struct Due {
-    frames: Instant,
-    heartbeat: Instant,
-}
-
-/// How long changes are collected after this many frames have been sent at once.
-pub fn frame_interval(frames: usize, threads: usize) -> Duration {
-    let per_thread = u32::try_from(frames.div_ceil(threads.max(1))).unwrap_or(u32::MAX);
-    (Duration::from_secs(1) / FRAMES_PER_S_PER_THREAD * per_thread).clamp(TICK, FRAME_INTERVAL_MAX)
 }
 
 impl Viewer {
@@ -351,11 +333,12 @@ impl Viewer {
 }
 
 impl Channel {
-    /// Builds this tick's frame and adds it to the history. `None` if nothing changed.
-    fn build_frame(&mut self, showtime: ShowtimeId, epoch: u64, to: u64) -> Option<Arc<Frame>> {
-        if self.seats.is_empty() && self.areas.is_empty() {
-            return None;
-        }
+    fn has_changes(&self) -> bool {
+        !self.seats.is_empty() || !self.areas.is_empty()
+    }
+
+    /// Builds a frame from the pending changes and adds it to the history.
+    fn build_frame(&mut self, showtime: ShowtimeId, epoch: u64, to: u64) -> Arc<Frame> {
         let header = FrameHeader { showtime, channel: self.number, epoch, from: self.to, to };
         let frame = Arc::new(Frame::new(header, std::mem::take(&mut self.seats), std::mem::take(&mut self.areas)));
         self.to = to;
@@ -365,7 +348,7 @@ impl Channel {
             let Some(old) = self.history.pop_front() else { break };
             self.history_bytes -= old.size_bytes();
         }
-        Some(frame)
+        frame
     }
 }
 

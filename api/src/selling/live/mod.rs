@@ -5,7 +5,8 @@
 //! frame is told to resync. The initial snapshot is served by `selling::seats`.
 
 pub(crate) mod frames;
-pub(crate) mod hub;
+mod hub;
+pub(crate) mod pacing;
 mod socket;
 
 use axum::body::Body;

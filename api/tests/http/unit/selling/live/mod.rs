@@ -1,4 +1,4 @@
 //! Unit tests of the live feed of seat changes.
 
 mod frames;
-mod hub;
+mod pacing;
