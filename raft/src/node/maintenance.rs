@@ -59,30 +59,24 @@ pub(crate) fn start(node: &Arc<Node>, raft: &Raft) {
 
 async fn track_leadership(node: Arc<Node>, raft: Raft) {
     let mut metrics = raft.server_metrics();
-    let (mut last_led_term, mut membership, mut voters) = (None, None, Vec::new());
+    let (mut last_led_term, mut seen) = (None, None);
     loop {
-        let (now, leads) = {
+        let (me, role) = {
             let m = metrics.borrow_watched();
-            let term = m.vote.leader_id.term;
-            let leads = m.state == ServerState::Leader;
-            // On a follower, the metrics change with every message from the leader.
-            if membership.as_ref() != Some(&m.membership_config) {
-                voters = m.membership_config.voter_ids().collect();
-                membership = Some(m.membership_config.clone());
-            }
-            node.was_member.fetch_or(m.membership_config.get_node(&m.id).is_some(), Ordering::Relaxed);
-            (Leadership { leader: m.current_leader, term }, leads)
+            let leadership = Leadership { leader: m.current_leader, term: m.vote.leader_id.term };
+            (m.id, (leadership, m.state == ServerState::Leader, Arc::clone(&m.membership_config)))
         };
-        node.proposer.set_role(if leads { now.term } else { 0 }, &voters);
-        // Losing a leader and finding the next is one change, and the first leader after a start is none.
-        if now.leader.is_some() && last_led_term.replace(now.term).is_some_and(|term| term != now.term) {
-            increment(&node.counters.leader_changes);
+        // On a follower, the metrics change with every message from the leader.
+        if seen.as_ref() != Some(&role) {
+            let (now, leads, membership) = &*seen.insert(role);
+            node.was_member.fetch_or(membership.get_node(&me).is_some(), Ordering::Relaxed);
+            node.proposer.set_role(if *leads { now.term } else { 0 }, membership.voter_ids().collect());
+            // Losing a leader and finding the next is one change, and the first leader after a start is none.
+            if now.leader.is_some() && last_led_term.replace(now.term).is_some_and(|term| term != now.term) {
+                increment(&node.counters.leader_changes);
+            }
+            node.leadership.send_if_modified(|before| std::mem::replace(before, *now) != *now);
         }
-        node.leadership.send_if_modified(|before| {
-            let changed = *before != now;
-            *before = now;
-            changed
-        });
         if metrics.changed().await.is_err() {
             if !node.stopping.load(Ordering::Acquire) && node.damaged.get().is_none() {
                 let why = raft.metrics().borrow_watched().running_state.clone().err();

@@ -184,8 +184,8 @@ impl Proposer {
     }
 
     /// Records the voters, and the term in which this node is the leader (0 if it is not).
-    pub(crate) fn set_role(&self, term: u64, voters: &[u64]) {
-        voters.clone_into(&mut lock(&self.voters));
+    pub(crate) fn set_role(&self, term: u64, voters: Vec<u64>) {
+        *lock(&self.voters) = voters;
         let before = self.leader_term.swap(term, Ordering::SeqCst);
         if term == 0 {
             self.reject_all();
