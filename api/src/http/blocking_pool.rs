@@ -32,7 +32,7 @@ impl BlockingPool {
     }
 
     /// Runs a job on its own thread once a permit is free. Fails with a rate-limit problem if too many jobs are
-    /// waiting. If the future is dropped, the job goes on but reads no more of the archive.
+    /// waiting or no thread can be started. If the future is dropped, the job goes on but reads no more of the archive.
     pub async fn run<T: Send + 'static>(&self, job: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
         let (sender, receiver) = oneshot::channel();
         let waiting = Arc::new(());
@@ -43,10 +43,7 @@ impl BlockingPool {
 
     /// Separate from `run`, so that it is not compiled for each job.
     async fn start(&self, job: Box<dyn FnOnce() + Send>) -> Result<(), Problem> {
-        let queue_permit = self.queue_permits.clone().try_acquire_owned().map_err(|_| {
-            let busy = format!("this node is busy with other {}: try again in a moment", self.job_kind);
-            Kind::RateLimited.detail(busy)
-        })?;
+        let queue_permit = self.queue_permits.clone().try_acquire_owned().map_err(|_| self.busy())?;
         let run_permit = self.run_permits.clone().acquire_owned().await.map_err(|_| Kind::Internal.problem())?;
         let run = move || {
             // On Linux this affects only the calling thread. If it fails, the job merely runs at normal priority.
@@ -57,8 +54,12 @@ impl BlockingPool {
         };
         std::thread::Builder::new().name("reader".to_owned()).spawn(run).map_err(|error| {
             tracing::error!(%error, "cannot start a reader thread");
-            Kind::Internal.problem()
+            self.busy()
         })?;
         Ok(())
+    }
+
+    fn busy(&self) -> Problem {
+        Kind::RateLimited.detail(format!("this node is busy with other {}: try again in a moment", self.job_kind))
     }
 }

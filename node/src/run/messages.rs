@@ -5,7 +5,7 @@ use bytes::Bytes;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use api::{Api, PushConfig, Tokens};
+use api::{Api, BlockingPool, ProblemKind, PushConfig, Tokens};
 use booking::Request;
 use booking::command::Subscribe;
 use booking::messages::Message;
@@ -14,7 +14,6 @@ use booking::messages::contacts::{Channel, phone_number};
 use composer::{Composer, Email, Links, PendingEmail, held_until};
 use effects::{CallError, RetryPolicy, SendError};
 use raft::{Clock, Cluster, SystemClock, Tasks};
-use tokio::sync::{Semaphore, oneshot};
 
 use crate::alerts::HealthWatch;
 use crate::config::{Config, ConfigErrors, Mail, Push};
@@ -81,7 +80,9 @@ async fn follow_mail_server(cluster: Cluster, composer: Composer, mut mailers: M
 
 /// Sends e-mails while this node is the leader.
 pub(crate) async fn send_mails(cluster: Cluster, composer: Composer, mailer: Mailer, policy: RetryPolicy) {
-    let sender = &EmailSender { cluster: cluster.clone(), composer, mailer, last_pictures: Mutex::default() };
+    let renderers = BlockingPool::new("e-mails", policy.calls_max);
+    let sender =
+        &EmailSender { cluster: cluster.clone(), composer, mailer, renderers, last_pictures: Mutex::default() };
     let send = |message: Arc<Message>| async move { sender.send(&message).await };
     tokio::join!(
         effects::send_messages(cluster, Channel::Email, send, held_until, policy),
@@ -95,6 +96,7 @@ struct EmailSender {
     cluster: Cluster,
     composer: Composer,
     mailer: Mailer,
+    renderers: BlockingPool,
     /// The last logo and poster, by `Content-ID`. All e-mails of a mailing have the same, which are then read once.
     last_pictures: Mutex<BTreeMap<&'static str, HashedFile>>,
 }
@@ -111,7 +113,7 @@ impl EmailSender {
             }
         };
         let send = async {
-            let email = finish(pending).await?;
+            let email = self.finish(pending).await?;
             let mut pictures = StoredPictures::new();
             for (id, hash) in email.stored_pictures() {
                 pictures.extend(self.picture(id, hash).await.map(|bytes| (id, bytes)));
@@ -119,6 +121,20 @@ impl EmailSender {
             self.mailer.send(&message.id.to_string(), &message.to, email, pictures).await
         };
         tokio::join!(Box::pin(send), Box::pin(report)).0
+    }
+
+    /// Renders the e-mail's codes and PDFs, on threads that yield to those that serve buyers.
+    async fn finish(&self, pending: PendingEmail) -> Result<Email, CallError> {
+        if !pending.has_files_to_render() {
+            return Ok(pending.finish());
+        }
+        self.renderers.run(move || pending.finish()).await.map_err(|problem| {
+            if problem.kind() == ProblemKind::RateLimited {
+                CallError::Busy(problem.message().to_owned())
+            } else {
+                CallError::Refused("the attachments could not be made".to_owned())
+            }
+        })
     }
 
     /// `None` if no reachable node has the file. The e-mail is then sent without the picture.
@@ -131,27 +147,6 @@ impl EmailSender {
         last_pictures().insert(id, (hash, bytes.clone()));
         Some(bytes)
     }
-}
-
-/// Renders an e-mail's codes and PDFs on a thread of its own, which yields to those that serve buyers.
-async fn finish(pending: PendingEmail) -> Result<Email, SendError> {
-    const NICE_VALUE: i32 = 10;
-    // Each thread gets its own share of a busy processor, so many of them would slow sales even at low priority.
-    static THREADS: Semaphore = Semaphore::const_new(2);
-    if !pending.has_files_to_render() {
-        return Ok(pending.finish());
-    }
-    let permit = THREADS.acquire().await;
-    let (sender, receiver) = oneshot::channel();
-    let render = move || {
-        // On Linux this affects only the calling thread. If it fails, the thread merely runs at normal priority.
-        let _ = rustix::process::nice(NICE_VALUE);
-        drop(sender.send(pending.finish()));
-        drop(permit);
-    };
-    let started = std::thread::Builder::new().name("e-mail".to_owned()).spawn(render);
-    started.map_err(|error| CallError::Busy(format!("cannot start a thread for the attachments: {error}")))?;
-    receiver.await.map_err(|_| CallError::Refused("the attachments could not be made".to_owned()).into())
 }
 
 async fn send_texts(cluster: Cluster, composer: Composer, gateway: Gateway, policy: RetryPolicy) {
