@@ -7,8 +7,8 @@ use booking::ids::{OrderId, PaymentId};
 use booking::selling::orders::{OrderState, OrderStep, Ticket};
 use booking::{Applied, Change, Command, Payload, State, rules_version};
 
-use super::seed::SeedGuard;
-use super::{Generator, Tally, env_number, run};
+use super::seed::{SeedGuard, seeds};
+use super::{Generator, Tally, run};
 use crate::fixture::{SHOP, exchange, sell, staff_terms};
 
 impl Generator {
@@ -73,12 +73,14 @@ impl Tally {
 #[test]
 fn exchanges_and_resales_keep_every_invariant() {
     let mut total = [0; 4];
-    // In seed 33, somebody joins a waitlist between the opening of sales and the next tick.
-    for seed in (1..=env_number("BOOKING_SEEDS").unwrap_or(12)).chain([33]) {
+    // In seed 33, somebody joins a waitlist between the opening of sales and the next tick. In 35, an order changes
+    // in the same command as its plan.
+    let seeds = seeds(12, &[33, 35]);
+    for &seed in &seeds {
         let _seed = SeedGuard(seed);
         for (sum, count) in total.iter_mut().zip(run(seed, Some(Generator::exchange_command)).exchanges) {
             *sum += count;
         }
     }
-    assert!(total.iter().all(|count| *count >= 10), "too little was tried: {total:?}");
+    assert!(seeds.len() == 1 || total.iter().all(|count| *count >= 10), "too little was tried: {total:?}");
 }

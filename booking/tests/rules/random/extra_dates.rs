@@ -7,7 +7,7 @@ use booking::command::{InviteWaiting, SetVenueNotes};
 use booking::ids::{ShowtimeId, VenueId};
 use booking::{Command, State};
 
-use super::seed::SeedGuard;
+use super::seed::{SeedGuard, seeds};
 use super::{Generator, run};
 
 const HOUR_MS: u64 = 3_600_000;
@@ -51,10 +51,11 @@ impl Generator {
 #[test]
 fn nobody_on_a_crowded_waitlist_is_skipped_for_an_extra_date() {
     let (mut invited, mut waited) = (0, 0);
-    for seed in 1..=12 {
+    let seeds = seeds(12, &[]);
+    for &seed in &seeds {
         let _seed = SeedGuard(seed);
         let tally = run(seed, Some(Generator::crowded_command));
         (invited, waited) = (invited + tally.invited, waited + tally.waited);
     }
-    assert!(invited > 20, "{invited} of {waited} were invited");
+    assert!(seeds.len() == 1 || invited > 20, "{invited} of {waited} were invited");
 }

@@ -2,10 +2,9 @@
 
 use booking::command::{AreaTickets, ChangeHold, PlaceHold};
 use booking::ids::HoldId;
-use booking::selling::inventory::PlaceState;
-use booking::{Applied, Change, Command, State};
+use booking::{Command, State};
 
-use super::{Generator, Observer, Owner};
+use super::Generator;
 
 impl Generator {
     /// Asks an active hold, which may be a waitlist offer, for some of its own places and sometimes for others.
@@ -32,25 +31,5 @@ impl Generator {
             wanted.voucher = Some("".into());
         }
         Command::ChangeHold(Box::new(ChangeHold { organization: self.caller(), wanted: PlaceHold { id, ..wanted } }))
-    }
-}
-
-impl Observer {
-    /// Records the new seats of a hold, and checks that none of those that stay was freed on the way.
-    pub(super) fn hold_changed(&mut self, state: &State, id: HoldId, applied: &Applied) {
-        let hold = state.hold(id).unwrap();
-        let stays = |seat: u32| {
-            hold.places.seats.iter().any(|held| held.seat == seat)
-                && self.owners.get(&(hold.showtime, seat)) == Some(&Owner::Hold(id))
-        };
-        for change in &applied.changes {
-            if let Change::SeatsChanged { showtime, seats } = change
-                && *showtime == hold.showtime
-            {
-                assert!(seats.iter().all(|(seat, now)| *now == PlaceState::Held || !stays(*seat)), "{change:?}");
-            }
-        }
-        self.owners.retain(|_, owner| *owner != Owner::Hold(id));
-        self.hold_placed(state, id);
     }
 }

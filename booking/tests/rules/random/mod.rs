@@ -3,7 +3,6 @@
 //!
 //! A failure prints its seed. `BOOKING_SEED=<n>` replays that seed, and `BOOKING_SEEDS=<n>` runs `n` seeds.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use booking::catalogue::plans::{Plan, attribute};
@@ -12,15 +11,10 @@ use booking::command::{
     AreaQuantity, AreaTickets, BestAvailable, BlockPlaces, CreateEvent, CreateOrganization, CreateShowtime,
     CreateShowtimes, CreateVenue, ExtendHold, PlaceHold, ReleaseHold, ShowtimeTimes, UnblockPlaces, UpdateShowtime,
 };
-use booking::ids::{BlockId, EventId, HoldId, KeyId, OrderId, OrganizationId, PlanId, ShowtimeId, VenueId};
+use booking::ids::{BlockId, EventId, HoldId, KeyId, OrganizationId, PlanId, ShowtimeId, VenueId};
 use booking::selling::best_available;
-use booking::selling::inventory::PlaceState;
-use booking::selling::orders::TicketPlace;
 use booking::state::invariants;
-use booking::{
-    Actor, Added, Applied, Change, Command, Idempotency, Loader, Position, Proposal, Record, RecordKey, Rejection,
-    Reply, Request, State, rules_version,
-};
+use booking::{Actor, Added, Command, Idempotency, Position, Proposal, Request, State, rules_version};
 use seeded::Rng;
 
 mod accounts;
@@ -34,12 +28,14 @@ mod mailings;
 mod messages;
 mod mirror;
 mod money;
+mod observer;
 mod paying;
 mod seed;
 mod showtimes;
 mod tally;
 mod waitlist;
 
+use observer::Observer;
 use tally::Tally;
 
 use super::fixture::{AreaSpec, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS, plan, showtime_details, venue_details};
@@ -231,216 +227,6 @@ impl Generator {
     }
 }
 
-/// The owner of a seat in the `Observer`'s model.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Owner {
-    Hold(HoldId),
-    Order(OrderId),
-}
-
-/// An independent model of the state, built only from replies, changes, and the holds and orders that the changes name.
-#[derive(Default)]
-struct Observer {
-    owners: BTreeMap<(ShowtimeId, u32), Owner>,
-    seat_states: BTreeMap<(ShowtimeId, u32), PlaceState>,
-    replies_by_key: BTreeMap<u128, Result<Reply, Rejection>>,
-    cache: BTreeMap<RecordKey, Record>,
-    /// The plan of each showtime before the current command.
-    plans: BTreeMap<ShowtimeId, PlanId>,
-}
-
-impl Observer {
-    fn observe(&mut self, state: &State, request: &Request, applied: &Applied) {
-        // Orders may have swapped seats, so first release the seats of all changed orders.
-        for change in &applied.changes {
-            if let Change::OrderChanged(id) = change {
-                self.owners.retain(|_, owner| *owner != Owner::Order(*id));
-            }
-        }
-        for change in &applied.changes {
-            match change {
-                Change::SeatsChanged { showtime, seats } => {
-                    for (seat, now) in seats {
-                        self.seat_states.insert((*showtime, *seat), *now);
-                    }
-                }
-                Change::HoldReleased(id) | Change::HoldExpired(id) => {
-                    self.owners.retain(|_, owner| *owner != Owner::Hold(*id));
-                }
-                Change::HoldPlaced(id) => self.hold_placed(state, *id),
-                Change::HoldChanged(id) => self.hold_changed(state, *id, applied),
-                Change::OrderChanged(id) => self.order_changed(state, *id),
-                Change::AreaChanged { .. }
-                | Change::HoldExtended(_)
-                | Change::OrderPaid(_)
-                | Change::AttendanceChanged(_)
-                | Change::TaskAdded(_)
-                | Change::TaskChanged(_)
-                | Change::TaskEnded(_)
-                | Change::VenueChanged(_)
-                | Change::PlanImported(_)
-                | Change::EventChanged(_)
-                | Change::ShowtimeChanged(_)
-                | Change::ApiKeyChanged(_)
-                | Change::OrganizationChanged(_)
-                | Change::ImageAdded(_)
-                | Change::ImagePurged(_)
-                | Change::VoucherChanged(_)
-                | Change::ShowtimeCancelled(_)
-                | Change::ShowtimePostponed(_)
-                | Change::ShowtimeMoved { .. }
-                | Change::UserChanged(_)
-                | Change::SessionChanged(_)
-                | Change::MessageQueued(_)
-                | Change::MessageChanged(_)
-                | Change::SigningKeysChanged
-                | Change::ClientChanged(_)
-                | Change::GrantChanged(_)
-                | Change::EntryChanged(_)
-                | Change::PlanDeleted(_)
-                | Change::WebhookChanged(_)
-                | Change::DeliveryDue(_)
-                | Change::PassesChanged(_)
-                | Change::PassDue(_) => {}
-                Change::PlanChanged(id) => self.plan_changed(state, *id),
-                Change::ShowtimeDeleted(id) => {
-                    self.seat_states.retain(|(showtime_id, _), _| showtime_id != id);
-                    assert!(
-                        self.owners.keys().all(|(showtime_id, _)| showtime_id != id),
-                        "{id} is gone, and somebody had places there"
-                    );
-                }
-            }
-        }
-        self.plans = state.showtimes().map(|s| (s.id, s.details.plan)).collect();
-        if applied.replayed {
-            assert!(applied.changes.is_empty(), "a repeat changed something: {applied:?}");
-            let idempotency = request.idempotency.unwrap();
-            assert_eq!(self.replies_by_key.get(&idempotency.key), Some(&applied.reply), "a repeat got another answer");
-            return self.update_cache(state, applied);
-        }
-        if let Some(idempotency) = request.idempotency
-            && !matches!(applied.reply, Err(Rejection::PlanChanged | Rejection::IdempotencyKeyReused))
-        {
-            self.replies_by_key.insert(idempotency.key, applied.reply.clone());
-        }
-        if applied.reply.is_err() {
-            Self::assert_only_time_passed(applied, exchanges::is_taken_back(state, applied));
-        }
-        self.update_cache(state, applied);
-    }
-
-    /// Records the seats of a new hold or waitlist offer, and checks that they had no owner.
-    fn hold_placed(&mut self, state: &State, id: HoldId) {
-        let hold = state.hold(id).unwrap();
-        for seat in &hold.places.seats {
-            let place = (hold.showtime, seat.seat);
-            assert_eq!(self.owners.insert(place, Owner::Hold(id)), None, "{place:?} was held twice");
-        }
-    }
-
-    /// Renumbers the showtime's seats by their ids in the new plan, keeping their owners and states.
-    fn plan_changed(&mut self, state: &State, showtime: ShowtimeId) {
-        let old = state.plan(self.plans[&showtime]).unwrap();
-        let new = state.plan(state.showtime(showtime).unwrap().details.plan).unwrap();
-        let migrated = |(showtime_id, seat): (ShowtimeId, u32)| {
-            (
-                showtime_id,
-                if showtime_id == showtime { new.seat_number(&old.seats[seat as usize].id).unwrap() } else { seat },
-            )
-        };
-        self.seat_states.retain(|(showtime_id, _), now| *showtime_id != showtime || *now != PlaceState::Free);
-        self.seat_states =
-            std::mem::take(&mut self.seat_states).into_iter().map(|(place, now)| (migrated(place), now)).collect();
-        self.owners =
-            std::mem::take(&mut self.owners).into_iter().map(|(place, hold)| (migrated(place), hold)).collect();
-    }
-
-    /// Records an order's seats, and checks that each was free or belonged to the order's own hold.
-    fn order_changed(&mut self, state: &State, id: OrderId) {
-        let order = state.order(id).unwrap();
-        self.owners.retain(|_, owner| *owner != Owner::Order(id));
-        for (part, index) in order.parts.iter().zip(0_u16..) {
-            let sold = order.tickets.iter().filter(|t| t.part == index && t.is_valid());
-            let sold = sold.filter_map(|t| if let TicketPlace::Seat(seat) = t.place { Some(seat) } else { None });
-            let seats: Vec<u32> = match order.place_state() {
-                Some(PlaceState::Held) => part.places.seats.iter().map(|s| s.seat).collect(),
-                Some(_) => sold.collect(),
-                None => Vec::new(),
-            };
-            for seat in seats {
-                let place = (part.showtime, seat);
-                let before = self.owners.insert(place, Owner::Order(id));
-                let valid = before.is_none() || before == Some(Owner::Hold(part.hold));
-                assert!(valid, "{place:?} of {id} was {before:?}'s");
-            }
-        }
-    }
-
-    /// Checks that a rejected command changed nothing except through expiry, and through waitlist offers of the places
-    /// that expiry freed.
-    fn assert_only_time_passed(applied: &Applied, is_taken_back: bool) {
-        let is_expiry = |c: &&Change| matches!(c, Change::HoldExpired(_) | Change::OrderChanged(_));
-        let expired = applied.changes.iter().filter(is_expiry).count();
-        // Expired signing keys are purged before any command, so ignore that change.
-        for change in applied.changes.iter().filter(|change| **change != Change::SigningKeysChanged) {
-            let of_order = matches!(change, Change::OrderChanged(_) | Change::TaskAdded(_) | Change::TaskEnded(_));
-            let offered = matches!(change, Change::HoldPlaced(_) | Change::EntryChanged(_) | Change::MessageQueued(_));
-            let freed = of_order
-                || offered
-                || matches!(change, Change::AreaChanged { .. } | Change::HoldExpired(_))
-                || matches!(change, Change::SeatsChanged { seats, .. }
-                    if is_taken_back || seats.iter().all(|(_, now)| *now != PlaceState::Sold));
-            assert!(freed && expired > 0, "a refusal changed {change:?}");
-        }
-    }
-
-    /// Updates the cached records from the touched keys alone, as the write-behind cache does.
-    fn update_cache(&mut self, state: &State, applied: &Applied) {
-        if applied.touched_all {
-            self.cache.clear();
-            state.records(&mut |key, record| drop(self.cache.insert(key, record)));
-        }
-        for key in &applied.touched {
-            match state.record(key) {
-                Some(record) => self.cache.insert(*key, record),
-                None => self.cache.remove(key),
-            };
-        }
-    }
-
-    fn assert_equals(&self, state: &State) {
-        let mut records = BTreeMap::new();
-        state.records(&mut |key, record| assert!(records.insert(key, record).is_none(), "{key:?} twice"));
-        assert_eq!(records.len(), self.cache.len());
-        let mut by_age = BTreeMap::new();
-        state.records_by_age(&mut |key, record| assert!(by_age.insert(key, record).is_none(), "{key:?} twice"));
-        assert!(by_age == records, "a snapshot has other records");
-        for (key, record) in &records {
-            assert_eq!(self.cache.get(key), Some(record), "{key:?} was not touched");
-        }
-        for showtime in state.showtimes() {
-            for (seat, cell) in state.inventory(showtime.id).unwrap().seats().enumerate() {
-                let shown = self.seat_states.get(&(showtime.id, seat as u32)).copied().unwrap_or(PlaceState::Free);
-                assert_eq!(shown, cell.state(), "the changes left seat {seat} of {} behind", showtime.id);
-            }
-        }
-    }
-
-    /// Loads a state from the cached records, in random order.
-    fn load(&self, rng: &mut Rng) -> State {
-        let mut records: Vec<_> = self.cache.iter().collect();
-        for i in (1..records.len()).rev() {
-            records.swap(i, rng.below(i as u64 + 1) as usize);
-        }
-        let mut loader = Loader::new();
-        for (key, record) in records {
-            loader.put(*key, record.clone()).unwrap();
-        }
-        loader.finish().unwrap()
-    }
-}
-
 fn seed_catalogue(state: &mut State, observer: &mut Observer) -> u64 {
     let special = [(attribute::WHEELCHAIR, vec![1, 9]), (attribute::COMPANION, vec![2, 8])];
     let rows = |front| {
@@ -546,11 +332,9 @@ pub(crate) fn env_number(name: &str) -> Option<u64> {
 
 #[test]
 fn no_seat_has_two_owners_and_replicas_agree() {
-    let seeds = match env_number("BOOKING_SEED") {
-        Some(seed) => seed..seed + 1,
-        None => 1..1 + env_number("BOOKING_SEEDS").unwrap_or(24),
-    };
-    let (mut total, many) = (Tally::default(), seeds.clone().count() >= 8);
+    // In seed 66, a request is repeated after its buyer was erased.
+    let seeds = seed::seeds(24, &[66]);
+    let (mut total, many) = (Tally::default(), seeds.len() >= 8);
     let mut weak_seeds = Vec::new();
     for seed in seeds.clone() {
         let _seed = seed::SeedGuard(seed);
@@ -568,7 +352,7 @@ fn no_seat_has_two_owners_and_replicas_agree() {
         weak_seeds.extend((!enough || tally.rejected <= 50 || tally.blocks == 0).then_some((seed, tally)));
     }
     // Among hundreds of seeds, a few sell little by chance.
-    assert!(!many || weak_seeds.len() <= seeds.count() / 25, "these seeds tested too little: {weak_seeds:?}");
+    assert!(!many || weak_seeds.len() <= seeds.len() / 25, "these seeds tested too little: {weak_seeds:?}");
     assert!(!many || total.order_states.len() >= 14, "too few ways of a payment were gone: {:?}", total.order_states);
     assert!(!many || total.blocks > 120, "too few places were blocked: {total:?}");
     assert!(!many || total.reseated > 10, "too few tickets were moved: {total:?}");

@@ -29,6 +29,8 @@ struct Story {
     since: BTreeMap<String, u64>,
     /// The seats that staff have blocked on each date.
     blocked: BTreeMap<(usize, usize), u32>,
+    /// The rights that had lapsed at the last check.
+    lapsed: BTreeSet<RightId>,
     seen: BTreeMap<&'static str, u32>,
 }
 
@@ -177,7 +179,7 @@ impl Story {
         state.rights_in(package(theatre.season)).map(|right| &**right).filter(waiting).map(places).collect()
     }
 
-    fn check(&self) {
+    fn check(&mut self) {
         let (theatre, claims) = (&self.theatre, self.claims());
         assert_eq!(invariants::check(theatre.state()), [""; 0]);
         let of_staff = self
@@ -192,11 +194,12 @@ impl Story {
             blocked, expected,
             "each undecided right has a place of its own on each date, and nothing else is kept"
         );
-        for right in
-            theatre.rights().iter().filter(|right| right.state == RightState::Lapsed && right.customer.is_some())
-        {
+        let lapsed = theatre.rights().into_iter().filter(|right| right.state == RightState::Lapsed).collect_vec();
+        // The outbox forgets old messages, so each right is checked only when it lapses.
+        for right in lapsed.iter().filter(|right| right.customer.is_some() && !self.lapsed.contains(&right.id)) {
             assert!(theatre.news(right.id).contains(&News::Reminder), "{right:?} lapsed without a reminder");
         }
+        self.lapsed = lapsed.iter().map(|right| right.id).collect();
     }
 
     /// Who should be asked, from the records of the season that ends: their seats and their seniority.
@@ -270,12 +273,13 @@ impl Story {
 #[test]
 fn no_right_is_lost_doubled_or_sold_over_three_seasons() {
     let mut seen = BTreeMap::new();
-    for seed in 0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES) {
+    // In seed 81, a right stays lapsed until its reminder has left the outbox.
+    for seed in (0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES)).chain([81]) {
         println!("seed {seed}");
         let mut theatre = Theatre::new(3, |_, package| package.is_continuing = seed.is_multiple_of(2));
         theatre.office.is_strict = false;
-        let (rng, (since, blocked)) = (Rng::new(seed, 4), Default::default());
-        let mut story = Story { theatre, rng, people: 0, since, blocked, seen };
+        let (rng, (since, blocked, lapsed)) = (Rng::new(seed, 4), Default::default());
+        let mut story = Story { theatre, rng, people: 0, since, blocked, lapsed, seen };
         for _ in 0..14 {
             story.theatre.wait(1_000);
             story.subscribe();
