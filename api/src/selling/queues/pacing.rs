@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use booking::command::MoveQueue;
 use booking::ids::ShowtimeId;
+use booking::limits::ADMISSION_RATE_MAX;
 use booking::selling::queues::Settings;
 use futures_util::future::join_all;
 use tokio::time::{Instant, MissedTickBehavior, interval};
@@ -20,18 +21,15 @@ const HEALTH_MIN: u8 = 10;
 const REFRESH_S: u32 = 10;
 const REFRESH_MIN_S: u32 = 2;
 const REFRESH_MAX_S: u32 = 60;
-/// In a long line, the polling interval grows by one second for this many people ahead. Otherwise polls would take CPU
-/// time away from sales.
-const AHEAD_PER_REFRESH_S: u32 = 500;
 
 /// The seconds until somebody should ask again. `ahead` is `None` unless they are waiting with a position.
 pub fn refresh_seconds(settings: &Settings, ahead: Option<u32>) -> u32 {
     let Some(ahead) = ahead else { return REFRESH_S };
-    let shortest_wait_s = ahead.saturating_mul(60) / settings.rate_per_minute.max(1);
-    // Staff may raise the pace, so a late poll must still leave most of the turn.
-    let quarter_turn_s = u32::try_from(settings.window_ms / 4_000).unwrap_or(u32::MAX);
-    let longest = (ahead / AHEAD_PER_REFRESH_S).min(quarter_turn_s).clamp(REFRESH_S, REFRESH_MAX_S);
-    (shortest_wait_s / 2).clamp(REFRESH_MIN_S, longest)
+    let shortest_wait_s = |rate_per_minute: u32| ahead.saturating_mul(60) / rate_per_minute.max(1);
+    // People far back ask less often, because polls take CPU time away from sales. Staff may change the settings
+    // meanwhile, so the pause must end before the turn could come at any pace.
+    let longest = shortest_wait_s(ADMISSION_RATE_MAX).clamp(REFRESH_S, REFRESH_MAX_S);
+    (shortest_wait_s(settings.rate_per_minute) / 2).clamp(REFRESH_MIN_S, longest)
 }
 
 pub fn health_after(before: u8, was_quick: bool) -> u8 {

@@ -81,7 +81,7 @@
     if (held && (stage === 'lapsed' || stage === 'sold_out')) return tell('room.held');
     if (stage !== 'waiting') return tell(`room.${stage}.lead`, { when: when(queue?.opens_at) });
     if (queue?.state === 'paused' || queue?.state === 'all_held') return tell(`room.${queue.state}`);
-    if (ticket?.unlikely) return tell('room.unlikely');
+    if (ticket?.unlikely) return `${tell('room.unlikely')} ${tell('room.updates')}`;
     return `${ticket?.minutes ? tell('room.minutes', { n: ticket.minutes }) : ''} ${tell('room.keep')}`;
   });
   const progress = $derived(Math.round(100 * (1 - ahead / Math.max(1, ahead, queued(id).farthest ?? 0))));

@@ -1,6 +1,7 @@
 //! Tests how a queue's admission rate drops when the cluster is slow, how it recovers, and how often people ask.
 
 use api::internals::selling::queues::pacing::{health_after, refresh_seconds};
+use booking::limits::ADMISSION_RATE_MAX;
 use booking::selling::queues::Settings;
 
 #[test]
@@ -17,7 +18,7 @@ fn settings(rate_per_minute: u32, turn_s: u64) -> Settings {
 fn people_ask_often_near_the_front_and_seldom_far_back() {
     let after = |ahead| refresh_seconds(&settings(120, 600), ahead);
     assert_eq!(after(None), 10);
-    assert_eq!([0, 20, 100, 5_000, 10_000, 999_999].map(Some).map(after), [2, 5, 10, 10, 20, 60]);
+    assert_eq!([0, 20, 100, 10_000, 20_000, 999_999].map(Some).map(after), [2, 5, 10, 10, 20, 60]);
 }
 
 #[test]
@@ -26,7 +27,8 @@ fn nobody_asks_too_late_for_their_turn() {
         for ahead in (0..1_000_000).step_by(97) {
             let refresh_s = refresh_seconds(&settings(pace, turn_s), Some(ahead));
             assert!(refresh_s <= (ahead * 60 / pace).max(2), "{ahead} ahead at {pace} a minute: {refresh_s} s");
-            assert!(u64::from(refresh_s) <= (turn_s / 4).max(10), "a turn of {turn_s} s: {refresh_s} s");
+            let after_a_rise_s = ahead * 60 / ADMISSION_RATE_MAX;
+            assert!(refresh_s <= after_a_rise_s.max(10), "{ahead} ahead, and staff raise the pace: {refresh_s} s");
         }
     }
 }
