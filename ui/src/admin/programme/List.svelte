@@ -70,7 +70,8 @@
   .of .all { display: inline-block; min-inline-size: 4rem; }
   .venue { display: inline-block; font-weight: 400; }
   @media (min-width: 73.76em) { th.grow { inline-size: auto; min-inline-size: 14rem; } .state { min-inline-size: 7rem; } .to { min-inline-size: 17.5rem; } }
-  @media (max-width: 87em) { .acts { flex-wrap: wrap; } }
+  @media (min-width: 87.01em) { th.grow { min-inline-size: 16rem; } }
+  @media (max-width: 94em) { .acts { flex-wrap: wrap; } }
   th > a:not(.gone) { text-decoration: none; }
   th > a:hover { text-decoration: underline; }
   .none { visibility: hidden; padding-inline: var(--s2); font-weight: 550; }
