@@ -29,12 +29,12 @@ pub struct Proxy {
     folder: TempDir,
 }
 
-/// The manual's first code block after a line that begins with `heading`, with these replacements made.
+/// The manual's first code block under `heading`, with these replacements made.
 fn example(heading: &str, replacements: &[(String, String)]) -> String {
     let manual =
         std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/operating/reverse-proxy.md"))
             .unwrap();
-    let (_, rest) = manual.split_once(&format!("\n{heading}")).expect("the manual has an example for this proxy");
+    let (_, rest) = manual.split_once(&format!("\n## {heading}\n")).expect("the manual has an example for this proxy");
     let mut example = rest.split("```\n").nth(1).expect("a code block").to_owned();
     for (from, to) in replacements {
         assert!(example.contains(from), "the example for {heading} no longer contains {from}");
