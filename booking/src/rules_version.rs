@@ -126,6 +126,8 @@ pub const UNLESS_TRANSFERRED: u32 = 11;
 pub const LOST_SEATS_ONCE: u32 = 11;
 /// Joining a waitlist just after sales have opened does not pass over those who were waiting.
 pub const OPENING_ALLOCATION: u32 = 11;
+/// Seats stay set aside for a party on a waitlist while an allocation is unfinished.
+pub const KEPT_SET_ASIDE: u32 = 11;
 /// Exchanges, disputes and failed refunds that a restore has lost are booked again, and erasures and refusals repeated.
 pub const LOST_CHANGES: u32 = 11;
 /// Orders with gift vouchers, exchange orders or unsold returns are archived.

@@ -13,7 +13,7 @@ use booking::selling::inventory::PlaceState;
 use booking::selling::orders::Buyer;
 use booking::selling::waitlist::{EntryState, Preferences, WaitlistMessageKind, WaitlistSettings};
 use booking::state::invariants;
-use booking::{Added, Command, Rejection, Reply, limits};
+use booking::{Added, Command, Rejection, Reply, limits, rules_version};
 
 use super::fixture::{AreaSpec, Fixture, RowSpec, SHOP, SHOW_START_MS, place_hold, plan, sell};
 
@@ -32,7 +32,11 @@ pub(crate) fn small_plan() -> Plan {
 
 /// A showtime with every seat sold. Seat `n` belongs to order `n + 1`.
 pub(crate) fn sold_out() -> (Fixture, ShowtimeId) {
-    let mut fixture = Fixture::new();
+    sold_out_under(booking::RULES_VERSION)
+}
+
+fn sold_out_under(rules: u32) -> (Fixture, ShowtimeId) {
+    let mut fixture = Fixture::with_rules(rules);
     let showtime = fixture.open(1, &small_plan());
     for seat in 0..16 {
         let id = u128::from(seat) + 1;
@@ -238,6 +242,37 @@ fn seats_are_set_aside_for_a_party_for_a_limited_time() {
     fixture.now_ms = SHOW_START_MS - limits::SET_ASIDE_MS;
     advance(&mut fixture, 0);
     assert_eq!(offered(&fixture, 4), [2]);
+}
+
+/// The line is searched only once for each log entry, so a second command in it leaves the allocation to the next tick.
+#[test]
+fn a_party_keeps_its_seats_while_an_allocation_is_postponed() {
+    type Interruption = fn(&mut Fixture, ShowtimeId);
+    let interruptions: [(&str, Interruption); 3] = [
+        ("somebody joins", |fixture, showtime| join(fixture, 4, showtime, preferences(1))),
+        ("a seat is returned", |fixture, _| refund_seats(fixture, &[2])),
+        ("staff make an offer", |fixture, _| {
+            fixture.must(Command::OfferSeats(OfferSeats { organization: SHOP, entry: EntryId(3) }));
+        }),
+    ];
+    for (what, interrupt) in interruptions {
+        for (rules, is_kept) in [(rules_version::KEPT_SET_ASIDE, true), (rules_version::KEPT_SET_ASIDE - 1, false)] {
+            let (mut fixture, showtime) = sold_out_under(rules);
+            for (id, quantity) in [(1, 4), (2, 1), (3, 1)] {
+                join(&mut fixture, id, showtime, preferences(quantity));
+            }
+            refund_seats(&mut fixture, &[0, 1]);
+            (fixture.index, fixture.now_ms) = (fixture.index - 1, fixture.now_ms + 1);
+            interrupt(&mut fixture, showtime);
+            fixture.must(Command::Tick);
+            assert_eq!(fixture.state.waitlist(showtime).unwrap().party.is_some(), is_kept, "{what}, rules {rules}");
+            if is_kept {
+                assert_eq!((offered(&fixture, 2), free_count(&fixture, showtime)), (vec![], 0), "{what}");
+                refund_seats(&mut fixture, &[3, 4, 5]);
+                assert_eq!(offered(&fixture, 1).len(), 4, "{what}");
+            }
+        }
+    }
 }
 
 #[test]

@@ -465,7 +465,12 @@ impl AllocationPass {
     /// only those that are set aside, and the rest go on public sale.
     fn finish(mut self, state: &mut State, cx: &mut Context, next: Option<u64>) {
         let set_aside = self.set_aside.take();
-        let (party, begins_at_ms) = (set_aside.as_ref().map(|set_aside| set_aside.party), self.begins_at_ms(cx.now_ms));
+        // An unfinished pass may not have reached the party. Once its time is up it is dropped, or the allocation would
+        // start from the front again and again.
+        let is_postponed = next.is_some() && state.follows(rules_version::KEPT_SET_ASIDE);
+        let unreached = self.list.party.filter(|party| is_postponed && party.until_ms > cx.now_ms);
+        let party = set_aside.as_ref().map(|set_aside| set_aside.party).or(unreached);
+        let begins_at_ms = self.begins_at_ms(cx.now_ms);
         let stays =
             |seat: &u32| next.is_some() || set_aside.as_ref().is_some_and(|set_aside| set_aside.seats.contains(seat));
         let (mut seats, freed): (BTreeSet<u32>, BTreeSet<u32>) = self.held.seats.iter().copied().partition(stays);

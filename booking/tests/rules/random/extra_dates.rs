@@ -51,7 +51,8 @@ impl Generator {
 #[test]
 fn nobody_on_a_crowded_waitlist_is_skipped_for_an_extra_date() {
     let (mut invited, mut waited) = (0, 0);
-    let seeds = seeds(12, &[]);
+    // In seed 155, somebody joins in the log entry in which seats are set aside for a party.
+    let seeds = seeds(12, &[155]);
     for &seed in &seeds {
         let _seed = SeedGuard(seed);
         let tally = run(seed, Some(Generator::crowded_command));
