@@ -95,6 +95,12 @@ impl Observer {
             }
         }
         self.plans = state.showtimes().map(|s| (s.id, s.details.plan)).collect();
+        self.check_reply(state, request, applied);
+        self.update_cache(state, applied);
+    }
+
+    /// Checks that a repeated request gets its first reply again, and that a refusal changes nothing.
+    fn check_reply(&mut self, state: &State, request: &Request, applied: &Applied) {
         if applied.replayed {
             assert!(applied.changes.is_empty(), "a repeat changed something: {applied:?}");
             let idempotency = request.idempotency.unwrap();
@@ -104,7 +110,7 @@ impl Observer {
             } else {
                 assert_eq!(*first, applied.reply, "a repeat got another answer");
             }
-            return self.update_cache(state, applied);
+            return;
         }
         if matches!(request.command, Command::EraseBuyer(_) | Command::DeleteUser(_)) && applied.reply.is_ok() {
             self.keys_before_erasure = self.replies_by_key.keys().copied().collect();
@@ -117,7 +123,6 @@ impl Observer {
         if applied.reply.is_err() {
             Self::assert_only_time_passed(applied, exchanges::is_taken_back(state, applied));
         }
-        self.update_cache(state, applied);
     }
 
     /// Records the seats of a new hold or waitlist offer, and checks that they had no owner.
