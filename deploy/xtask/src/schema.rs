@@ -15,6 +15,7 @@ use crate::test_demo::{self, Demo};
 use crate::{outcome, step};
 
 const RUN_TIMEOUT: Duration = Duration::from_mins(10);
+const NIGHTLY_TIMEOUT: Duration = Duration::from_mins(30);
 /// The number of examples per route and phase.
 const EXAMPLES: &str = "20";
 const CHECKS: &str = "not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance";
@@ -49,15 +50,15 @@ const NIGHTLY_PHASES: &str = "examples,coverage,fuzzing";
 
 /// Starts a one-node demo, sells a ticket, tests the routes and stops the demo.
 pub(crate) fn check(lane: &Lane<'_>) -> Result<()> {
-    run_phases(lane, PHASES)
+    run_phases(lane, PHASES, RUN_TIMEOUT)
 }
 
 /// Like `check`, but with random requests as well.
 pub(crate) fn check_nightly(lane: &Lane<'_>) -> Result<()> {
-    run_phases(lane, NIGHTLY_PHASES)
+    run_phases(lane, NIGHTLY_PHASES, NIGHTLY_TIMEOUT)
 }
 
-fn run_phases(lane: &Lane<'_>, phases: &str) -> Result<()> {
+fn run_phases(lane: &Lane<'_>, phases: &str, timeout: Duration) -> Result<()> {
     let Some(tool) = step::tool("schemathesis") else {
         return outcome::report_missing_tool("schemathesis", "the OpenAPI document");
     };
@@ -71,11 +72,11 @@ fn run_phases(lane: &Lane<'_>, phases: &str) -> Result<()> {
     let key = format!("Authorization: Bearer {}", demo.key);
     let mut by_key = schemathesis_command(&tool, &demo, &folder, &key, phases);
     by_key.args(["--exclude-path-regex", &format!("{EXCLUDED_PATHS}|{SESSION_PATHS}")]);
-    lane.check("schema", &mut by_key, RUN_TIMEOUT);
+    lane.check("schema", &mut by_key, timeout);
     let session = format!("Cookie: {}", demo.sign_in()?);
     let mut signed_in = schemathesis_command(&tool, &demo, &folder, &session, phases);
     signed_in.args(["--include-path-regex", SESSION_PATHS, "--exclude-path-regex", SIGN_OUT_PATHS]);
-    lane.run("schema, signed in", &mut signed_in, RUN_TIMEOUT)
+    lane.run("schema, signed in", &mut signed_in, timeout)
 }
 
 fn schemathesis_command(tool: &Path, demo: &Demo, folder: &Path, credentials: &str, phases: &str) -> Command {
