@@ -332,8 +332,9 @@ pub(crate) fn env_number(name: &str) -> Option<u64> {
 
 #[test]
 fn no_seat_has_two_owners_and_replicas_agree() {
+    let count = env_number("BOOKING_SEEDS").unwrap_or(24);
     // In seed 66, a request is repeated after its buyer was erased.
-    let seeds = seed::seeds(24, &[66]);
+    let seeds = seed::seeds(count, &[66]);
     let (mut total, many) = (Tally::default(), seeds.len() >= 8);
     let mut weak_seeds = Vec::new();
     for seed in seeds.clone() {
@@ -352,7 +353,7 @@ fn no_seat_has_two_owners_and_replicas_agree() {
         weak_seeds.extend((!enough || tally.rejected <= 50 || tally.blocks == 0).then_some((seed, tally)));
     }
     // Among hundreds of seeds, a few sell little by chance.
-    assert!(!many || weak_seeds.len() <= seeds.len() / 25, "these seeds tested too little: {weak_seeds:?}");
+    assert!(!many || weak_seeds.len() as u64 <= count / 25, "these seeds tested too little: {weak_seeds:?}");
     assert!(!many || total.order_states.len() >= 14, "too few ways of a payment were gone: {:?}", total.order_states);
     assert!(!many || total.blocks > 120, "too few places were blocked: {total:?}");
     assert!(!many || total.reseated > 10, "too few tickets were moved: {total:?}");

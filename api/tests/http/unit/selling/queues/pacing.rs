@@ -18,7 +18,7 @@ fn settings(rate_per_minute: u32, turn_s: u64) -> Settings {
 fn people_ask_often_near_the_front_and_seldom_far_back() {
     let after = |ahead| refresh_seconds(&settings(120, 600), ahead);
     assert_eq!(after(None), 10);
-    assert_eq!([0, 20, 100, 10_000, 20_000, 999_999].map(Some).map(after), [2, 5, 10, 10, 20, 60]);
+    assert_eq!([0, 20, 100, 5_000, 10_000, 20_000, 999_999].map(Some).map(after), [2, 5, 10, 10, 10, 20, 60]);
 }
 
 #[test]
