@@ -6,7 +6,8 @@
 //! replays more of the log. When the load drops, the cache catches up, or is rebuilt if too much has changed.
 //!
 //! A large state has no cache: sled would take minutes and hundreds of MB to rebuild it, and is slower to read than a
-//! snapshot. The writer then asks for a snapshot in the first quiet moment after many changes.
+//! snapshot. Without a cache, also while it is rebuilt, the writer asks for a snapshot in the first quiet moment after
+//! many changes.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -106,9 +107,11 @@ pub struct CacheWriter {
     pub drained_at: Instant,
     written: Option<storage::LogId>,
     checkpoint_at: Instant,
+    pub pause_factor: u32,
     pub large_from: usize,
-    /// The keys that have changed since a snapshot was last asked for. `None` unless the state is large.
-    unsaved: Option<usize>,
+    is_large: bool,
+    /// The keys that have changed since a snapshot was last asked for.
+    unsaved: usize,
     pub busy_at: Instant,
 }
 
@@ -120,6 +123,7 @@ impl CacheWriter {
         bytes_max: u64,
         progress: Arc<CacheProgress>,
     ) -> Self {
+        let (replayed, needs_rebuild) = replica.count_touched(false);
         Self {
             replica,
             log,
@@ -131,8 +135,11 @@ impl CacheWriter {
             working_since: Instant::now(),
             drained_at: Instant::now(),
             written: None,
+            pause_factor: PAUSE_FACTOR,
             large_from: LARGE_FROM,
-            unsaved: None,
+            is_large: false,
+            // A cache that is up to date may be far ahead of the last snapshot.
+            unsaved: if needs_rebuild { replayed } else { SNAPSHOT_KEYS_MIN },
             busy_at: Instant::now(),
             checkpoint_at: Instant::now() + CHECKPOINT_INTERVAL,
         }
@@ -147,7 +154,7 @@ impl CacheWriter {
             if let Err(error) = self.drain(stopped, last) {
                 self.invalidate(&error);
                 pause = (pause * 4).min(PAUSE_AFTER_FAILURE_MAX);
-            } else if !self.needs_rebuild || self.unsaved.is_some() {
+            } else if !self.needs_rebuild || self.is_large {
                 pause = PAUSE_MIN;
             }
             if last {
@@ -159,7 +166,7 @@ impl CacheWriter {
     /// Pauses in proportion to the work since the last pause, and for at least `at_least`. Returns `true` early if the
     /// thread should stop.
     fn pause(&mut self, at_least: Duration, stopped: &Receiver<()>) -> bool {
-        let duration = (self.working_since.elapsed() * PAUSE_FACTOR).max(at_least);
+        let duration = (self.working_since.elapsed() * self.pause_factor).max(at_least);
         let stop = !matches!(stopped.recv_timeout(duration), Err(RecvTimeoutError::Timeout));
         self.working_since = Instant::now();
         stop
@@ -180,16 +187,11 @@ impl CacheWriter {
         }
         let (changes, needs_rebuild) = self.replica.count_touched(self.needs_rebuild);
         self.needs_rebuild = needs_rebuild;
-        let elapsed_s = self.drained_at.elapsed().as_secs_f64().max(0.001);
-        self.drained_at = Instant::now();
-        let rate = f64::from(u32::try_from(changes).unwrap_or(u32::MAX)) / elapsed_s;
-        if rate >= IDLE_KEYS_PER_S {
-            self.busy_at = Instant::now();
-        }
+        let rate = self.note_changes(changes);
         if self.is_state_large() {
-            return self.leave_to_snapshots(changes);
+            return self.leave_to_snapshots();
         }
-        self.unsaved = None;
+        self.is_large = false;
         // Under load, do not even clone the state: the state is copy-on-write, so while a clone exists, changes have to
         // copy the chunks that they touch.
         if rate < QUIET_KEYS_PER_S || last {
@@ -206,26 +208,39 @@ impl CacheWriter {
         Ok(())
     }
 
+    /// Returns the keys that have changed per second since the last call.
+    fn note_changes(&mut self, changes: usize) -> f64 {
+        let elapsed_s = self.drained_at.elapsed().as_secs_f64().max(0.001);
+        self.drained_at = Instant::now();
+        self.unsaved = self.unsaved.saturating_add(changes);
+        let rate = f64::from(u32::try_from(changes).unwrap_or(u32::MAX)) / elapsed_s;
+        if rate >= IDLE_KEYS_PER_S {
+            self.busy_at = Instant::now();
+        }
+        rate
+    }
+
     fn is_state_large(&self) -> bool {
         let state = self.replica.read();
         state.orders_len() - state.archived_orders_len() + state.customer_records_len() >= self.large_from
     }
 
-    fn leave_to_snapshots(&mut self, changes: usize) -> Result<(), storage::Error> {
-        // A cache that was up to date may have been far ahead of the last snapshot.
-        let mut unsaved = changes + self.unsaved.unwrap_or(if self.needs_rebuild { 0 } else { SNAPSHOT_KEYS_MIN });
-        if self.unsaved.is_none() {
+    fn leave_to_snapshots(&mut self) -> Result<(), storage::Error> {
+        if !self.is_large {
             self.store.clear()?;
-            self.needs_rebuild = true;
+            (self.is_large, self.needs_rebuild) = (true, true);
             self.progress.index.store(0, Ordering::Relaxed);
             self.progress.bytes.store(0, Ordering::Relaxed);
         }
-        if unsaved >= SNAPSHOT_KEYS_MIN && self.busy_at.elapsed() >= IDLE_MIN {
-            self.progress.snapshot_wanted.fetch_max(self.replica.applied(), Ordering::Relaxed);
-            unsaved = 0;
-        }
-        self.unsaved = Some(unsaved);
+        self.ask_for_snapshot_if_due();
         Ok(())
+    }
+
+    fn ask_for_snapshot_if_due(&mut self) {
+        if self.unsaved >= SNAPSHOT_KEYS_MIN && self.busy_at.elapsed() >= IDLE_MIN {
+            self.progress.snapshot_wanted.fetch_max(self.replica.applied(), Ordering::Relaxed);
+            self.unsaved = 0;
+        }
     }
 
     fn catch_up(&mut self, stopped: &Receiver<()>, may_rebuild: bool) -> Result<(), storage::Error> {
@@ -281,6 +296,9 @@ impl CacheWriter {
                 failed = self.store.fill(&batch).err();
                 batch.clear();
                 stop = self.pause(Duration::ZERO, stopped);
+                // A rebuild can take minutes, and a restart meanwhile replays all of the log after the last snapshot.
+                self.note_changes(self.replica.count_touched(false).0);
+                self.ask_for_snapshot_if_due();
             }
         });
         if let Some(error) = failed {

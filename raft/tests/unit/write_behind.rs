@@ -55,6 +55,24 @@ fn a_large_state_loses_its_cache_and_gets_one_snapshot_once_it_is_quiet() {
 }
 
 #[test]
+fn a_long_rebuild_gets_one_snapshot_if_it_is_quiet() {
+    let (folder, (_stop, stopped)) = (tempfile::tempdir().unwrap(), channel());
+    let (replica, mut writer, mut apply) = start(&folder);
+    writer.pause_factor = 0;
+    let mut rebuild = |index, organizations, quiet_s| {
+        apply(index, organizations);
+        replica.count_touched(true);
+        [writer.drained_at, writer.busy_at] = [100, quiet_s].map(|s| Instant::now() - Duration::from_secs(s));
+        writer.drain(&stopped, false).unwrap();
+        [&writer.progress.index, &writer.progress.snapshot_wanted].map(|index| index.load(Ordering::Relaxed))
+    };
+    assert_eq!(rebuild(1, 1..10, 60), [1, 0], "a short rebuild needs none");
+    assert_eq!(rebuild(2, 10..2_100, 0), [2, 0], "sales come first");
+    assert_eq!(rebuild(3, 2_100..2_101, 60), [3, 3]);
+    assert_eq!(rebuild(4, 2_101..2_102, 60), [4, 3], "little has changed since");
+}
+
+#[test]
 fn burst_is_written_to_the_cache_once_it_ends() {
     let folder = tempfile::tempdir().unwrap();
     let (replica, mut cache_writer, mut apply) = start(&folder);
