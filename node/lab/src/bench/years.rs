@@ -23,6 +23,8 @@ pub(super) const CATCH_UP_TIMEOUT: Duration = Duration::from_mins(30);
 const REST_INTERVAL: Duration = Duration::from_secs(30);
 /// The replies to the last requests have expired by then.
 const REST_MIN: Duration = Duration::from_secs(75);
+/// The provider may have millions of webhooks left, and sends a few thousand a second.
+const REST_TIMEOUT: Duration = Duration::from_hours(2);
 const SAVED_RUN_FILE: &str = "bench.json";
 
 type Figures = Vec<(&'static str, f64)>;
@@ -69,7 +71,7 @@ pub(super) async fn run(
     output: Output,
 ) -> anyhow::Result<()> {
     history::build(target, &LaggingClock::in_folder(cluster.folder()), size, output).await?;
-    output.print_line("waiting for the archive and the snapshots …");
+    output.print_line("waiting for the archive, the snapshots and late webhooks …");
     let archived = wait_until_at_rest(target).await?;
     output.print_line("timing queries …");
     let mut full = build_indexes(target).await?;
@@ -106,8 +108,8 @@ pub(super) async fn run(
     Ok(())
 }
 
-/// Years have passed in minutes, so the nodes are behind with the work that they do in quiet hours. Returns the number
-/// of archived orders.
+/// Years have passed in minutes, so the nodes are behind with the work that they do in quiet hours, and the provider
+/// with its webhooks. Returns the number of archived orders.
 async fn wait_until_at_rest(target: &Target) -> anyhow::Result<u64> {
     let (began, mut before) = (Instant::now(), Vec::new());
     loop {
@@ -118,12 +120,13 @@ async fn wait_until_at_rest(target: &Target) -> anyhow::Result<u64> {
                 let found = page.lines().find_map(|line| line.strip_prefix(name)?.trim().parse::<u64>().ok());
                 found.with_context(|| format!("no metric {name}"))
             };
-            progress.push((value("usher_archive_orders")?, value("usher_snapshot_index")?));
+            let requests = value("usher_http_request_seconds_count{route=\"change\"}")?;
+            progress.push((value("usher_archive_orders")?, value("usher_snapshot_index")?, requests));
         }
         if began.elapsed() >= REST_MIN && progress == before {
-            return Ok(progress.into_iter().map(|(archived, _)| archived).min().unwrap_or(0));
+            return Ok(progress.into_iter().map(|(archived, ..)| archived).min().unwrap_or(0));
         }
-        anyhow::ensure!(began.elapsed() < CATCH_UP_TIMEOUT, "the nodes do not come to rest");
+        anyhow::ensure!(began.elapsed() < REST_TIMEOUT, "the nodes do not come to rest");
         before = progress;
         tokio::time::sleep(REST_INTERVAL).await;
     }
