@@ -47,7 +47,7 @@ pub mod finance {
 }
 pub mod http {
     pub mod blocking_pool {
-        pub use crate::http::blocking_pool::{BlockingPool, CONCURRENCY};
+        pub use crate::http::blocking_pool::CONCURRENCY;
     }
     pub mod client_address {
         pub use crate::http::client_address::{AddressLimiter, ClientAddress, FORWARDED, Network};

@@ -139,7 +139,9 @@ pub(crate) async fn record_event(
     let Some((organization, command)) = report else { return ApiResponse::ok(&WebhookAckJson { known: false }) };
     // An order's account never changes, so this check still holds when the report is applied.
     let order = order_of(&command);
-    match app.find(|state| Some(state.payee(state.order(order?)?.id))).await? {
+    let payee = app.find(|state| Some(state.payee(state.order(order?)?.id)));
+    // An order whose file this node lacks must not be logged as unknown.
+    match raft::check_archive_reads(payee).await?? {
         Some(payee) if payee == from => {}
         Some(_) => return ApiResponse::ok(&WebhookAckJson { known: false }),
         None => {

@@ -16,7 +16,7 @@ const NICE_VALUE: i32 = 10;
 
 /// Limits how many blocking jobs of one kind run, and how many wait.
 pub struct BlockingPool {
-    /// The kind of job, in the plural, for the error message when the pool is full.
+    /// The kind of job, in the plural, for the error message when the pool is full. It also names the threads.
     job_kind: &'static str,
     /// A job holds one of these while it is waiting or running.
     queue_permits: Arc<Semaphore>,
@@ -52,8 +52,8 @@ impl BlockingPool {
             // The permits count threads, so release them only now, even if the caller has already gone away.
             drop((run_permit, queue_permit));
         };
-        std::thread::Builder::new().name("reader".to_owned()).spawn(run).map_err(|error| {
-            tracing::error!(%error, "cannot start a reader thread");
+        std::thread::Builder::new().name(self.job_kind.to_owned()).spawn(run).map_err(|error| {
+            tracing::error!(%error, jobs = self.job_kind, "cannot start a thread");
             self.busy()
         })?;
         Ok(())

@@ -38,6 +38,17 @@ fn parse_webhook(call: &RawWebhook<'_>) -> Result<ProviderEvent, WebhookError> {
     Ok(ProviderEvent::Command(organization, Box::new(Command::ReportPayment(Box::new(report)))))
 }
 
+pub(crate) fn mock_provider() -> Payments {
+    let minimum_amounts = vec![Money { amount: 50, currency: "EUR".parse().unwrap() }];
+    Payments { method: "mock".into(), parse_webhook: Arc::new(parse_webhook), minimum_amounts, is_test: false }
+}
+
+pub(crate) async fn send_webhook(node: &Node, order: &Value, fact: &str) -> crate::support::TestResponse {
+    let body = json!({"organization": order["organization"], "order": id(order), "fact": fact,
+        "amount": order["total"]["amount"]});
+    node.request("POST", WEBHOOK, &[("x-signed", "by the provider")], &body).await
+}
+
 pub(crate) struct Shop {
     pub(crate) node: Node,
     pub(crate) fixture: Fixture,
@@ -45,14 +56,7 @@ pub(crate) struct Shop {
 
 impl Shop {
     pub(crate) async fn start(clock: Arc<dyn raft::Clock>) -> Self {
-        let least_amount = vec![Money { amount: 50, currency: "EUR".parse().unwrap() }];
-        let payments = Payments {
-            method: "mock".into(),
-            parse_webhook: Arc::new(parse_webhook),
-            minimum_amounts: least_amount,
-            is_test: false,
-        };
-        let node = Node::start_with_payments(clock, Some(payments)).await;
+        let node = Node::start_with_payments(clock, Some(mock_provider())).await;
         let fixture = Fixture::build(&node).await;
         Self { node, fixture }
     }
@@ -69,9 +73,7 @@ impl Shop {
     }
 
     pub(crate) async fn send_webhook(&self, order: &Value, fact: &str) -> crate::support::TestResponse {
-        let body = json!({"organization": order["organization"], "order": id(order), "fact": fact,
-            "amount": order["total"]["amount"]});
-        self.node.request("POST", WEBHOOK, &[("x-signed", "by the provider")], &body).await
+        send_webhook(&self.node, order, fact).await
     }
 
     async fn get_order(&self, order: &Value) -> Value {

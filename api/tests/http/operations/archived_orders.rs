@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api::internals::http::blocking_pool::BlockingPool;
+use api::BlockingPool;
 use api::internals::selling::orders::index::SharedOrderIndex;
 use booking::Request;
 use booking::command::ReportMessage;
@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use crate::finance::months::{download, enter_datev_numbers};
+use crate::finance::payments::{mock_provider, send_webhook};
 use crate::support::{Fixture, Node, TestResponse, id, showtime};
 
 async fn get(node: &Node, path: &str) -> TestResponse {
@@ -31,7 +32,7 @@ fn text(value: &Value) -> &str {
 /// Six orders from January and February for a showtime in February, and one for 2099. It is May now.
 async fn past_season() -> (Node, Arc<ManualClock>, String, Vec<Value>) {
     let clock = Arc::new(ManualClock::new(1_800_000_000_000));
-    let node = Node::start_at(clock.clone()).await;
+    let node = Node::start_with_payments(clock.clone(), Some(mock_provider())).await;
     let fixture = Fixture::build(&node).await;
     let mut past = showtime(&fixture.plan);
     past["starts_at"] = json!("2027-02-20T19:00:00Z");
@@ -159,6 +160,7 @@ async fn a_lost_file_gives_errors_instead_of_wrong_answers_and_current_orders_st
         get(&node, path).await.problem(503, "node-behind");
     }
     assert!(post(&node, &format!("{order}/refunds"), json!({})).await.status.is_server_error());
+    send_webhook(&node, &orders[0], "captured").await.problem(503, "node-behind");
     post(&node, &format!("orders/{}/refunds", id(&orders[3])), json!({})).await.expect(201);
     node.cluster.store_file(sound.into()).await.unwrap();
     assert_eq!(get(&node, &order).await.expect(200)["state"], "paid");

@@ -3,7 +3,8 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, mpsc};
 
-use api::internals::http::blocking_pool::{BlockingPool, CONCURRENCY};
+use api::BlockingPool;
+use api::internals::http::blocking_pool::CONCURRENCY;
 use api::internals::http::problem::Kind;
 use axum::http::header;
 use futures_util::FutureExt;
