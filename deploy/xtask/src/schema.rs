@@ -146,8 +146,9 @@ impl Demo {
         responses += &self.call("POST", "orders", &order)?;
         // Pin two parameters to avoid waiting: an index just ahead of the log gets its documented 503 only after 2 s,
         // and the change feed would wait for 30 s. Also fail if the run loses its credentials, because it would then
-        // pass without testing anything.
+        // pass without testing anything. A wallet pass's link is its own credential, so generated links all get 401.
         let mut settings = "[warnings]\nfail-on = [\"missing_auth\"]\n\n\
+            [[operations]]\ninclude-path = \"/api/v1/wallets/apple/downloads/{serial}\"\nwarnings = false\n\n\
             [parameters]\n\"header.X-Min-Log-Index\" = 1\n\"query.wait\" = 0\n\n"
             .to_owned();
         for (parameter, prefix) in ID_PREFIXES {
