@@ -91,6 +91,16 @@ export const queues = (demo) => ({
     await button(page, 'Pay €90.00').waitFor();
   },
 
+  'queue: the seat page names the end of a turn only while it lasts': async () => {
+    const { id } = await announced(demo, { turn_seconds: 10 });
+    await openSale(demo, id);
+    const page = await visitor(PHONE);
+    await page.goto(`${demo.url}/q/${id}`);
+    await page.locator('[data-turn]').waitFor();
+    await page.locator('[data-turn]').waitFor({ state: 'detached' });
+    assert.ok(page.url().endsWith(`/s/${id}`));
+  },
+
   'queue: a latecomer lines up behind, becomes a member, and is offered the waitlist when it sells out': async () => {
     const { id } = await announced(demo, { pace: 1, members_code: 'FRIENDS' });
     await crowd(demo, id, 5);

@@ -170,7 +170,7 @@
   {@const zone = selection.showtime.zone ?? 'UTC'}
   {@const back = season ? `/subscriptions/${id}` : eventLink(selection.showtime)}
   {@const local = yourTime(start, zone)}
-  {@const turnLeft = queue ? (queued(id).until ?? 0) - Date.now() : 0}
+  {@const turnEnd = queue ? untrack(now) + (queued(id).until ?? 0) - Date.now() : 0}
   <Picker {selection} {event} bind:paused bind:map bind:list>
     {#snippet heading()}
       <a class="round" href={back} aria-label={say('back.event')}>{@render icon('M19 12H5m6-7-7 7 7 7')}</a>
@@ -182,9 +182,9 @@
             {#if local}({say('your.time', { time: local })}){/if}{/if}
           {#if venue}<span class="venue">· {venue}</span>{/if}
         </p>
-        {#if turnLeft > 0}
+        {#if turnEnd > now()}
           <p data-turn>
-            <Filled text={say('queue.until')} time={time(new Date(untrack(now) + turnLeft).toISOString(), zone)} />
+            <Filled text={say('queue.until')} time={time(new Date(turnEnd).toISOString(), zone)} />
           </p>
         {/if}
       </div>
