@@ -95,7 +95,7 @@ export const frontOfHouse = (demo) => ({
     await call('PUT', `/showtimes/${showtime}/choice`, choice);
 
     const page = await clerk(demo, '/admin', house.owner);
-    await page.locator('[data-need=choosing]', { hasText: 'Undecided: 3' }).waitFor();
+    await page.locator('[data-need=choosing]', { hasText: 'Undecided: 3 tickets' }).waitFor();
     assert.equal(await page.locator('[data-need=refund]').count(), 0);
     await look(page, 'calls-today');
     await signIn(demo, page, await house.member('box_office'));
@@ -120,6 +120,20 @@ export const frontOfHouse = (demo) => ({
     await page.getByText('Cancelled, to choose by').waitFor();
     assert.equal(await page.getByText('None booked').count(), 0);
     await look(page, 'calls-customer');
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'calls: the list for a moved performance gives its old and its new time': async () => {
+    const { call, showtime, sell, owner } = await smallHouse(demo, 'Taper Walk');
+    await call('PATCH', `/showtimes/${showtime}`, { starts_at: '2099-02-01T19:00:00Z', zone: 'UTC' });
+    await sell(['adult'], 'cash', IDA);
+    await call('PATCH', `/showtimes/${showtime}`, { starts_at: '2099-02-03T14:30:00Z' });
+    const page = await clerk(demo, `/admin/house/${showtime}`, owner);
+    await page
+      .locator('[data-calls]', {
+        hasText: /moved from Sun,? 1 Feb.*(19:00|7\W?pm|7:00) .*to Tue,? 3 Feb.*(14:30|2.30)/,
+      })
+      .waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

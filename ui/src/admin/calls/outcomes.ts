@@ -11,15 +11,23 @@ export const OUTCOMES = [
   'automatic',
 ] as const satisfies Schemas['TicketOutcome'][];
 
-/** The tickets of each outcome, as in "Undecided: 4 · Refunded: 2". */
+/** The tickets of each outcome, as in "Undecided: 4 tickets · Refunded: 1 ticket". */
 export const outcomesInWords = (counts: Schemas['OutcomeCount'][]): string =>
-  counts.map(({ outcome, tickets }) => `${word(`calls.outcome.${outcome}`)}: ${tickets}`).join(' · ');
+  counts
+    .map(({ outcome, tickets: n }) => `${word(`calls.outcome.${outcome}`)}: ${word('calls.tickets', { n })}`)
+    .join(' · ');
 
-type Changed = { title: string; state?: string | undefined; starts_at: string; zone?: string | null | undefined };
+type Changed = Pick<Schemas['Showtime'], 'starts_at' | 'moved_from'> & {
+  title: string;
+  state?: string | undefined;
+  zone?: string | null | undefined;
+};
 
-/** What the people on the list have to be told. A performance may have moved within its day, so the time is given. */
-export function changeInWords({ title, state, starts_at, zone }: Changed): string {
-  const day = dayShort(starts_at, zone ?? 'UTC');
-  if (state === 'cancelled' || state === 'postponed') return word(`calls.about.${state}`, { title, when: day });
-  return word('calls.about.moved', { title, when: `${day}, ${time(starts_at, zone ?? 'UTC')}` });
+/** What the people on the list have to be told. A day may have several performances, so the time is given. */
+export function changeInWords({ title, state, starts_at, moved_from, zone }: Changed): string {
+  const dayAndTime = (at: string) => `${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}`;
+  const when = dayAndTime(starts_at);
+  if (state === 'cancelled' || state === 'postponed') return word(`calls.about.${state}`, { title, when });
+  if (moved_from) return word('calls.about.moved_from', { title, when, from: dayAndTime(moved_from) });
+  return word('calls.about.moved', { title, when });
 }
