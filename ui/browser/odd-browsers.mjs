@@ -156,7 +156,7 @@ export const oddBrowsers = (demo) => ({
     assert.equal(asked.filter((address) => address.includes('uht_')).length, 2, 'only the filter’s own addresses have the token in them');
     await other.goto(`${demo.url}/find`);
     await other.getByText('Have an order link?').click();
-    await other.getByLabel('Link').fill(`https://filter.example/?url=${encodeURIComponent(demo.url + order)}`);
+    await other.getByLabel('Link', { exact: true }).fill(`https://filter.example/?url=${encodeURIComponent(demo.url + order)}`);
     await other.getByRole('button', { name: 'Open' }).click();
     await state(other, 'paid');
     await fetch(`${demo.url}/api/v1/account/links`, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ email: who }) });
