@@ -1,5 +1,6 @@
 import type { Schemas } from '../../api/client';
 import { dayShort, time } from '../../i18n/format';
+import { say } from '../../i18n/words.svelte';
 import { word } from './words';
 
 export const OUTCOMES = [
@@ -13,9 +14,7 @@ export const OUTCOMES = [
 
 /** The tickets of each outcome, as in "Undecided: 4 tickets · Refunded: 1 ticket". */
 export const outcomesInWords = (counts: Schemas['OutcomeCount'][]): string =>
-  counts
-    .map(({ outcome, tickets: n }) => `${word(`calls.outcome.${outcome}`)}: ${word('calls.tickets', { n })}`)
-    .join(' · ');
+  counts.map(({ outcome, tickets: n }) => `${word(`calls.outcome.${outcome}`)}: ${say('places.n', { n })}`).join(' · ');
 
 type Changed = Pick<Schemas['Showtime'], 'starts_at' | 'moved_from'> & {
   title: string;
@@ -25,9 +24,9 @@ type Changed = Pick<Schemas['Showtime'], 'starts_at' | 'moved_from'> & {
 
 /** What the people on the list have to be told. A day may have several performances, so the time is given. */
 export function changeInWords({ title, state, starts_at, moved_from, zone }: Changed): string {
-  const dayAndTime = (at: string) => `${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}`;
-  const when = dayAndTime(starts_at);
+  const shortDayAndTime = (at: string) => `${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}`;
+  const when = shortDayAndTime(starts_at);
   if (state === 'cancelled' || state === 'postponed') return word(`calls.about.${state}`, { title, when });
-  if (moved_from) return word('calls.about.moved_from', { title, when, from: dayAndTime(moved_from) });
+  if (moved_from) return word('calls.about.moved_from', { title, when, from: shortDayAndTime(moved_from) });
   return word('calls.about.moved', { title, when });
 }
