@@ -6,8 +6,8 @@
 //! replays more of the log. When the load drops, the cache catches up, or is rebuilt if too much has changed.
 //!
 //! A large state has no cache: sled would take minutes and hundreds of MB to rebuild it, and is slower to read than a
-//! snapshot. Without a cache, also while it is rebuilt, the writer asks for a snapshot in the first quiet moment after
-//! many changes.
+//! snapshot. While there is no cache, or it is being rebuilt, the writer asks for a snapshot in the first quiet moment
+//! after many changes.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
