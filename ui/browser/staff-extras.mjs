@@ -117,6 +117,18 @@ export const staffExtras = (demo) => ({
     await look(page, 'interval');
     await button(page, 'Undo').click();
     await shows(toCollect, '2', '1');
+    // The heading has a time only if all lines share their minute, which is certain only after a single scan.
+    await scan(tickets[0]);
+    await shows(toCollect, '0', '0');
+    await scan(tickets[1]);
+    await verdict('no')
+      .getByText(/Already handed out at \d/)
+      .waitFor();
+    await look(page, 'interval-again');
+    await page.getByRole('checkbox', { name: '2 × Wine, red' }).uncheck();
+    await shows(toCollect, '2', '0');
+    await page.getByRole('checkbox', { name: '1 × Wine, sparkling' }).uncheck();
+    await shows(toCollect, '2', '1');
     await page.getByRole('checkbox', { name: '1 × Wine, sparkling' }).check();
     await shows(toCollect, '2', '0');
     const { code } = await call('GET', `/tickets/${tickets[0].id}`);
@@ -130,11 +142,7 @@ export const staffExtras = (demo) => ({
     await button(page, 'Scan with the camera').click();
     await verdict('ok').getByText('1 × Wine, sparkling: handed out at').waitFor();
     await button(page, 'Stop the camera').click();
-    await scan(tickets[1]);
-    await verdict('no')
-      .getByText(/Already handed out at \d/)
-      .waitFor();
-    await look(page, 'interval-again');
+    await shows(toCollect, '0', '0');
 
     await open(`order/${id}`);
     await button(page, 'Refund items').click();
