@@ -262,8 +262,10 @@ pub(crate) async fn run_scrub(node: Arc<Node>) {
             *check = FileCheck { begun: check.begun + 1, files_read: 0, files: referenced.len(), ..*check };
         }
         for hash in referenced {
-            if let Err(error) = node.file(hash).await {
-                tracing::warn!(%error, "cannot check a stored file");
+            match node.file(hash).await {
+                Ok(_) => {}
+                Err(Error::Stopped) => return,
+                Err(error) => tracing::warn!(%error, "cannot check a stored file"),
             }
             let is_awaited = {
                 let mut check = lock(&node.file_check);
