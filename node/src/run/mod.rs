@@ -48,6 +48,9 @@ pub(crate) use node_urls::read_node_urls;
 
 /// The exit code after a fatal error: the disk is full, broken or read-only, or the log is damaged.
 const FATAL_EXIT_CODE: i32 = 6;
+/// How long a node that stops may take to hand over leadership and save its state. With a `drain_seconds` of up to 30,
+/// it then ends before systemd kills it.
+const RAFT_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(10);
 /// At shutdown, threads that are still blocked in the kernel are abandoned after this time.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 /// How often a starting node checks whether it is ready.
@@ -171,7 +174,7 @@ async fn serve(config: &Config, secrets: &Secrets, args: &NodeArgs) -> anyhow::R
     drop(stop);
     let stopped = async {
         let served = serving.await;
-        cluster.shutdown().await;
+        stop_raft(&cluster).await;
         served
     };
     tokio::select! {
@@ -180,6 +183,14 @@ async fn serve(config: &Config, secrets: &Secrets, args: &NodeArgs) -> anyhow::R
             tracing::warn!(why, "stopping immediately");
             Ok(())
         }
+    }
+}
+
+/// The sled cache is written at the lowest priority, which can take minutes on a busy machine. It need not be waited
+/// for, because everything that was acknowledged is in the log.
+async fn stop_raft(cluster: &Cluster) {
+    if tokio::time::timeout(RAFT_SHUTDOWN_TIMEOUT, cluster.shutdown()).await.is_err() {
+        tracing::warn!("stopping without saving the state, as the machine or its disk is too busy; nothing is lost");
     }
 }
 

@@ -1,6 +1,8 @@
 //! Promises 2 and 8 for planned stops: on SIGTERM a node drains, transfers leadership, tells viewers to reconnect
 //! elsewhere and exits successfully.
 
+use std::ffi::OsStr;
+use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use tokio::io::AsyncWriteExt;
@@ -12,6 +14,7 @@ use tests::fixture::{FixtureSpec, SalesFixture};
 use tests::harness::{Cluster, INTERRUPTION_MAX, Setup, WAIT_TIMEOUT};
 use tests::http::{Call, Failure};
 use tests::live::{Encoding, Viewer};
+use tests::needs::{Need, lacks};
 use tests::waiting::until;
 
 /// The WebSocket close code that tells a client to reconnect to another node.
@@ -110,4 +113,55 @@ async fn second_sigterm_exits_immediately() {
     cluster.restart(leader).await;
     buyers.wait_for_holds(50, WAIT_TIMEOUT).await;
     buyers.stop().await.check(&mut cluster).await;
+}
+
+/// Stops one thread at its next system call, until this is dropped.
+struct Stall(Child);
+
+impl Stall {
+    fn thread(id: &OsStr) -> Self {
+        let arguments = ["-e", "inject=all:delay_enter=120s", "-p"];
+        Self(Command::new("strace").args(arguments).arg(id).stderr(Stdio::null()).spawn().unwrap())
+    }
+}
+
+impl Drop for Stall {
+    fn drop(&mut self) {
+        drop(self.0.kill());
+        drop(self.0.wait());
+    }
+}
+
+/// The thread that writes the sled cache has the lowest priority, so a busy machine may give it no time.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_stops_although_its_cache_is_not_written() {
+    if lacks(&[Need::Namespaces, Need::Tool("strace")]) {
+        return;
+    }
+    let mut cluster = Cluster::start(Setup::nodes(1)).await;
+    let stage = SalesFixture::create(&mut cluster, FixtureSpec::default()).await;
+    let mut buyers = Buyers::start(&cluster, &stage, 4);
+    buyers.wait_for_holds(20, WAIT_TIMEOUT).await;
+    let history = buyers.stop().await;
+
+    let node = cluster.node(1);
+    let threads = std::fs::read_dir(format!("/proc/{}/task", node.pid().unwrap())).unwrap();
+    let read = |thread: &std::fs::DirEntry, file| std::fs::read_to_string(thread.path().join(file)).unwrap_or_default();
+    let writer = threads.map(Result::unwrap).find(|thread| read(thread, "comm") == "copy\n").unwrap();
+    let stall = Stall::thread(&writer.file_name());
+    until("the thread stands still", WAIT_TIMEOUT, async || {
+        read(&writer, "status").contains("tracing stop").then_some(())
+    })
+    .await;
+    node.terminate();
+    until("the node has given up", WAIT_TIMEOUT, async || {
+        node.log_text().contains("stopping without saving the state").then_some(())
+    })
+    .await;
+    // A process does not end before its tracer has let go of it.
+    drop(stall);
+    let status = node.exited(WAIT_TIMEOUT).await;
+    assert!(status.success(), "{status}: {}", node.last_lines(20));
+    cluster.restart(1).await;
+    history.check(&mut cluster).await;
 }
