@@ -175,8 +175,8 @@ async fn an_unusual_refund_needs_a_reason_on_the_pages_and_is_listed() {
     assert_eq!(office.on_page("POST", &exchanges, exchange.clone()).await.expect(422)["reason"], "reason-required");
     office.by_key(&exchanges, exchange).await;
 
-    let year = &order["placed_at"].as_str().unwrap()[..4];
-    let list = format!("/api/v1/unusual-refunds?from={year}-01-01&until={year}-12-31");
+    let placed_on: jiff::civil::Date = order["placed_at"].as_str().unwrap()[..10].parse().unwrap();
+    let list = format!("/api/v1/unusual-refunds?from={placed_on}&until={}", placed_on.tomorrow().unwrap());
     office.member.request(&office.node, "GET", &list, &Value::Null).await.expect(403);
     let listed = office.node.staff("GET", &list, &Value::Null).await.expect(200);
     let row = |item: &Value| json!([item["unusual"][0], item["amount"]["amount"], item["reason"]]);

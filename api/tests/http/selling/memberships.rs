@@ -37,7 +37,7 @@ async fn in_presale() -> (Shop, String) {
     let shop = Shop::start(Arc::new(SystemClock)).await;
     let friends = create_friends(&shop.node).await;
     let presales = json!([{"scheme": friends, "from": "2020-01-01T09:00:00Z"}]);
-    let patch = json!({"on_sale_from": "2034-01-01T09:00:00Z", "presales": presales});
+    let patch = json!({"on_sale_from": "2098-01-01T09:00:00Z", "presales": presales});
     call(&shop.node, "PATCH", &format!("showtimes/{}", shop.fixture.showtime), &patch).await.expect(200);
     (shop, friends)
 }
