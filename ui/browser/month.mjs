@@ -9,7 +9,7 @@ import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 
 /** Today as YYYY-MM-DD in the venue's time zone, in which the books count days and months. */
-const venueDate = () => new Date().toLocaleDateString('sv-SE', { timeZone: 'Europe/Vienna' });
+export const venueDate = () => new Date().toLocaleDateString('sv-SE', { timeZone: 'Europe/Vienna' });
 
 /** The files of a ZIP archive by name, each as text. */
 function unzip(zip) {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { button, clerk, hold, look, openSetting, printed, shows } from './clerk.mjs';
 import { api } from './demo.mjs';
+import { venueDate } from './month.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 
@@ -168,7 +169,7 @@ export const staffMemberships = (demo) => ({
     await dialog(page).getByRole('button', { name: 'Pay out €40.00' }).waitFor();
     await open(`customer/${ada}`);
     await page.locator('[data-membership=refunded]').waitFor();
-    await open(`month/${new Date().toISOString().slice(0, 7)}`);
+    await open(`month/${venueDate().slice(0, 7)}`);
     await page.getByRole('row', { name: /Memberships.*€80\.00/ }).waitFor();
   },
 

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { confirmPassword, openSetting } from './clerk.mjs';
 import { api, houseOf, PORT, signIn, until } from './demo.mjs';
+import { venueDate } from './month.mjs';
 import { withOwnNode } from './own-node.mjs';
 import { newOperator } from './services.mjs';
 import { KEYS, startStripe } from './stripe-stand-in.mjs';
@@ -53,7 +54,7 @@ async function checkNetReceipts(page, house) {
   await lines.filter({ hasText: /^Chargebacks.*€4.00/ }).waitFor();
   const receipts = await lines.filter({ hasText: 'Net receipts' }).locator('dd').innerText();
   await good(page, 'report');
-  await page.goto(`${house.url}/admin/month/${new Date().toISOString().slice(0, 7)}`);
+  await page.goto(`${house.url}/admin/month/${venueDate().slice(0, 7)}`);
   await page.getByRole('region', { name: 'Net receipts' }).locator('tfoot').getByText(receipts, { exact: true }).last().waitFor();
 }
 
