@@ -9,6 +9,8 @@ import { DESK } from './visitor.mjs';
 const OUR_IBAN = 'AT61 1904 3002 3457 3201';
 const THEIR_IBAN = 'DE89370400440532013000';
 const OTHER_IBAN = 'DE02100100100006820101';
+/** All statements have one date even if midnight passes, because only credits of the same day are taken for duplicates. */
+const BOOKED_ON = new Date().toISOString().slice(0, 10);
 
 /** Posts as a buyer, who has no key. */
 async function post(demo, path, body, token = undefined) {
@@ -25,8 +27,7 @@ async function order(demo, date, name, payment = {}) {
 }
 /** Not all payers have the same IBAN, because that would be taken for the account's own. */
 function statement(...credits) {
-  const today = new Date().toISOString().slice(0, 10);
-  const lines = ['Booking date;Amount;Payer;IBAN;Reference', ...credits.map(([amount, payer, text, iban = OTHER_IBAN]) => [today, amount, payer, iban, text].join(';'))];
+  const lines = ['Booking date;Amount;Payer;IBAN;Reference', ...credits.map(([amount, payer, text, iban = OTHER_IBAN]) => [BOOKED_ON, amount, payer, iban, text].join(';'))];
   return { name: 'statement.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) };
 }
 
@@ -112,7 +113,7 @@ async function importAndDecide(page, { exact, over }) {
 /** Another export has unknown columns, and lists the donation again without its text. Then an assignment is undone. */
 async function mapAnswerAndUndo(page) {
   const [dialog, row] = [page.getByRole('dialog'), (payer) => page.locator('tr[data-credit]', { hasText: payer })];
-  const lines = ['Kdy;Kolik;Kdo;Pobocka', `${new Date().toISOString().slice(0, 10)};50.00;Friends <b>Club</b>;17`];
+  const lines = ['Kdy;Kolik;Kdo;Pobocka', `${BOOKED_ON};50.00;Friends <b>Club</b>;17`];
   const file = { name: 'other.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) };
   await nav(page, 'Accounting', 'Bank');
   await page.getByLabel('Choose files').setInputFiles(file);
@@ -176,7 +177,7 @@ async function decideAboutReversal(page, { id, transfer }) {
   await button(dialog, 'Assign €7.00').click();
   await row('Aunt May').getByText('To be sent back').waitFor();
 
-  const day = new Date().toISOString().slice(2, 10).replaceAll('-', '');
+  const day = BOOKED_ON.slice(2).replaceAll('-', '');
   const lines = [':20:1', `:25:${OTHER_IBAN}`, `:60F:C${day}EUR20,00`, `:61:${day}RC20,00NTRFNONREF`, `:86:${transfer.reference}`, `:62F:C${day}EUR0,00`];
   await page.getByLabel('Choose files').setInputFiles({ name: 'reversal.sta', mimeType: 'text/plain', buffer: Buffer.from(lines.join('\n')) });
   await page.getByText('isn’t the account that customers pay into').waitFor();
