@@ -165,7 +165,8 @@ export const renewing = (demo) => ({
     await button(ben, 'Send my wishes').click();
     await state(ben, 'moving');
     assert.match(await wishes.innerText(), /Seats 7 and 8\s+€20 more\s+2\s+Front/);
-    await setDeadline(1);
+    // A deadline that has passed by the time the node handles the request is refused.
+    await setDeadline(6);
     await until('the swap round is over', () => call('POST', `/packages/${next.id}/swaps`, {}));
     await ben.reload();
     await state(ben, 'moved');

@@ -101,7 +101,8 @@ export const staffRenewal = (demo) => ({
     await look(page, 'renewal-swaps');
 
     await house.call('PUT', `/packages/${id}/renewal`, {
-      answer_by: new Date(Date.now() + 3_000).toISOString(),
+      // A deadline that has passed by the time the node handles the request is refused.
+      answer_by: new Date(Date.now() + 6_000).toISOString(),
       swaps_until: inDays(7),
     });
     await until(
