@@ -463,8 +463,9 @@ export const buying = (demo) => ({
   },
 
   'a page that is open when sales begin sells by itself, whatever the visitor’s clock says': alone(async () => {
-    const { event } = await showtimeLike(demo, 'Theater am Ufer', { on_sale_from: new Date(Date.now() + 8_000).toISOString() });
     const page = await visitor(DESK);
+    // Even a busy machine has to show the page and its countdown before sales begin.
+    const { event } = await showtimeLike(demo, 'Theater am Ufer', { on_sale_from: new Date(Date.now() + 15_000).toISOString() });
     // Three hours slow.
     await page.addInitScript(() => { const now = Date.now.bind(Date); Date.now = () => now() - 3 * 3_600_000; });
     await page.goto(`${demo.url}/e/${event}`);

@@ -5,6 +5,9 @@ import { api, houseOf, letters, until } from './demo.mjs';
 import { onThreeNodes } from './nodes.mjs';
 import { alone, DESK, fillIn, live, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
 
+/** A busy machine needs some seconds to load the seat page and choose seats, and the turn must outlast that. */
+const TURN_SECONDS = 20;
+
 const path = (id, rest = '') => `/api/v1/showtimes/${id}${rest}`;
 const steer = (demo, id, settings) => api(demo, 'PUT', path(id, '/queue/settings'), { enabled: true, per_address: 1_000, ...settings });
 const stage = (page, name) => page.locator(`h1[data-stage=${name}]`).waitFor();
@@ -74,7 +77,7 @@ export const queues = (demo) => ({
   }),
 
   'queue: a turn that is over leads to the seats that are still held': async () => {
-    const { id } = await announced(demo, { turn_seconds: 10 });
+    const { id } = await announced(demo, { turn_seconds: TURN_SECONDS });
     await openSale(demo, id);
     const page = await visitor(PHONE);
     await page.goto(`${demo.url}/q/${id}`);
@@ -92,7 +95,7 @@ export const queues = (demo) => ({
   },
 
   'queue: the seat page names the end of a turn only while it lasts': async () => {
-    const { id } = await announced(demo, { turn_seconds: 10 });
+    const { id } = await announced(demo, { turn_seconds: TURN_SECONDS });
     await openSale(demo, id);
     const page = await visitor(PHONE);
     await page.goto(`${demo.url}/q/${id}`);
