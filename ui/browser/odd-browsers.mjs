@@ -126,6 +126,9 @@ export const oddBrowsers = (demo) => ({
     assert.equal(await held.getByText('companion seat').count(), 1);
     await page.getByRole('button', { name: /^Remove all/ }).click();
     await page.getByRole('button', { name: 'Undo' }).waitFor();
+    // The list is there before the page knows what is available.
+    const listed = () => page.locator('[role=grid]').waitFor({ state: 'attached' });
+    await page.route('**/api/v1/showtimes/*/seats', (route) => listed().then(() => route.continue()));
     await page.goto(`${demo.url}/s/${showtimes[0]}`);
     await live(page);
     await setParty(page, 1);

@@ -17,10 +17,12 @@
   let spoken = $state('');
   let [taken, toldAt] = [0, 0];
 
+  const isKnown = $derived(live.version > 0 && house.known);
+
   // Opens a part of the list that has some of what the filter shows.
   $effect(() => {
     void shows;
-    if (list) untrack(() => (section = list?.seek() ?? section));
+    if (list && isKnown) untrack(() => (section = list?.seek() ?? section));
   });
 
   export function changed(seat: number): void {
