@@ -12,17 +12,15 @@
 
   type Props = { selection: Selection; canChoose: boolean; section: number };
   let { selection, canChoose, section = $bindable() }: Props = $props();
-  const { house, mine, shows, live } = $derived(selection);
+  const { house, mine, shows, live, knowsAvailability } = $derived(selection);
   let list: ReturnType<typeof SeatList> | undefined = $state();
   let spoken = $state('');
   let [taken, toldAt] = [0, 0];
 
-  const isKnown = $derived(live.version > 0 && house.known);
-
   // Opens a part of the list that has some of what the filter shows.
   $effect(() => {
     void shows;
-    if (list && isKnown) untrack(() => (section = list?.seek() ?? section));
+    if (list && knowsAvailability) untrack(() => (section = list?.seek() ?? section));
   });
 
   export function changed(seat: number): void {

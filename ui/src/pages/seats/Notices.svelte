@@ -44,7 +44,7 @@
   /** How many people a time of entry still has room for, if that is too few for the party. */
   const tooLittleRoom = $derived.by(() => {
     const { house, live, size } = selection;
-    if (!showtime.timed_entry || !live.version || !house.known || selection.busy || selection.isInBasket)
+    if (!showtime.timed_entry || !selection.knowsAvailability || selection.busy || selection.isInBasket)
       return undefined;
     const seats = house.states.filter((_, seat) => house.isFree(seat)).length;
     const room = house.areas.reduce((sum, area) => sum + live.availableIn(area), seats);

@@ -64,8 +64,7 @@
       isAhead(showtime.on_sale_until ?? showtime.starts_at),
   );
   const soldOut = $derived(
-    live.version > 0 &&
-      house.known &&
+    selection.knowsAvailability &&
       !lines.length &&
       !house.areas.some((area) => live.availableIn(area)) &&
       !house.states.some((_, seat) => house.isFree(seat)),

@@ -128,6 +128,11 @@ export class Selection {
     this.most = Math.min(showtime.max_places_per_order ?? 10, showtime.max_places_per_buyer ?? Infinity);
   }
 
+  /** Whether the seats' states have arrived. Unlike `house.known` it is reactive, and is read again after each count. */
+  get knowsAvailability(): boolean {
+    return this.live.version > 0 && this.house.known;
+  }
+
   /** Whether a presale has let the buyer in. */
   get isEarly(): boolean {
     return !!this.hold || Date.parse(this.access?.from ?? '') <= now();

@@ -28,7 +28,7 @@ function availability(selection: Selection): string {
 }
 
 export const spacesLine = (selection: Selection): string =>
-  selection.live.version && selection.house.known ? availability(selection) : '';
+  selection.knowsAvailability ? availability(selection) : '';
 
 /** What each person pays, and what the buyer should know before adding the places to the basket. */
 function prices({ lines, people, types, lacksSpace, chosenSpaces }: Selection): string {
