@@ -143,6 +143,8 @@ export const staffExtras = (demo) => ({
     await verdict('ok').getByText('1 × Wine, sparkling: handed out at').waitFor();
     await button(page, 'Stop the camera').click();
     await shows(toCollect, '0', '0');
+    await scan(tickets[1]);
+    await verdict('no').getByText('Already handed out').waitFor();
 
     await open(`order/${id}`);
     await button(page, 'Refund items').click();
