@@ -186,11 +186,11 @@ async fn serve(config: &Config, secrets: &Secrets, args: &NodeArgs) -> anyhow::R
     }
 }
 
-/// The sled cache is written at the lowest priority, which can take minutes on a busy machine. It need not be waited
-/// for, because everything that was acknowledged is in the log.
+/// The sled cache is written at the lowest priority, so a busy machine may starve its thread. Giving up is safe,
+/// because every acknowledged write is in the log.
 async fn stop_raft(cluster: &Cluster) {
     if tokio::time::timeout(RAFT_SHUTDOWN_TIMEOUT, cluster.shutdown()).await.is_err() {
-        tracing::warn!("stopping without saving the state, as the machine or its disk is too busy; nothing is lost");
+        tracing::warn!("stopping without saving the state, because that took too long; no data is lost");
     }
 }
 
