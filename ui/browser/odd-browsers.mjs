@@ -107,6 +107,11 @@ export const oddBrowsers = (demo) => ({
     await page.getByRole('button', { name: 'Wheelchair spaces' }).click();
     await grid.getByRole('gridcell', { name: /wheelchair space/ }).first().waitFor();
     assert.match(await page.getByLabel('Section').locator('option:checked').textContent(), /^Balcony: 2 available/);
+    assert.deepEqual(await grid.getByRole('gridcell').filter({ has: page.locator('svg') }).allTextContents(), ['1', '8']);
+    // What the filter leaves out has no colour, but can still be chosen, as on the map.
+    const coloured = (cells) => cells.filter((cell) => getComputedStyle(cell).backgroundColor !== 'rgba(0, 0, 0, 0)').map((cell) => cell.textContent);
+    assert.deepEqual(await grid.getByRole('gridcell').evaluateAll(coloured), ['1', '2', '7', '8']);
+    assert.equal(await grid.getByRole('gridcell', { disabled: true }).count(), 0);
     const take = (...places) => api(demo, 'POST', `/api/v1/showtimes/${showtimes[0]}/holds`, { places });
     const chosen = () => grid.getByRole('gridcell', { selected: true });
     // By keys alone: the place, and the companion's seat beside it.
@@ -140,6 +145,26 @@ export const oddBrowsers = (demo) => ({
     await page.getByRole('heading', { name: 'No wheelchair spaces left on this date' }).waitFor();
     assert.deepEqual(page.complaints, []);
   }),
+
+  'a section that is picked in the list stays open when availability arrives': async () => {
+    const page = await visitor(PHONE);
+    await page.goto((await house(demo)).url);
+    await live(page);
+    await openList(page);
+    await page.getByRole('button', { name: 'Wheelchair spaces' }).click();
+    const open = page.getByLabel('Section').locator('option:checked');
+    await open.filter({ hasText: 'Balcony' }).waitFor({ state: 'attached' });
+    let arrive;
+    const picked = new Promise((resolve) => (arrive = resolve));
+    await page.route('**/api/v1/showtimes/*/seats', (route) => picked.then(() => route.continue()));
+    await page.reload();
+    await page.getByLabel('Section').selectOption({ label: 'Balcony' });
+    await page.getByLabel('Section').selectOption({ label: 'Stalls' });
+    arrive();
+    await page.getByLabel('Section').locator('option', { hasText: /^Balcony: 2 available/ }).waitFor({ state: 'attached' });
+    assert.equal(await open.textContent(), 'Stalls');
+    assert.deepEqual(page.complaints, []);
+  },
 
   'a link whose # a mail filter has changed opens what it is for': async () => {
     const page = await visitor(PHONE);

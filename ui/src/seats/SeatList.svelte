@@ -4,6 +4,7 @@
   import { money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import { AISLE, COMPANION, FREE, HELD, type House, type Money, NO_TIER, RESTRICTED, type Row, type Shows, SOLD, WHEELCHAIR } from './house';
+  import WheelchairIcon from './WheelchairIcon.svelte';
 
   /** With `isPlanOnly`, nothing is said of what is available. */
   type Props = { house: House; section: number; mine: ReadonlySet<number>; shows: Shows; version: number; ontoggle: (seat: number) => void; onfocus: (seat: number) => void; onsection: (section: number) => void; ontell: (text: string) => void; any?: boolean; isPlanOnly?: boolean };
@@ -14,8 +15,8 @@
   const SEATS_MAX = 500;
   /** Neighbours farther apart than so many seats have an aisle between them. */
   const AISLE_FROM = 1.6;
-  /** Bits of what is `now` of a seat: it can be had; it is chosen. */
-  const [CAN, MINE] = [2, 1];
+  /** Bits of what is `now` of a seat: the filter leaves it out; it can be had; it is chosen. */
+  const [FADED, CAN, MINE] = [16, 2, 1];
 
   let grid: HTMLElement | undefined = $state();
   let onlyFree = $state(false);
@@ -82,11 +83,13 @@
   const now = (i: number): number => {
     void version;
     const price = house.tiers[house.tier[i] as number]?.types[0]?.total.amount ?? 0;
-    return price * 16 + (house.states[i] as number) * 4 + (isFree(i) ? CAN : 0) + (mine.has(i) ? MINE : 0);
+    const free = house.isFree(i) ? CAN + (isFree(i) ? 0 : FADED) : 0;
+    return price * 32 + (house.states[i] as number) * 4 + free + (mine.has(i) ? MINE : 0);
   };
   const kind = (i: number, now: number): string => {
     const state = (now >> 2) & 3;
     if (now & MINE) return 'mine';
+    if (now & FADED) return 'faded';
     if (state === HELD || state === SOLD) return 'taken';
     return state === FREE && house.tier[i] !== NO_TIER ? String(Math.min(house.tier[i] as number, 4)) : 'never';
   };
@@ -183,7 +186,7 @@
             {#each row.seats as i, k (i)}
               {@const is = now(i)}
               <!-- svelte-ignore a11y_click_events_have_key_events: the grid has the keys -->
-              <span role="gridcell" data-seat={i} data-kind={kind(i, is)} tabindex={i === stop ? 0 : -1} aria-label={name(i, is)} aria-selected={(is & MINE) !== 0} aria-disabled={any || is & (MINE + CAN) ? undefined : 'true'} onclick={() => { current = i; toggle(i); onfocus(i); }} onfocus={() => (current = i)}>{house.numbers[i]}</span>{#if gap(row, k)}<span class="gap" role="presentation"></span>{/if}
+              <span role="gridcell" data-seat={i} data-kind={kind(i, is)} tabindex={i === stop ? 0 : -1} aria-label={name(i, is)} aria-selected={(is & MINE) !== 0} aria-disabled={any || is & (MINE + CAN) ? undefined : 'true'} onclick={() => { current = i; toggle(i); onfocus(i); }} onfocus={() => (current = i)}>{#if (house.attributes[i] as number) & WHEELCHAIR}<WheelchairIcon />{/if}{house.numbers[i]}</span>{#if gap(row, k)}<span class="gap" role="presentation"></span>{/if}
             {/each}
           </div>
         {/each}

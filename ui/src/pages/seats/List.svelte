@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { say } from '../../i18n/words.svelte';
+  import type { Shows } from '../../seats/house';
   import SeatList from '../../seats/SeatList.svelte';
   import Areas from './Areas.svelte';
   import { toggleSeat } from './finding';
@@ -16,11 +17,12 @@
   let list: ReturnType<typeof SeatList> | undefined = $state();
   let spoken = $state('');
   let [taken, toldAt] = [0, 0];
+  /** The filter that was on when the visitor last picked a section. Their choice stands until the filter changes. */
+  let pickedWith: Shows | undefined;
 
   // Opens a part of the list that has some of what the filter shows.
   $effect(() => {
-    void shows;
-    if (list && knowsAvailability) untrack(() => (section = list?.seek() ?? section));
+    if (shows !== pickedWith && list && knowsAvailability) untrack(() => (section = list?.seek() ?? section));
   });
 
   export function changed(seat: number): void {
@@ -43,7 +45,7 @@
   version={live.version}
   ontoggle={(seat) => canChoose && toggleSeat(selection, seat)}
   onfocus={() => undefined}
-  onsection={(to) => (section = to)}
+  onsection={(to) => ([section, pickedWith] = [to, shows])}
   ontell={(text) => (spoken = text)}
 />
 <p class="vh" role="status">{spoken}</p>

@@ -5,6 +5,7 @@
   import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { WHEELCHAIR } from '../../seats/house';
+  import WheelchairIcon from '../../seats/WheelchairIcon.svelte';
   import type { Filter, Selection } from './selection.svelte';
   import { tell } from './words';
 
@@ -51,9 +52,7 @@
       onclick={() => toggle('wheelchair')}
     >
       <b>
-        <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
-          <path d="M10 4v.5M10 8v6h6l2.500 5.500 2-.8M10 10.500h5M7 11.300a5 5 0 1 0 7 6.200" />
-        </svg>
+        <WheelchairIcon />
       </b>
       <span class="vh">{say('only.wheelchair')},</span>
       <span class="dim">{chips.spaces}</span>
