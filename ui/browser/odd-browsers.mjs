@@ -163,6 +163,11 @@ export const oddBrowsers = (demo) => ({
     arrive();
     await page.getByLabel('Section').locator('option', { hasText: /^Balcony: 2 available/ }).waitFor({ state: 'attached' });
     assert.equal(await open.textContent(), 'Stalls');
+    await page.getByText('No matching seats in this section').waitFor();
+    assert.equal(await page.getByRole('gridcell').count(), 0, 'rows without a wheelchair space are left out');
+    assert.deepEqual(await barriers(page), []);
+    await page.getByRole('button', { name: 'Wheelchair spaces' }).click();
+    await page.getByRole('gridcell').nth(11).waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

@@ -37,7 +37,8 @@
   const listed: Row[] = $derived(of ? (partsOf(of)[part] ?? []) : []);
   const rows: Row[] = $derived.by(() => {
     void version;
-    const all = listed;
+    // The few rows with wheelchair spaces are often the last ones, far below what a phone shows.
+    const all = listed.filter((row) => row.seats.some((i) => mine.has(i) || shows(house.tier[i] as number, house.attributes[i] as number)));
     return onlyFree ? all.map((row) => ({ ...row, seats: row.seats.filter((i) => isFree(i) || mine.has(i)) })).filter((row) => row.seats.length) : all;
   });
   const columns = $derived(Math.max(0, ...rows.map((row) => row.seats.length)));
@@ -177,7 +178,8 @@
     {#if !isPlanOnly}<label class="check"><input type="checkbox" bind:checked={onlyFree} /> {say('list.onlyfree')}</label>{/if}
   </div>
   <p class="small dim" id="list-hint">{say('list.hint')}</p>
-  <div class="grid-scroll">
+  {#if !rows.length}<p>{say('list.nomatch')}</p>{/if}
+  <div class="grid-scroll" hidden={!rows.length}>
     <!-- svelte-ignore a11y_interactive_supports_focus: its cells have the focus in turn -->
     <div class="seatgrid" role="grid" translate="no" bind:this={grid} aria-labelledby="list-title" aria-describedby="list-hint" aria-multiselectable="true" aria-rowcount={rows.length} aria-colcount={columns + 1} onkeydown={key}>
         {#each rows as row, r (row.seats[0])}
