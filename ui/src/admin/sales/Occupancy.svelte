@@ -42,7 +42,7 @@
 <style>
   table { inline-size: 100%; }
   th { white-space: nowrap; }
-  @media (min-width: 62em) { .share { inline-size: 35%; } }
+  @media (min-width: 73.76em) { .share { inline-size: 35%; } }
   .share div { display: grid; grid-template-columns: minmax(3rem, 1fr) 5ch; align-items: center; gap: var(--s2); }
   svg { inline-size: 100%; block-size: 0.625rem; border-radius: 1px; background: var(--hair); fill: var(--accent); }
 </style>
