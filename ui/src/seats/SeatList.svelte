@@ -24,8 +24,9 @@
 
   const numbered = $derived(house.sections.filter((s) => s.seats.length));
   const of = $derived(house.sections[section]?.seats.length ? house.sections[section] : numbered[0]);
+  const matchesFilter = (i: number) => shows(house.tier[i] as number, house.attributes[i] as number);
   /** `version` is what says that plain arrays have changed. */
-  const isFree = (i: number) => version >= 0 && house.isFree(i) && shows(house.tier[i] as number, house.attributes[i] as number);
+  const isFree = (i: number) => version >= 0 && house.isFree(i) && matchesFilter(i);
   type Section = House['sections'][number];
   /** The rows of a section, part by part. */
   const partsOf = (s: Section): Row[][] => {
@@ -38,7 +39,7 @@
   const rows: Row[] = $derived.by(() => {
     void version;
     // The few rows with wheelchair spaces are often the last ones, far below what a phone shows.
-    const all = listed.filter((row) => row.seats.some((i) => mine.has(i) || shows(house.tier[i] as number, house.attributes[i] as number)));
+    const all = listed.filter((row) => row.seats.some((i) => mine.has(i) || matchesFilter(i)));
     return onlyFree ? all.map((row) => ({ ...row, seats: row.seats.filter((i) => isFree(i) || mine.has(i)) })).filter((row) => row.seats.length) : all;
   });
   const columns = $derived(Math.max(0, ...rows.map((row) => row.seats.length)));
@@ -84,7 +85,7 @@
   const now = (i: number): number => {
     void version;
     const price = house.tiers[house.tier[i] as number]?.types[0]?.total.amount ?? 0;
-    const free = house.isFree(i) ? CAN + (isFree(i) ? 0 : FADED) : 0;
+    const free = house.isFree(i) ? CAN + (matchesFilter(i) ? 0 : FADED) : 0;
     return price * 32 + (house.states[i] as number) * 4 + free + (mine.has(i) ? MINE : 0);
   };
   const kind = (i: number, now: number): string => {
