@@ -1,4 +1,4 @@
-<!-- The symbol for a wheelchair space. Whatever contains it says so in words. -->
+<!-- The symbol for a wheelchair space. It is hidden from screen readers, so its parent needs a label. -->
 <script lang="ts"></script>
 
 <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
