@@ -14,12 +14,20 @@ use crate::faults::WallClock;
 use crate::fixture::{sell, text};
 use crate::harness::{Cluster, Setup, WAIT_TIMEOUT, unique_key, write_private_file};
 use crate::http::{Call, HttpResponse};
+use crate::needs::Need;
 use crate::process::Node;
 use crate::waiting::until;
 
 /// JSON fields whose values may differ from the recording. New fields are allowed too; missing fields and other changes
 /// are not. `original` is the wording that a version brings for an e-mail, which is not stored.
 const MAY_DIFFER: [&str; 5] = ["now", "index", "epoch", "last_used_at", "original"];
+/// For some routes, the fields that describe the dates which are still to come.
+const EXPIRING: [(&str, &[&str]); 4] = [
+    ("memberships", &["uses"]),
+    ("packages", &["status", "sale", "home", "max_places_per_order", "current_price", "single_price", "phase", "map"]),
+    ("season-tickets", &["status"]),
+    ("seat-rights", &["can", "price", "single_price", "number"]),
+];
 /// How long after the fixture's last write the wall clock is set, in seconds.
 const CLOCK_ADVANCE_S: i64 = 60;
 
@@ -52,6 +60,8 @@ fn run_command(program: &str, arguments: &[&str]) -> Vec<u8> {
 }
 
 impl ReleaseFixture {
+    pub const NEEDS: [Need; 2] = [Need::Tool("xz"), Need::Tool("faketime")];
+
     /// The commits in the manual's table of releases, newest first. Each must have a folder in `released/`.
     pub fn commits() -> Vec<String> {
         let rows =
@@ -102,7 +112,10 @@ impl ReleaseFixture {
     /// showtime, so they are no longer compared.
     pub fn years_later(mut self, years: i64) -> Self {
         self.responses.retain(|path, _| !path.ends_with("/reservations") && !path.ends_with("/waitlist/entries"));
-        self.responses.values_mut().for_each(remove_expiring_fields);
+        for (path, response) in &mut self.responses {
+            let of_route = EXPIRING.iter().find(|(route, _)| path.starts_with(&format!("/api/v1/{route}")));
+            remove_expiring_fields(response, of_route.map_or(&[], |(_, names)| names));
+        }
         self.clock.jump(self.clock_offset_s + years * 365 * 86_400);
         self
     }
@@ -261,8 +274,8 @@ impl ReleaseFixture {
         }
     }
 
-    /// Checks that the ledger includes the orders placed before it was introduced: the reported takings must equal the
-    /// orders' payments minus their refunds.
+    /// Checks that the ledger includes the orders placed before it was introduced: the reported takings and donations
+    /// must equal the orders' payments minus their refunds.
     pub async fn assert_ledger_matches_orders(&self, cluster: &Cluster, number: usize) {
         let read = async |path: &str| {
             let call = Call::get(path).bearer(&self.key);
@@ -281,14 +294,15 @@ impl ReleaseFixture {
             |order: &Value| sum(&order["payments"], "/captured/amount") - sum(&order["refunds"], "/amount/amount");
         let takings: i64 = list(&orders["items"]).iter().map(takings).sum();
         assert!(takings > 0, "{orders}");
-        assert_eq!(sum(&read("/api/v1/reports").await["sections"], "/total/takings"), takings);
+        let sections = read("/api/v1/reports").await["sections"].take();
+        assert_eq!(sum(&sections, "/total/takings") + sum(&sections, "/total/donations"), takings);
     }
 }
 
 /// Removes the fields that change once a showtime is over: whether its waitlist is open, how many buyers of imported
-/// orders are still to be sent tickets, the counts of places where some were held, and a customer's visits and
-/// spending in the last year.
-fn remove_expiring_fields(response: &mut Value) {
+/// orders are still to be sent tickets, the counts of places where some were held, a customer's visits and
+/// spending in the last year, and the fields in `others`.
+fn remove_expiring_fields(response: &mut Value, others: &[&str]) {
     match response {
         Value::Object(fields) => {
             let has_holds = fields.get("held").is_some_and(|held| held != 0);
@@ -296,13 +310,14 @@ fn remove_expiring_fields(response: &mut Value) {
                 fields.contains_key("next_visit") || fields.get("visits").is_some_and(|count| count == 0);
             let expires = |name: &str| {
                 matches!(name, "waitlist" | "untold" | "spent")
+                    || others.contains(&name)
                     || (has_next_visit && name.contains("visit"))
                     || (has_holds && matches!(name, "free" | "held"))
             };
             fields.retain(|name, _| !expires(name));
-            fields.values_mut().for_each(remove_expiring_fields);
+            fields.values_mut().for_each(|field| remove_expiring_fields(field, others));
         }
-        Value::Array(items) => items.iter_mut().for_each(remove_expiring_fields),
+        Value::Array(items) => items.iter_mut().for_each(|item| remove_expiring_fields(item, others)),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
     }
 }

@@ -68,3 +68,8 @@ fn rules_9_give_the_digests_of_0_3_0() {
 fn rules_10_give_the_digests_of_0_4_0() {
     replay(include_bytes!("../../../tests/released/cece8745/commands.txt.gz"), 10);
 }
+
+#[test]
+fn rules_11_give_the_digests_of_0_5_0() {
+    replay(include_bytes!("../../../tests/released/1e59bf3f/commands.txt.gz"), 11);
+}

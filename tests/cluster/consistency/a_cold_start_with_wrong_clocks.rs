@@ -104,6 +104,9 @@ async fn assert_reported(cluster: &mut Cluster, summary: &str) {
 /// A release wrote its stamps 40 days ahead of the clock that the restored node has.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_released_backup_from_the_future_is_set_back() {
+    if lacks(&ReleaseFixture::NEEDS) {
+        return;
+    }
     let released = ReleaseFixture::open(&ReleaseFixture::commits()[0]);
     released.set_clock_days(-40);
     let setup = released.configure(Setup::nodes(1), 1);

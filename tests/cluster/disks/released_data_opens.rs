@@ -3,11 +3,15 @@
 
 use tests::harness::{Cluster, Setup, WAIT_TIMEOUT};
 use tests::http::Call;
+use tests::needs::lacks;
 use tests::released::ReleaseFixture;
 use tests::waiting::until;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_data_folder() {
+    if lacks(&ReleaseFixture::NEEDS) {
+        return;
+    }
     for commit in ReleaseFixture::commits() {
         let released = ReleaseFixture::open(&commit);
         let setup = released.configure(Setup::nodes(1), 1);
@@ -54,6 +58,9 @@ async fn assert_archive_gives_the_same_answers(released: &ReleaseFixture, cluste
 /// archived and other records have expired.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn ten_years_later() {
+    if lacks(&ReleaseFixture::NEEDS) {
+        return;
+    }
     for commit in ReleaseFixture::commits() {
         let released = ReleaseFixture::open(&commit).years_later(10);
         let setup = released.configure(Setup::nodes(1), 1);
@@ -81,6 +88,9 @@ async fn ten_years_later() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_backup() {
+    if lacks(&ReleaseFixture::NEEDS) {
+        return;
+    }
     for commit in ReleaseFixture::commits() {
         let released = ReleaseFixture::open(&commit);
         let setup = released.configure(Setup::nodes(1), 1);
@@ -93,6 +103,9 @@ async fn the_backup() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_continuous_backup() {
+    if lacks(&ReleaseFixture::NEEDS) {
+        return;
+    }
     let mut releases: Vec<_> = ReleaseFixture::commits().iter().map(|commit| ReleaseFixture::open(commit)).collect();
     releases.retain(ReleaseFixture::has_continuous_backup);
     assert!(!releases.is_empty());

@@ -19,14 +19,15 @@ use super::renamed::with_current_label;
 
 /// For each release: the name of the file with the lines that it added, the file's text, and its FNV-1a hash. To freeze
 /// a release, rename `unreleased.txt`, add a row here and raise `RELEASED_RULES`.
-const RELEASED: [(&str, &str, u64); 4] = [
+const RELEASED: [(&str, &str, u64); 5] = [
     ("0.1.0.txt", include_str!("0.1.0.txt"), 0x74c7_ddbc_ff29_3fd6),
     ("0.2.0.txt", include_str!("0.2.0.txt"), 0x6ac0_d042_bfb5_1e81),
     ("0.3.0.txt", include_str!("0.3.0.txt"), 0xea0b_fc2f_aaed_e84b),
     ("0.4.0.txt", include_str!("0.4.0.txt"), 0x6fab_4a5f_032a_345a),
+    ("0.5.0.txt", include_str!("0.5.0.txt"), 0x6357_55f4_a689_5fbe),
 ];
 /// The rules version of the last release. New commands and added fields must require a higher one.
-const RELEASED_RULES: u32 = 10;
+const RELEASED_RULES: u32 = 11;
 const UNRELEASED: &str = include_str!("unreleased.txt");
 
 const WHAT_TO_DO: &str = "Data in the old form is in use, and released nodes read and write it. Take the change back.
