@@ -179,11 +179,27 @@ fn reject_duplicate<'a>(seen: &mut Vec<&'a str>, name: &'a str) -> Result<(), Ba
     Ok(())
 }
 
-/// The parameters that [`Query::parse`] accepts, as listed in the error for an unknown one.
-const PARAMETERS: &str = "q, organization, city, category, tag, language, near, within_km, from, until, currency, \
-    price_min, price_max, accessible, places, sort, limit, cursor";
-
 impl Query {
+    /// The parameters that filter or sort a search. [`Self::parse`] also accepts `limit` and `cursor`.
+    pub const PARAMETERS: [&str; 16] = [
+        "q",
+        "organization",
+        "city",
+        "category",
+        "tag",
+        "language",
+        "near",
+        "within_km",
+        "from",
+        "until",
+        "currency",
+        "price_min",
+        "price_max",
+        "accessible",
+        "places",
+        "sort",
+    ];
+
     /// Parses URL-decoded parameters, and fails at the first invalid one.
     pub fn parse<'a>(parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> Result<Self, BadParameter> {
         let mut query = Self { limit: LIMIT_DEFAULT, ..Self::default() };
@@ -216,7 +232,10 @@ impl Query {
                 "sort" => query.sort = parse_sort(parameter)?,
                 "limit" => query.limit = parse_number(parameter, 1..=LIMIT_MAX)?,
                 "cursor" => cursor = Some(value),
-                other => return bad(other, format!("there is no such parameter; expected one of {PARAMETERS}")),
+                other => {
+                    let known = Self::PARAMETERS.join(", ");
+                    return bad(other, format!("there is no such parameter; expected one of {known}, limit, cursor"));
+                }
             }
         }
         query.check_combination()?;

@@ -118,6 +118,25 @@ async fn pages_have_their_content_in_the_html_and_escape_it() {
     }
 }
 
+#[tokio::test]
+async fn no_page_minds_a_parameter_that_it_does_not_know() {
+    let node = node_with_search_index().await;
+    let fixture = Fixture::build(&node).await;
+    node.buyer("GET", "/api/v1/search?consistency=linearizable", &Value::Null).await.expect(200);
+    let mut paths = vec![format!("/events/{}?", fixture.event), "/?".to_owned()];
+    if !EMBEDDED_FILES.is_empty() {
+        paths.extend(["/?q=play&".to_owned(), "/?q=nothing&".to_owned()]);
+    }
+    for path in paths {
+        let plain = page(&node, &path, "en").await;
+        for tags in ["srsltid=AfmB", "_gl=1*x7k2*_ga*MTIz", "utm_source=news&dm_i=4AB1,9XYZ", "amp", "limit=1&cursor=x"]
+        {
+            let tagged = page(&node, &format!("{path}{tags}"), "en").await;
+            assert_eq!(tagged.split("</main>").next(), plain.split("</main>").next(), "{path}{tags}");
+        }
+    }
+}
+
 fn structured_data(html: &str) -> Value {
     serde_json::from_str(html.split_once("application/ld+json\">").unwrap().1.split_once("</script>").unwrap().0)
         .unwrap()

@@ -129,10 +129,11 @@ fn requested_organization(uri: &Uri) -> Option<OrganizationId> {
     uri.query()?.split('&').find_map(|pair| pair.strip_prefix("organization="))?.parse().ok()
 }
 
-/// Newsletters and social networks add parameters to links, which the search would refuse. `ui/src` drops the same.
+/// Search engines, adverts and newsletters add parameters to links, which the search would refuse.
 fn search_parameters(uri: &Uri) -> Vec<&str> {
-    let is_tracking = |part: &&str| part.starts_with("utm_") || part.starts_with("mc_") || part.contains("clid=");
-    uri.query().unwrap_or_default().split('&').filter(|part| !part.is_empty() && !is_tracking(part)).collect()
+    let is_known =
+        |part: &&str| part.split_once('=').is_some_and(|(name, _)| ::search::Query::PARAMETERS.contains(&name));
+    uri.query().unwrap_or_default().split('&').filter(is_known).collect()
 }
 
 async fn add_programme(app: &App, request: &Parts, content: &mut PageContent) {
