@@ -17,9 +17,10 @@ use booking::ids;
 use futures_util::TryFutureExt as _;
 
 use crate::app::App;
-use crate::http::masking;
+use crate::http::permissions::Access;
 use crate::http::problem::{Kind, Problem};
 use crate::http::router::{Route, RouteMatch};
+use crate::http::{caller, masking, response};
 use crate::json::time::Time;
 
 /// The maximum delay between minting an id, when a request arrives, and the creation of its resource on the leader.
@@ -40,6 +41,7 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         // Needs no authentication, because the response is the same for every caller.
         None => return not_allowed(target.routes),
     };
+    let is_private = target.route.is_some_and(|route| is_private(app, route, &parts));
     let (gap, masked) = (archive_gap(app, &parts), masking::prepare(&mut parts));
     let retry_parts = may_not_be_applied(app, &parts).then(|| Box::new(parts.clone()));
     let mut response = run(handler, Request::from_parts(parts, body), app).await;
@@ -54,6 +56,9 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
     if let Some(organization) = masked {
         response = Box::pin(masking::apply(app, organization, response)).await;
     }
+    if is_private {
+        response::forbid_storing(response.headers_mut());
+    }
     if let Some(gap) = gap.filter(|_| response.status().is_success()) {
         response.headers_mut().insert("usher-archive-gap", gap);
     }
@@ -65,6 +70,12 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         *response.body_mut() = Body::empty();
     }
     response
+}
+
+/// Whether the response may depend on who asks. The HTML of the pages never does.
+fn is_private(app: &App, route: &Route, parts: &Parts) -> bool {
+    !matches!(route.access(), Access::Public)
+        || (parts.uri.path().starts_with("/api/") && caller::has_credentials(app, &parts.headers))
 }
 
 /// Says which orders have been given up, if the request lists, exports or erases orders.

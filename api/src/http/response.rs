@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::ops::Deref;
 
 use axum::body::{Body, Bytes};
-use axum::http::{HeaderValue, StatusCode, header};
+use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use raft::{CommandResult, StateGuard};
 use serde::Serialize;
@@ -217,6 +217,15 @@ impl IntoResponse for ApiResponse {
             headers.insert(REPLAYED, HeaderValue::from_static("true"));
         }
         response
+    }
+}
+
+/// Keeps a response out of every cache, because a browser's cache outlasts signing out and erasure. Its `ETag` stays,
+/// for programs that keep their own copy. Responses with a lifetime, such as pictures and plans, have no personal data.
+pub(super) fn forbid_storing(headers: &mut HeaderMap) {
+    let cache_control = headers.get(header::CACHE_CONTROL).and_then(|value| value.to_str().ok());
+    if !cache_control.is_some_and(|value| value.contains("max-age")) {
+        headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(CACHE_NO_STORE));
     }
 }
 

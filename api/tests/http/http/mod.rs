@@ -1,5 +1,6 @@
 //! Tests of `api/src/http`, through the router.
 
+pub(crate) mod caching;
 pub(crate) mod connections;
 pub(crate) mod idempotency;
 pub(crate) mod invalid_input;
