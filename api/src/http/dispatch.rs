@@ -17,10 +17,11 @@ use booking::ids;
 use futures_util::TryFutureExt as _;
 
 use crate::app::App;
+use crate::http::masking::Masking;
 use crate::http::permissions::Access;
 use crate::http::problem::{Kind, Problem};
 use crate::http::router::{Route, RouteMatch};
-use crate::http::{caller, masking, response};
+use crate::http::{caller, response};
 use crate::json::time::Time;
 
 /// The maximum delay between minting an id, when a request arrives, and the creation of its resource on the leader.
@@ -42,7 +43,8 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         None => return not_allowed(target.routes),
     };
     let is_private = target.route.is_some_and(|route| is_private(app, route, &parts));
-    let (gap, masked) = (archive_gap(app, &parts), masking::prepare(&mut parts));
+    let gap = archive_gap(app, &parts);
+    let masking = Masking::of_request(&mut parts);
     let retry_parts = may_not_be_applied(app, &parts).then(|| Box::new(parts.clone()));
     let mut response = run(handler, Request::from_parts(parts, body), app).await;
     if let Some(parts) = retry_parts.filter(|_| response.status() == StatusCode::NOT_FOUND) {
@@ -53,8 +55,8 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
             Err(_) => {}
         }
     }
-    if let Some(organization) = masked {
-        response = Box::pin(masking::apply(app, organization, response)).await;
+    if let Some(masking) = masking {
+        response = Box::pin(masking.apply(app, response)).await;
     }
     if is_private {
         response::forbid_storing(response.headers_mut());

@@ -188,7 +188,7 @@ pub(crate) struct BoughtMembershipJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub(crate) id: Option<MembershipId>,
-    /// Until a gift has been activated: the link that does it.
+    /// Until a gift has been activated: the link that does it. Staff and programs see it only with the scope `sell`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) gift_url: Option<String>,
 }

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::identity::accounts::{Browser, invite_member};
 use crate::selling::exchanges::friday;
+use crate::selling::memberships::create_friends;
 use crate::support::{Fixture, Node, TestResponse, id};
 
 async fn organization(node: &Node) -> String {
@@ -145,6 +146,34 @@ async fn a_clerk_blocks_and_releases_seats_of_one_performance() {
         let counts = office.on_page("GET", &format!("showtimes/{tonight}/availability"), Value::Null).await;
         assert_eq!(counts.expect(200)["places"]["blocked"], blocked);
     }
+}
+
+#[tokio::test]
+async fn only_the_buyer_and_staff_who_sell_get_the_link_of_a_gift_membership() {
+    let office = Office::with("accountant").await;
+    let node = &office.node;
+    let hold = node.buyer("POST", &office.fixture.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
+    let sale = json!({"holds": [id(&hold)], "memberships": [{"scheme": create_friends(node).await, "gift": true}],
+        "buyer": {"name": "Ada", "email": "ada@example.org"}, "payment": {"method": "box_office", "kind": "cash"}});
+    let order = format!("orders/{}", id(&office.by_key("orders", sale).await));
+    let reader = office.by_key("keys", json!({"name": "Reports", "scopes": ["read"]})).await;
+    let get = async |token: &Value, path: &str| {
+        node.with_token(token.as_str().unwrap(), "GET", &format!("/api/v1/{path}"), &Value::Null).await
+    };
+    let has_link = |response: TestResponse| {
+        let text = response.expect(200).to_string();
+        assert!(text.contains("\"gift\":true"), "{text}");
+        text.contains("ugm_")
+    };
+    assert!(has_link(get(&hold["token"], &order).await));
+    for path in [&order, "orders", "changes", "changes/snapshot"] {
+        assert!(has_link(get(&json!(node.key), path).await), "{path}");
+        assert!(!has_link(get(&reader["secret"], path).await), "{path}");
+        assert!(!has_link(office.on_page("GET", path, Value::Null).await), "{path}");
+        let script = [("cookie", office.member.cookie())];
+        assert!(!has_link(node.request("GET", &format!("/api/v1/{path}"), &script, &Value::Null).await), "{path}");
+    }
+    assert!(!get(&reader["secret"], "mails").await.expect(200).to_string().contains("ugm_"));
 }
 
 #[tokio::test]

@@ -12,7 +12,7 @@ use crate::identity::owners::notices;
 use crate::support::{Node, TestResponse, id};
 
 /// Creates a scheme that takes a fifth off two tickets, and returns its id.
-pub(super) async fn create_friends(node: &Node) -> String {
+pub(crate) async fn create_friends(node: &Node) -> String {
     let price = json!({"amount": 3_000, "currency": "EUR"});
     let friends = json!({"name": "Friends", "price": price, "discount": {"basis_points": 2_000}});
     id(&call(node, "POST", "membership-schemes", &friends).await.expect(201))

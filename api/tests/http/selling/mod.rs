@@ -16,7 +16,7 @@ pub(crate) mod holds;
 pub(crate) mod imports;
 mod lines;
 pub(crate) mod live;
-mod memberships;
+pub(crate) mod memberships;
 pub(crate) mod packages;
 pub(crate) mod promo_codes;
 pub(crate) mod promoter;
