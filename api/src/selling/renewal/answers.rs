@@ -211,8 +211,8 @@ pub(crate) async fn join_waitlist(
         app.write(&request, organization, WaitForPackage { organization, package, customer, wanted, language }).await?;
     await_work(&app, package).await;
     let id = app.find_written(|state| {
-        let own =
-            state.rights_of_customer(customer).filter(|one| one.package == package && one.origin == Origin::Waitlist);
+        let own = state.rights_of_customer(state.customer(customer)?.id);
+        let own = own.filter(|one| one.package == package && one.origin == Origin::Waitlist);
         own.max_by_key(|right| right.since_ms).map(|right| right.id)
     })?;
     written.created(&rights::json(&app, &request.caller, id)?)

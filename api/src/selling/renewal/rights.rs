@@ -62,7 +62,8 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let (state, now_ms) = (copy.state(), app.now_ms());
     let all: Box<dyn Iterator<Item = &Arc<SeatRight>>> = match (customer, package) {
         (Some(customer), _) => {
-            let mut own: Vec<_> = state.rights_of_customer(customer).collect();
+            let customer = crate::customers::own(state, organization, customer).into_iter();
+            let mut own: Vec<_> = customer.flat_map(|customer| state.rights_of_customer(customer.id)).collect();
             own.sort_by_key(|right| right.rank());
             Box::new(own.into_iter())
         }

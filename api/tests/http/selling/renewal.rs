@@ -284,3 +284,17 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
     assert_eq!(house.right("ada").await["state"], "cancelled");
     assert!(house.last_mail("You’ve cancelled Autumn").await.contains("We received your cancellation"));
 }
+
+#[tokio::test]
+async fn the_old_id_of_a_merged_customer_joins_the_waitlist_and_finds_the_entry() {
+    let house = House::start().await;
+    let create =
+        async |name| id(&call(&house.node, "POST", "customers", &row(name, "", "")["details"]).await.expect(201));
+    let (kept, merged) = (create("eve").await, create("eva").await);
+    call(&house.node, "PUT", &format!("customers/{kept}/merges/{merged}"), NONE).await.expect(200);
+    let entry = house.send("POST", "waitlist", &json!({"customer": merged, "quantity": 1})).await.expect(201);
+    assert_eq!(entry["customer"], kept);
+    for customer in [kept, merged] {
+        assert_eq!(get(&house.node, &format!("seat-rights?customer={customer}")).await["items"][0]["id"], entry["id"]);
+    }
+}
