@@ -221,8 +221,11 @@ impl App {
     }
 
     /// Looks up what must exist after an [`App::write`].
+    #[track_caller]
     pub(crate) fn find_written<T>(&self, lookup: impl Fn(&State) -> Option<T>) -> Result<T, Problem> {
-        lookup(&self.cluster.state()).ok_or_else(|| Kind::Internal.problem())
+        // A closure would make this line the problem's origin.
+        let Some(found) = lookup(&self.cluster.state()) else { return Err(Kind::Internal.problem()) };
+        Ok(found)
     }
 
     /// Cluster time as this node knows it. Use it for everything that the rules decide.

@@ -5,6 +5,7 @@
 //! the outcome is unknown (504).
 
 use std::borrow::Cow;
+use std::panic::Location;
 
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -150,9 +151,11 @@ kinds! {
 }
 
 impl Kind {
+    #[track_caller]
     pub(crate) fn problem(self) -> Problem {
         Problem(Box::new(Details {
             kind: self,
+            origin: Location::caller(),
             detail: Cow::Borrowed(""),
             fields: Map::new(),
             retry_after_s: matches!(self, Self::NoLeader | Self::NoMajority | Self::NodeBehind | Self::RateLimited)
@@ -164,6 +167,7 @@ impl Kind {
     }
 
     /// A problem of this kind with a specific `detail` message.
+    #[track_caller]
     pub(crate) fn detail(self, detail: impl Into<Cow<'static, str>>) -> Problem {
         let mut problem = self.problem();
         problem.0.detail = detail.into();
@@ -178,6 +182,7 @@ pub struct Problem(Box<Details>);
 #[derive(Debug, Clone)]
 struct Details {
     kind: Kind,
+    origin: &'static Location<'static>,
     detail: Cow<'static, str>,
     fields: Map<String, Value>,
     retry_after_s: Option<u32>,
@@ -190,6 +195,11 @@ struct Details {
 impl Problem {
     pub fn kind(&self) -> Kind {
         self.0.kind
+    }
+
+    /// The line of the source code that made the problem.
+    pub(crate) fn origin(&self) -> &'static Location<'static> {
+        self.0.origin
     }
 
     /// The specific `detail` message, or else the kind's general description.

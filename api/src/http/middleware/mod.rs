@@ -179,6 +179,10 @@ fn render_problem(app: &App, context: &RequestContext, response: &mut Response) 
     let not_allowed = (response.status() == StatusCode::METHOD_NOT_ALLOWED).then(|| Kind::MethodNotAllowed.problem());
     let Some(problem) = response.extensions_mut().remove::<Problem>().or(not_allowed) else { return };
     app.metrics.record_problem(problem.kind());
+    if problem.kind() == Kind::Internal {
+        let route = context.route_match.path;
+        tracing::error!(request_id = &*context.id, route, origin = %problem.origin(), "a request ended in an internal error");
+    }
     let allow = response.headers_mut().remove(header::ALLOW);
     *response = problem.render(&context.id);
     if let Some(allow) = allow {
