@@ -156,3 +156,5 @@ pub const MEMBERSHIPS: u32 = 11;
 pub const FRONT_OF_HOUSE: u32 = 11;
 /// An order keeps the campaign whose link led to it.
 pub const CAMPAIGNS: u32 = 11;
+/// A membership scheme stores whether a VAT rate of 0 was chosen.
+pub const CHOSEN_VAT: u32 = 12;

@@ -8,6 +8,7 @@ use booking::command::SetScheme;
 use booking::finance::money::Money;
 use booking::ids::{EventId, OrganizationId, SchemeId};
 use booking::selling::memberships::schemes::{Benefits, Scheme, SchemeDetails};
+use booking::{Added, rules_version};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -41,10 +42,10 @@ pub(crate) struct SchemeBody {
     description: Box<str>,
     /// Including VAT. Without a price, only staff can grant it.
     price: Option<MoneyJson>,
-    /// In basis points.
-    #[serde(default)]
-    #[schema(maximum = 10_000)]
-    vat_rate: u32,
+    /// In basis points. It is 0 until a request names it.
+    #[serde(default, deserialize_with = "patch::given", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = u32, required = false, maximum = 10_000)]
+    vat_rate: Option<u32>,
     /// How long a membership lasts; by default 12.
     #[serde(default = "twelve_months")]
     #[schema(minimum = 1, maximum = 1_200)]
@@ -76,12 +77,21 @@ pub(crate) struct SchemeBody {
 
 impl SchemeBody {
     fn new(details: SchemeDetails) -> Self {
-        let SchemeDetails { name, description, price, vat_rate, months, benefits, is_offered: offered } = details;
+        let SchemeDetails {
+            name,
+            description,
+            price,
+            vat_rate,
+            zero_vat_chosen,
+            months,
+            benefits,
+            is_offered: offered,
+        } = details;
         Self {
             name,
             description,
             price: price.map(Into::into),
-            vat_rate,
+            vat_rate: (vat_rate > 0 || zero_vat_chosen.is_some()).then_some(vat_rate),
             months,
             discount: benefits.discount.map(|discount| DiscountJson::new(discount, Per::Ticket)),
             excluded_events: benefits.excluded_events,
@@ -93,18 +103,21 @@ impl SchemeBody {
         }
     }
 
-    fn into_details(self) -> Result<SchemeDetails, Problem> {
+    fn into_details(self, app: &App) -> Result<SchemeDetails, Problem> {
         let discount = self.discount.map(DiscountJson::parse).transpose()?;
         if discount.is_some_and(|(_, per)| per != Per::Ticket) {
             return Err(Kind::RuleViolated
                 .detail("a member's discount is for each ticket")
                 .with("pointer", "/discount/per"));
         }
+        // A rate of 0 is accepted during an upgrade too. It then has to be chosen again.
+        let is_zero_chosen = self.vat_rate == Some(0) && app.cluster.state().follows(rules_version::CHOSEN_VAT);
         Ok(SchemeDetails {
             name: self.name.trim().into(),
             description: self.description,
             price: self.price.map(|MoneyJson { amount, currency }| Money { amount, currency }),
-            vat_rate: self.vat_rate,
+            vat_rate: self.vat_rate.unwrap_or(0),
+            zero_vat_chosen: Added(is_zero_chosen.then_some(())),
             months: self.months,
             benefits: Benefits {
                 discount: discount.map(|(discount, _)| discount),
@@ -128,13 +141,23 @@ pub(crate) struct SchemeJson {
     organization: OrganizationId,
     #[serde(flatten)]
     body: SchemeBody,
+    /// False until a request has named `vat_rate`.
+    vat_rate_chosen: bool,
     version: u64,
 }
 
 impl SchemeJson {
     pub(crate) fn new(scheme: &Scheme) -> Self {
         let Scheme { id, organization, details, version } = scheme.clone();
-        Self { id, organization, body: SchemeBody::new(details), version }
+        let body = SchemeBody::new(details);
+        let vat_rate_chosen = body.vat_rate.is_some();
+        Self {
+            id,
+            organization,
+            body: SchemeBody { vat_rate: body.vat_rate.or(Some(0)), ..body },
+            vat_rate_chosen,
+            version,
+        }
     }
 }
 
@@ -143,7 +166,7 @@ impl SchemeJson {
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let details = request.json::<SchemeBody>()?.into_details()?;
+    let details = request.json::<SchemeBody>()?.into_details(&app)?;
     let command = SetScheme { id: app.mint(SchemeId::mint), organization, expected: None, details };
     let written = app.write(&request, organization, command).await?;
     Ok(written.created(&SchemeJson::new(&written.reply))?.version(written.reply.version))
@@ -191,7 +214,7 @@ pub(crate) async fn update(
     app.cluster.linearizable().await?;
     let scheme =
         app.must_find(|state| state.scheme(id).filter(|one| one.organization == organization).cloned()).await?;
-    let details = patch::merge(&request, &SchemeBody::new(scheme.details.clone()))?.into_details()?;
+    let details = patch::merge(&request, &SchemeBody::new(scheme.details.clone()))?.into_details(&app)?;
     let if_match = conditional::expected_version(request.headers())?;
     let command = SetScheme { id, organization, expected: Some(if_match.unwrap_or(scheme.version)), details };
     let written = app.write(&request, organization, command).await;

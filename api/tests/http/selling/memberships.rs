@@ -184,3 +184,23 @@ async fn staff_import_members_with_a_preview_and_change_them() {
     let (_, text) = notices(node, "Your membership card").await.pop().unwrap();
     assert!(["F-17", "28 Feb 2098", "20% off"].iter().all(|words| text.contains(words)), "{text}");
 }
+
+#[tokio::test]
+async fn a_scheme_says_whether_its_vat_rate_was_chosen() {
+    let node = &Node::start().await;
+    let path = format!("membership-schemes/{}", create_friends(node).await);
+    for (patch, rate, is_chosen) in [
+        (json!({"offered": false}), 0, false),
+        (json!({"vat_rate": 0}), 0, true),
+        (json!({"name": "Patrons"}), 0, true),
+        (json!({"vat_rate": 700}), 700, true),
+        (json!({"vat_rate": null}), 0, false),
+    ] {
+        let scheme = call(node, "PATCH", &path, &patch).await.expect(200);
+        assert_eq!(json!([scheme["vat_rate"], scheme["vat_rate_chosen"]]), json!([rate, is_chosen]), "{patch}");
+    }
+
+    let upgrading = &Node::start_with_rules(11, Arc::new(SystemClock), |_| ()).await;
+    let exempt = json!({"name": "Friends", "vat_rate": 0});
+    assert_eq!(call(upgrading, "POST", "membership-schemes", &exempt).await.expect(201)["vat_rate_chosen"], false);
+}

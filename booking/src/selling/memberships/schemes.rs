@@ -11,10 +11,10 @@ use crate::command::{SetScheme, text};
 use crate::finance::books::require_organization;
 use crate::finance::money::Money;
 use crate::ids::{EventId, OrganizationId, SchemeId};
-use crate::limits;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::Index;
+use crate::{Added, limits};
 
 /// A presale is not among these, because it belongs to its showtime or package.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -39,6 +39,8 @@ pub struct SchemeDetails {
     pub price: Option<Money>,
     /// In basis points.
     pub vat_rate: u32,
+    /// Present if a rate of 0 was chosen, because 0 is also what a scheme without a choice has.
+    pub zero_vat_chosen: Added<(), 12>,
     pub months: u16,
     pub benefits: Benefits,
     /// Whether customers can buy it by themselves.

@@ -42,11 +42,23 @@ fn pin_scheme(pinned: &mut Pinned) {
         has_free_companion: false,
     };
     let (price, (name, description)) = (Some(Money { amount: 3, currency: Currency::EUR }), ("n".into(), "d".into()));
-    let details = SchemeDetails { name, description, price, vat_rate: 4, months: 5, benefits, is_offered: true };
+    let details = SchemeDetails {
+        name,
+        description,
+        price,
+        vat_rate: 4,
+        zero_vat_chosen: Added(None),
+        months: 5,
+        benefits,
+        is_offered: true,
+    };
     let scheme = Arc::new(Scheme { id: SCHEME, organization: ORG, details: details.clone(), version: 6 });
     pinned.pin("Command", &SetScheme { id: SCHEME, organization: ORG, expected: Some(7), details }.into_command());
     pinned.pin("RecordKey", &RecordKey::Scheme(SCHEME));
     pinned.pin("Record", &Record::Scheme(scheme.clone()));
+    let mut exempt = Scheme::clone(&scheme);
+    *exempt.details.zero_vat_chosen = Some(());
+    pinned.pin("Record", &Record::Scheme(exempt.into()));
     pinned.pin("Reply", &Reply::Scheme(scheme));
 }
 

@@ -70,6 +70,7 @@ impl BoxOffice {
             description,
             price: Some(euros(PRICE)),
             vat_rate: 1_900,
+            zero_vat_chosen: Added(None),
             months: 12,
             benefits,
             is_offered: true,
