@@ -6,7 +6,7 @@ use tests::fixture::{hold, text};
 use tests::harness::{Cluster, unique_key};
 use tests::http::Call;
 
-use super::Records;
+use super::{Records, cash_sale};
 
 impl Records {
     pub(super) async fn add_customer(&mut self, cluster: &Cluster, through: usize) {
@@ -15,10 +15,8 @@ impl Records {
         let mut send = async |call: Call, status| self.send_as_staff(cluster, through, call).await.expect(status);
         let hold_seat = |nth: usize| hold(&showtime, &[&seats[nth]], &unique_key());
         let cash = json!({ "method": "box_office", "kind": "cash" });
-        let sale = |held: &Value, name: &str| {
-            let buyer = json!({ "name": name, "email": format!("{name}-{round}@example.org") });
-            Call::post("/api/v1/orders", &json!({ "holds": [held["id"]], "buyer": buyer, "payment": cash }))
-        };
+        let sale =
+            |held: &Value, name: &str| Call::post("/api/v1/orders", &cash_sale(held, &format!("{name}-{round}")));
 
         let held = send(hold_seat(0), 201).await;
         send(Call::patch(&format!("/api/v1/holds/{}", text(&held, "id")), &json!({ "places": seats[..2] })), 200).await;
@@ -52,6 +50,6 @@ impl Records {
         assert_eq!(merged["consents"][0]["state"], "refused", "{merged}");
 
         self.orders.extend([&order, &resold].map(|order| text(order, "id")));
-        self.customers.push(customer);
+        self.paths.push(format!("/api/v1/customers/{customer}"));
     }
 }

@@ -1,7 +1,9 @@
-//! Settings, orders, holds, customers and exchanges. Versions may store them differently, so they are written through
-//! old and new nodes, and all nodes must return the same responses.
+//! Settings, orders, holds, customers, exchanges, subscriptions and memberships. Versions may store them differently,
+//! so they are written through old and new nodes, and all nodes must return the same responses.
 
 mod customers;
+mod memberships;
+mod subscriptions;
 
 use std::collections::BTreeMap;
 
@@ -28,7 +30,8 @@ pub(crate) struct Records {
     /// Two showtimes, of which the second has a queue.
     stage: SalesFixture,
     orders: Vec<String>,
-    customers: Vec<String>,
+    /// The paths of further records to compare.
+    paths: Vec<String>,
     reservations: Vec<String>,
     /// Holds that count against a buyer's queue allowance or against the partners' share.
     queued_holds: Vec<String>,
@@ -71,7 +74,7 @@ impl Records {
             image: text(&image, "id"),
             stage,
             orders: Vec::new(),
-            customers: Vec::new(),
+            paths: Vec::new(),
             reservations: Vec::new(),
             queued_holds: Vec::new(),
             round: 0,
@@ -91,6 +94,8 @@ impl Records {
         self.add_orders(cluster, through).await;
         self.add_holds(cluster, through).await;
         self.add_customer(cluster, through).await;
+        self.add_member(cluster, through).await;
+        self.add_subscriber(cluster, through).await;
         self.expected = self.read_all(cluster, oldest_node(cluster)).await;
         let mut differences = Vec::new();
         for (_, path, body, _) in self.settings() {
@@ -115,16 +120,6 @@ impl Records {
         }
         self.expected = self.read_all(cluster, oldest_node(cluster)).await;
         self.assert_unchanged(cluster).await;
-    }
-
-    /// Gives a tax a kind, which 0.4.0 cannot do, through one node. Then compares all nodes.
-    pub(crate) async fn set_tax_kind(&mut self, cluster: &Cluster, through: usize) -> HttpResponse {
-        let taxes = json!({ "taxes": [{ "name": "Duty", "kind": "levy", "basis_points": 500, "included": true }] });
-        let call = Call::patch(&format!("/api/v1/showtimes/{}", self.stage.showtimes[0]), &taxes);
-        let response = self.send_as_staff(cluster, through, call).await;
-        self.expected = self.read_all(cluster, oldest_node(cluster)).await;
-        self.assert_unchanged(cluster).await;
-        response
     }
 
     /// Asserts that every node returns the expected responses, and that all have the same digest.
@@ -236,7 +231,7 @@ impl Records {
         paths.extend(self.reservations.iter().chain(&self.queued_holds).map(|hold| format!("/api/v1/holds/{hold}")));
         paths.push(format!("/api/v1/venues/{}", self.venue));
         paths.push(format!("/api/v1/organizations/{}/imports", self.organization));
-        paths.extend(self.customers.iter().map(|customer| format!("/api/v1/customers/{customer}")));
+        paths.extend(self.paths.iter().cloned());
         paths.extend(["/api/v1/reservations", "/api/v1/gift-vouchers", "/api/v1/reports"].map(str::to_owned));
         let read = async |path: &str| {
             let call = Call::get(path).bearer(&self.key).header("x-min-log-index", self.index);
@@ -273,6 +268,16 @@ impl Records {
 /// node, because new nodes may return additional fields.
 fn oldest_node(cluster: &Cluster) -> usize {
     cluster.nodes.iter().find(|node| node.binary_override.is_some()).map_or(1, |node| node.number)
+}
+
+fn euros(cents: i64) -> Value {
+    json!({ "amount": cents, "currency": "EUR" })
+}
+
+/// The body of an order that sells a hold for cash, to a customer whose address is made from the name.
+fn cash_sale(held: &Value, name: &str) -> Value {
+    let buyer = json!({ "name": name, "email": format!("{name}@example.org") });
+    json!({ "holds": [held["id"]], "buyer": buyer, "payment": { "method": "box_office", "kind": "cash" } })
 }
 
 fn put(path: &str, body: &Value) -> Call {
