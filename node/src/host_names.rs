@@ -1,10 +1,10 @@
 //! Makes a statically linked binary resolve hosts through `/etc/hosts` and then DNS. By default its glibc would follow
 //! `/etc/nsswitch.conf` and load modules of the machine's glibc, which may be a different version and crash.
-#![expect(unsafe_code, reason = "no crate wraps this function of glibc")]
 
 /// Call this first, while there is only one thread. A dynamically linked binary keeps the machine's settings.
 pub(crate) fn set_up() {
     #[cfg(target_env = "gnu")]
+    #[expect(unsafe_code, reason = "no crate wraps this function of glibc")]
     if cfg!(target_feature = "crt-static") {
         unsafe extern "C" {
             fn __nss_configure_lookup(database: *const libc::c_char, services: *const libc::c_char) -> libc::c_int;

@@ -17,11 +17,9 @@
 //! - `setup`, `doctor`, `top`, `watch`: the commands of those names
 //! - `terminal`: the terminal that `top` and `watch` draw on
 //!
-//! Four modules contain `unsafe` code:
+//! Two modules contain `unsafe` code:
 //!
 //! - `allocator`: jemalloc as the global allocator
-//! - `sync_file_range`: disables that system call
-//! - `batch_scheduling`: switches to `SCHED_BATCH`
 //! - `host_names`: host name resolution in a static binary
 //!
 //! Related crates: `node/effects` schedules the leader's external calls, `node/backup` is the continuous backup,
@@ -29,8 +27,8 @@
 
 mod acme;
 mod alerts;
+#[cfg(target_os = "linux")]
 mod allocator;
-mod batch_scheduling;
 mod cli;
 mod config;
 mod doctor;
@@ -44,7 +42,6 @@ mod push;
 mod run;
 mod setup;
 mod sms;
-mod sync_file_range;
 mod terminal;
 mod top;
 mod traces;

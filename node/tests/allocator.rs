@@ -1,4 +1,5 @@
 //! jemalloc finds its options by the name of a symbol, so no compiler notices if they are lost.
+#![cfg(target_os = "linux")]
 
 use std::process::Command;
 

@@ -98,9 +98,7 @@ impl Indexer {
 
     fn run_loop(mut self) {
         // tantivy's threads are spawned from this one and inherit its priority.
-        if let Err(error) = rustix::process::setpriority_process(Some(rustix::thread::gettid()), NICENESS) {
-            tracing::debug!(%error, "the search index is maintained at normal priority");
-        }
+        platform::set_thread_niceness(NICENESS);
         self.open();
         loop {
             let timeout = if self.rebuild.is_some() { Duration::ZERO } else { IDLE_TIMEOUT };

@@ -454,7 +454,7 @@ impl Cluster {
 /// Returns a new, unique idempotency key.
 pub fn unique_key() -> String {
     static COUNTER: AtomicU16 = AtomicU16::new(0);
-    let nanos = rustix::time::clock_gettime(rustix::time::ClockId::Boottime);
+    let nanos = rustix::time::clock_gettime(rustix::time::ClockId::Monotonic);
     format!(
         "test-{}-{}-{}-{:05}",
         std::process::id(),

@@ -16,7 +16,7 @@ pub fn seed() -> u64 {
     if SEED.load(Ordering::SeqCst) == 0 {
         let given = std::env::var("USHER_SEED").ok().and_then(|s| s.parse().ok());
         let seed = given.unwrap_or_else(|| {
-            u64::try_from(rustix::time::clock_gettime(rustix::time::ClockId::Boottime).tv_nsec).unwrap_or(0) | 1
+            u64::try_from(rustix::time::clock_gettime(rustix::time::ClockId::Monotonic).tv_nsec).unwrap_or(0) | 1
         });
         if SEED.compare_exchange(0, seed, Ordering::SeqCst, Ordering::SeqCst).is_ok() {
             eprintln!("USHER_SEED={seed}");

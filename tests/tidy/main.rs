@@ -11,12 +11,27 @@ mod groups;
 mod patching;
 
 /// The workspace's crates, each with the workspace crates that it may import.
-const CRATES: [(&str, &[&str]); 21] = [
+const CRATES: [(&str, &[&str]); 22] = [
     ("booking", &[]),
     ("storage", &[]),
-    ("raft", &["booking", "storage"]),
-    ("search", &["booking"]),
-    ("api", &["bank", "booking", "composer", "documents", "pictures", "plan_import", "raft", "search", "translations"]),
+    ("storage/platform", &[]),
+    ("raft", &["booking", "platform", "storage"]),
+    ("search", &["booking", "platform"]),
+    (
+        "api",
+        &[
+            "bank",
+            "booking",
+            "composer",
+            "documents",
+            "pictures",
+            "plan_import",
+            "platform",
+            "raft",
+            "search",
+            "translations",
+        ],
+    ),
     // The libraries under `api` know nothing of HTTP or consensus: none may import `api` or `raft`, or use axum.
     ("api/bank", &[]),
     ("api/composer", &["bank", "booking", "documents", "translations"]),
@@ -24,7 +39,7 @@ const CRATES: [(&str, &[&str]); 21] = [
     ("api/pictures", &[]),
     ("api/plan_import", &["booking", "search"]),
     ("api/translations", &[]),
-    ("node", &["api", "backup", "booking", "client", "composer", "effects", "lab", "raft", "storage"]),
+    ("node", &["api", "backup", "booking", "client", "composer", "effects", "lab", "platform", "raft", "storage"]),
     ("node/backup", &["booking", "client", "raft", "storage"]),
     ("node/client", &[]),
     ("node/effects", &["booking", "raft"]),
@@ -33,7 +48,7 @@ const CRATES: [(&str, &[&str]); 21] = [
     ("tests/seeded", &[]),
     ("tests/fuzz", &["api", "bank", "booking", "client", "effects", "raft", "search", "storage"]),
     // The lab talks to a cluster only as a client.
-    ("node/lab", &["client"]),
+    ("node/lab", &["client", "platform"]),
     ("tests/simulation", &["booking", "effects", "raft", "seeded", "storage"]),
     ("deploy/xtask", &[]),
 ];

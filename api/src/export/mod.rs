@@ -138,8 +138,7 @@ pub(crate) async fn download(
     let disposition = format!("attachment; filename=\"usher-{}-{day}.zip\"", file_name(source.name()));
     let (sender, receiver) = mpsc::channel(CHUNKS_AHEAD);
     let write = move || {
-        // On Linux this affects only the calling thread. If it fails, the thread just keeps its normal priority.
-        rustix::process::setpriority_process(None, NICE).ok();
+        platform::set_thread_niceness(NICE);
         Output::write(&sender, progress, now_ms, |output| contents::write(&source, output));
     };
     std::thread::Builder::new().name("export".to_owned()).spawn(write).map_err(|error| {

@@ -46,8 +46,7 @@ impl BlockingPool {
         let queue_permit = self.queue_permits.clone().try_acquire_owned().map_err(|_| self.busy())?;
         let run_permit = self.run_permits.clone().acquire_owned().await.map_err(|_| Kind::Internal.problem())?;
         let run = move || {
-            // On Linux this affects only the calling thread. If it fails, the job merely runs at normal priority.
-            let _ = rustix::process::nice(NICE_VALUE);
+            platform::set_thread_niceness(NICE_VALUE);
             job();
             // The permits count threads, so release them only now, even if the caller has already gone away.
             drop((run_permit, queue_permit));

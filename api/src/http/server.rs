@@ -2,6 +2,7 @@
 
 use std::convert::Infallible;
 use std::net::IpAddr;
+use std::os::fd::AsFd as _;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -16,7 +17,6 @@ use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
-use socket2::SockRef;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{Semaphore, watch};
@@ -136,7 +136,7 @@ async fn handle_connection(
     // Responses are small and written whole, so Nagle's algorithm would only delay them.
     stream.set_nodelay(true)?;
     // Have the kernel drop a client that stops reading its response.
-    SockRef::from(&stream).set_tcp_user_timeout(Some(app.config.header_timeout))?;
+    platform::set_tcp_user_timeout(stream.as_fd(), app.config.header_timeout)?;
     let acceptor = match port {
         Port::Main => app.http.certificate.as_ref().map(Certificate::acceptor),
         Port::Https => Some(app.http.acme_certificate.acceptor().ok_or("there is no certificate yet")?),

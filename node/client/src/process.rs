@@ -57,6 +57,8 @@ fn watch_stdin() -> std::io::Result<oneshot::Receiver<()>> {
 /// Raises the open-file limit of this process and its children to the hard limit.
 pub fn raise_open_files() {
     let limit = getrlimit(Resource::Nofile);
+    // macOS has no hard limit, but refuses an unlimited soft one. 10,240 is its `OPEN_MAX`.
+    let current = limit.maximum.or(Some(10_240));
     // If this fails, connections will fail later with their own error.
-    let _ = setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, maximum: limit.maximum });
+    let _ = setrlimit(Resource::Nofile, Rlimit { current, maximum: limit.maximum });
 }

@@ -6,7 +6,8 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use client::new_idempotency_key;
-use rustix::fs::{statfs, statvfs};
+use platform::FileSystem;
+use rustix::fs::statvfs;
 use tokio::time::Instant;
 
 use super::Finding;
@@ -19,10 +20,6 @@ const SYNCS: usize = 50;
 /// A median sync time from this value on is reported as a warning, because every sale waits for a sync.
 const SYNC_GOOD_US: u128 = 5_000;
 const SYNC_BAD_US: u128 = 50_000;
-/// File system type numbers from Linux's `magic.h`.
-const TMPFS: u64 = 0x0102_1994;
-const RAMFS: u64 = 0x8584_58f6;
-const NFS: u64 = 0x6969;
 
 /// Removes the test file when dropped.
 struct ScratchFile(PathBuf);
@@ -82,13 +79,14 @@ fn remedy(folder: &Path, error: &io::Error) -> String {
 
 fn check_file_system(folder: &Path) -> Finding {
     const CHECK: &str = "file system";
-    #[expect(clippy::cast_sign_loss, reason = "a bit pattern whose type differs between architectures")]
-    match statfs(folder).map(|s| s.f_type as u64 & 0xffff_ffff) {
-        Ok(TMPFS | RAMFS) => {
+    match platform::file_system(folder) {
+        Ok(FileSystem::Memory) => {
             Finding::error(CHECK, "in memory: a power cut loses all data", "put node.data_dir on a disk")
         }
-        Ok(NFS) => Finding::warning(CHECK, "on the network: slow, and syncs may not be reliable", "use a local disk"),
-        Ok(_) => Finding::ok(CHECK, "on a disk"),
+        Ok(FileSystem::Network) => {
+            Finding::warning(CHECK, "on the network: slow, and syncs may not be reliable", "use a local disk")
+        }
+        Ok(FileSystem::Disk) => Finding::ok(CHECK, "on a disk"),
         Err(e) => Finding::warning(CHECK, e.to_string(), "check the mount"),
     }
 }

@@ -22,7 +22,7 @@ use serde_json::json;
 
 use crate::cli::Globals;
 use crate::config::{self, Config, ConfigErrors};
-use crate::{setup, sync_file_range};
+use crate::setup;
 
 /// An allowance for open files other than connections.
 const OTHER_FILES: u64 = 500;
@@ -145,7 +145,7 @@ async fn examine_cluster(config: &Config) -> Vec<Finding> {
 }
 
 fn sync_file_range_check() -> Finding {
-    if sync_file_range::is_disabled() {
+    if platform::is_sync_file_range_disabled() {
         Finding::ok("sync_file_range", "disabled, so that the copy of the state is really synced")
     } else {
         Finding::error(

@@ -35,7 +35,6 @@ use tokio::sync::oneshot;
 use crate::alerts::HealthWatch;
 use crate::cli::NodeArgs;
 use crate::config::{self, Config, Secrets, read_secrets};
-use crate::sync_file_range;
 pub(crate) use joining::audit;
 use lagging_clock::LaggingClock;
 pub(crate) use logging::start as start_logging;
@@ -59,12 +58,16 @@ const READY_CHECK_INTERVAL: Duration = Duration::from_millis(100);
 /// Runs a node until it is asked to stop.
 pub(crate) fn run(config: &Config, args: &NodeArgs) -> anyhow::Result<()> {
     start_logging(&config.log)?;
-    if !sync_file_range::is_disabled() {
+    if !platform::is_sync_file_range_disabled() {
         bail!("sync_file_range is not disabled: run the executable as built, without LD_PRELOAD");
     }
     client::raise_open_files();
-    if config.node.batch_scheduling {
-        crate::batch_scheduling::enable();
+    // Nodes on one machine wake each other constantly. If a wake-up does not preempt the running thread, more requests
+    // share a log entry. This comes before other threads are started, which inherit it.
+    if config.node.batch_scheduling
+        && let Err(error) = platform::set_scheduling(platform::Scheduling::Batch)
+    {
+        tracing::debug!(%error, "batch scheduling is refused");
     }
     // Owner-only permissions: the data files contain personal data.
     rustix::process::umask(Mode::RWXG | Mode::RWXO);

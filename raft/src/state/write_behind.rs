@@ -146,8 +146,7 @@ impl CacheWriter {
     }
 
     fn run(mut self, stopped: &Receiver<()>) {
-        // On Linux this affects only the calling thread. If it fails, the thread just keeps its normal priority.
-        rustix::process::setpriority_process(None, NICE).ok();
+        platform::set_thread_niceness(NICE);
         let mut pause = PAUSE_MIN;
         loop {
             let last = self.pause(pause, stopped);

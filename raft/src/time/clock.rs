@@ -33,9 +33,7 @@ impl Clock for SystemClock {
         u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
     }
     fn boot_ms(&self) -> u64 {
-        let t = rustix::time::clock_gettime(rustix::time::ClockId::Boottime);
-        let ms = t.tv_sec.saturating_mul(1_000).saturating_add(t.tv_nsec / 1_000_000);
-        u64::try_from(ms).unwrap_or(0)
+        u64::try_from(platform::boot_time().as_millis()).unwrap_or(0)
     }
 }
 

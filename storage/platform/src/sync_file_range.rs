@@ -21,7 +21,7 @@ extern "C" fn sync_file_range(_fd: c_int, _offset: off64_t, _bytes: off64_t, _fl
 }
 
 /// Whether calls to `sync_file_range` really reach the override. Checked before sled is opened.
-pub(crate) fn is_disabled() -> bool {
+pub fn is_sync_file_range_disabled() -> bool {
     // SAFETY: no memory is passed; file descriptor -1 is never open, so the real call would fail with EBADF.
     let result = unsafe { libc::sync_file_range(-1, 0, 0, 0) };
     result == -1 && io::Error::last_os_error().raw_os_error() == Some(libc::ENOSYS)
@@ -31,6 +31,6 @@ pub(crate) fn is_disabled() -> bool {
 mod tests {
     #[test]
     fn the_executables_own_symbol_is_called() {
-        assert!(super::is_disabled());
+        assert!(super::is_sync_file_range_disabled());
     }
 }

@@ -5,7 +5,6 @@ use std::io::ErrorKind;
 use std::os::unix::fs::PermissionsExt;
 use std::sync::Arc;
 
-use rustix::thread::{CapabilitySet, capabilities, set_capabilities};
 use storage::{Disk, Error, Keep, MemDisk, SnapshotHeader, SnapshotReader, Snapshots, snapshots};
 
 use crate::rig::id;
@@ -239,8 +238,12 @@ fn read_only_backup_can_be_opened() {
     assert!(writer.finish(|_| true).unwrap());
     fs::set_permissions(&path, Permissions::from_mode(0o400)).unwrap();
     let reading = std::thread::spawn(move || {
-        let rights = capabilities(None).unwrap();
-        set_capabilities(None, rustix::thread::CapabilitySets { effective: CapabilitySet::empty(), ..rights }).unwrap();
+        #[cfg(target_os = "linux")]
+        {
+            use rustix::thread::{CapabilitySet, CapabilitySets, capabilities, set_capabilities};
+            let rights = capabilities(None).unwrap();
+            set_capabilities(None, CapabilitySets { effective: CapabilitySet::empty(), ..rights }).unwrap();
+        }
         assert_eq!(File::options().write(true).open(&path).unwrap_err().kind(), ErrorKind::PermissionDenied);
         read(&snapshots::open_file(&path).unwrap()).unwrap()
     });

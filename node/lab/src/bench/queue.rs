@@ -3,7 +3,6 @@
 //! other activity on the machine affects both alike.
 
 use std::cell::{Cell, RefCell};
-use std::process::Command;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -129,20 +128,13 @@ async fn poll_positions(nodes: &[Address], path: &str, tickets: &[String]) -> an
     Ok(try_join_all((0..POLLING_CONNECTIONS).map(connection)).await?.into_iter().sum())
 }
 
-/// Lets this thread run only when no other thread is runnable. Without `chrt` it only gets a low priority, which
-/// disturbs the other threads more.
-fn set_idle_priority() {
-    let _ = rustix::process::nice(19);
-    let thread = rustix::thread::gettid().as_raw_nonzero().to_string();
-    drop(Command::new("chrt").args(["--idle", "--pid", "0", &thread]).output());
-}
-
 /// Runs [`poll_positions`] on an idle-priority thread, because a real crowd would not use the nodes' processors.
 async fn poll_in_background(target: &Target, showtime: &str, tickets: &Arc<Vec<String>>) -> anyhow::Result<usize> {
     let (nodes, path, tickets) = (target.nodes.clone(), format!("{showtime}/queue"), tickets.clone());
     let (done, result) = oneshot::channel();
     std::thread::spawn(move || {
-        set_idle_priority();
+        // If that is refused, the crowd only disturbs the nodes more.
+        platform::set_scheduling(platform::Scheduling::Idle).ok();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let responses = runtime
             .map_err(anyhow::Error::from)
