@@ -101,7 +101,7 @@ impl App {
             identity: IdentityState::new(),
             exports: Exports::default(),
             operations: OperationsState::default(),
-            site: SiteState::default(),
+            site: SiteState { files: site::ui::Files::new(config.web_ui.0) },
             cluster,
             config,
         }));

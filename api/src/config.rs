@@ -18,6 +18,7 @@ use crate::messages::push::PushConfig;
 use crate::operations::continuous_backup::BackupService;
 use crate::operations::metrics::ProcessInfo;
 use crate::selling::wallets::google::GoogleWallet;
+use crate::site::ui::files::EmbeddedFile;
 
 #[derive(Debug, Clone)]
 pub struct Config {
@@ -102,6 +103,17 @@ pub struct Config {
     /// Traces one in this many requests, plus those whose caller asks for a trace. `None` disables tracing altogether.
     pub trace_one_in: Option<u32>,
     pub clock: WallClock,
+    pub web_ui: WebUi,
+}
+
+/// The files of the web UI. Without any, only plain pages are served.
+#[derive(Clone, Copy, Default)]
+pub struct WebUi(pub &'static [EmbeddedFile]);
+
+impl fmt::Debug for WebUi {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "WebUi({} files)", self.0.len())
+    }
 }
 
 /// This machine's clock, for times that external systems compare with their own. Cluster time is unsuitable for those,
@@ -158,6 +170,7 @@ impl Config {
             webhook_networks: Vec::new(),
             trace_one_in: None,
             clock: WallClock(Arc::new(SystemClock)),
+            web_ui: WebUi::default(),
         }
     }
 

@@ -235,7 +235,7 @@ pub mod site {
     pub mod ui {
         pub use crate::site::ui::is_page;
         pub mod files {
-            pub use crate::site::ui::files::{CACHE_IMMUTABLE, EMBEDDED_FILES, File, Files, PreloadManifest, SHELL};
+            pub use crate::site::ui::files::{CACHE_IMMUTABLE, File, Files, PreloadManifest};
         }
     }
 }

@@ -53,7 +53,7 @@ use axum::body::Body;
 use axum::http::{Request, Response};
 use tokio::net::TcpListener;
 
-pub use config::{Config, WallClock};
+pub use config::{Config, WallClock, WebUi};
 pub use documents::money::format_decimal;
 pub use documents::time::parse_rfc3339_ms;
 pub use finance::merchants::secrets::stripe_keys;
@@ -93,6 +93,7 @@ pub use selling::wallets::apple::ApplePush;
 pub use selling::wallets::credentials::CredentialsError;
 pub use selling::wallets::google::{GoogleAccount, GooglePass, GoogleWallet};
 pub use selling::wallets::{PassUpdate, PassUpdateError, prepare_pass_update};
+pub use site::ui::files::EmbeddedFile;
 
 pub use finance::payments;
 

@@ -11,7 +11,7 @@ mod groups;
 mod patching;
 
 /// The workspace's crates, each with the workspace crates that it may import.
-const CRATES: [(&str, &[&str]); 22] = [
+const CRATES: [(&str, &[&str]); 23] = [
     ("booking", &[]),
     ("storage", &[]),
     ("storage/platform", &[]),
@@ -39,9 +39,13 @@ const CRATES: [(&str, &[&str]); 22] = [
     ("api/pictures", &[]),
     ("api/plan_import", &["booking", "search"]),
     ("api/translations", &[]),
-    ("node", &["api", "backup", "booking", "client", "composer", "effects", "lab", "platform", "raft", "storage"]),
+    (
+        "node",
+        &["api", "backup", "booking", "client", "composer", "effects", "lab", "pages", "platform", "raft", "storage"],
+    ),
     ("node/backup", &["booking", "client", "raft", "storage"]),
     ("node/client", &[]),
+    ("node/pages", &[]),
     ("node/effects", &["booking", "raft"]),
     // Black-box tests use only the public interface.
     ("tests", &["seeded"]),
@@ -71,8 +75,8 @@ const OWNED: [(&str, &[&str]); 10] = [
 /// Restricted packages that another crate may use in its tests only.
 const OWNED_IN_TESTS: [(&str, &str); 1] = [("bincode", "booking")];
 /// Workspace crates that another crate may import in its tests only. The API is tested on a cluster with an in-memory
-/// disk.
-const WORKSPACE_IMPORTS_IN_TESTS: [(&str, &str); 1] = [("storage", "api")];
+/// disk, and with the pages.
+const WORKSPACE_IMPORTS_IN_TESTS: [(&str, &str); 2] = [("storage", "api"), ("pages", "api")];
 
 /// Packages that only a single file may use.
 const CONFINED: [(&str, &str); 1] = [("bincode", "raft/src/encoding/codec.rs")];

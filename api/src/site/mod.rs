@@ -3,7 +3,6 @@
 pub(crate) mod openapi;
 pub(crate) mod ui;
 
-#[derive(Default)]
 pub(crate) struct SiteState {
     pub(crate) files: ui::Files,
 }

@@ -2,7 +2,6 @@
 //! event's page, `robots.txt`, and what is said about the tickets that are left. The tests hold with and without the
 //! web UI in the binary.
 
-use api::internals::site::ui::files::EMBEDDED_FILES;
 use axum::http::Request;
 use serde_json::{Value, json};
 
@@ -59,7 +58,7 @@ async fn earlier_addresses_lead_to_the_canonical_one() {
     assert_eq!(stale.header("location"), format!("{path}?voucher=X"));
     assert_eq!(stale.header("cache-control"), "no-cache");
     let mut addresses = vec![path.clone(), format!("/events/{}", fixture.event)];
-    if !EMBEDDED_FILES.is_empty() {
+    if !::pages::FILES.is_empty() {
         addresses.push(format!("/e/{}", fixture.event));
     }
     for address in addresses {
@@ -104,7 +103,7 @@ async fn pages_have_their_content_in_the_html_and_escape_it() {
         assert!(content(&html).contains(part), "{part} is not in {html}");
     }
     assert!(content(&page(&node, &path, "fr, de-AT").await).contains("1. Januar 2099"));
-    if EMBEDDED_FILES.is_empty() {
+    if ::pages::FILES.is_empty() {
         return;
     }
     assert!(content(&html).contains(&format!("href=\"/s/{}\"", fixture.showtime)));
@@ -124,7 +123,7 @@ async fn no_page_minds_a_parameter_that_it_does_not_know() {
     let fixture = Fixture::build(&node).await;
     node.buyer("GET", "/api/v1/search?consistency=linearizable", &Value::Null).await.expect(200);
     let mut paths = vec![format!("/events/{}?", fixture.event), "/?".to_owned()];
-    if !EMBEDDED_FILES.is_empty() {
+    if !::pages::FILES.is_empty() {
         paths.extend(["/?q=play&".to_owned(), "/?q=nothing&".to_owned()]);
     }
     for path in paths {
@@ -164,7 +163,7 @@ async fn pages_stay_small_with_5000_slots_or_performances() {
     node.buyer("GET", "/api/v1/search?consistency=linearizable", &Value::Null).await.expect(200);
     let with_scripts =
         ["s", "q", "w"].map(|page| format!("/{page}/{}", fixture.showtime)).into_iter().chain(["/".into()]);
-    let addresses: Vec<String> = with_scripts.filter(|_| !EMBEDDED_FILES.is_empty()).chain([path.clone()]).collect();
+    let addresses: Vec<String> = with_scripts.filter(|_| !::pages::FILES.is_empty()).chain([path.clone()]).collect();
     for timed_entry in [true, false] {
         change_event(&node, &fixture, &json!({"timed_entry": timed_entry})).await;
         for address in &addresses {
@@ -204,7 +203,7 @@ async fn a_sole_organizations_pages_have_its_icon_and_its_logo_keeps_its_transpa
     let organization = format!("/api/v1/organizations/{}", uploaded["organization"].as_str().unwrap());
     node.staff("PATCH", &organization, &json!({"icon": {"image": id(&uploaded)}})).await.expect(200);
     assert_eq!(picture(icon().await.as_str().unwrap()).await, ((512, 512), 255));
-    if !EMBEDDED_FILES.is_empty() {
+    if !::pages::FILES.is_empty() {
         let html = page(&node, &format!("/e/{}", fixture.event), "en").await;
         let linked =
             |rel: &str| html.split_once(&format!("rel=\"{rel}\" href=\"")).unwrap().1.split('"').next().unwrap();

@@ -148,6 +148,7 @@ impl Node {
         let mut config = Config::new(vec!["http://localhost".to_owned()], SECRET.as_bytes());
         config.body_timeout = Duration::from_millis(300);
         config.clock = WallClock(clock.clone());
+        config.web_ui = api::WebUi(::pages::FILES);
         change(&mut config);
         let api = Api::new(config, cluster.clone()).unwrap();
         Self { api, cluster, disk, key, clock }

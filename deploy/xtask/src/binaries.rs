@@ -158,7 +158,7 @@ pub(crate) fn build_tests(lane: &Lane<'_>, targets: &[&TestTarget]) -> Result<()
     let mut built = lane.built();
     let (mut named, mut packages, mut embeds_ui) = (Vec::new(), Vec::new(), false);
     for target in targets.iter().filter(|target| !built.tests.contains_key(&target.source)) {
-        embeds_ui |= ["api", "node"].contains(&target.package.as_str());
+        embeds_ui |= ["api", "node", "pages"].contains(&target.package.as_str());
         match target.kind {
             TargetKind::Lib => packages.extend(["--package", &target.package]),
             TargetKind::Bin => named.extend(["--bin", &target.name]),

@@ -56,8 +56,7 @@ pub(crate) fn build(lane: &Lane<'_>) -> Result<()> {
         return Ok(());
     }
     install(lane)?;
-    // Skip the build if no source has changed: it would rewrite `ui/dist`, and cargo would then recompile `api` and its
-    // dependants.
+    // Skip the build if no source has changed: it would rewrite `ui/dist`, and cargo would then build `usher` again.
     let (ui, stamp) = (step::root().join("ui"), step::target().join("ui-built"));
     if ui.join("dist/sources.txt").exists() && modified(&stamp) > Some(last_change(&ui)?) {
         return Ok(());

@@ -306,6 +306,7 @@ fn process_info(config: &Config) -> api::ProcessInfo {
 
 fn api_config(config: &Config, secrets: &Secrets) -> api::Config {
     let mut api = api::Config::new(config.public_urls(), secrets.newest.as_bytes());
+    api.web_ui = api::WebUi(pages::FILES);
     api.former_secrets.clone_from(&secrets.former);
     api.scratch_dir.clone_from(&config.node.data_dir);
     api.search_folder = Some(config.node.data_dir.join("search"));

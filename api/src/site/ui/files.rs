@@ -14,12 +14,10 @@ use crate::http::compression::{self, Precompressed, accepts_encoding};
 use crate::http::read_request::languages;
 
 /// An embedded file: its URL path, its bytes, and a brotli version if that is smaller.
-type EmbeddedFile = (&'static str, &'static [u8], Option<&'static [u8]>);
+pub type EmbeddedFile = (&'static str, &'static [u8], Option<&'static [u8]>);
 
-/// Every file in `ui/dist`.
-pub const EMBEDDED_FILES: &[EmbeddedFile] = include!(concat!(env!("OUT_DIR"), "/ui.rs"));
 /// The HTML page that is served at every URL of the UI.
-pub const SHELL: &str = "/index.html";
+const SHELL: &str = "/index.html";
 /// The manifest of the files that each page and language needs, written by `ui/build/pieces.mjs`.
 const PRELOAD_MANIFEST: &str = "/pieces.json";
 /// The folder of the files whose names contain a content hash.
@@ -33,6 +31,10 @@ const WIDGET: &str = "/widget.js";
 const WIDGET_CACHE: &str = "public, max-age=300, stale-while-revalidate=86400";
 /// `Cache-Control` for files that are neither hashed assets nor the widget.
 const CACHE_REVALIDATE: &str = "no-cache";
+/// The service worker. It runs under the content security policy of its own response, and the default policy would
+/// block its requests and so break every page.
+const SERVICE_WORKER: &str = "/sw.js";
+const SERVICE_WORKER_CSP: HeaderValue = HeaderValue::from_static("default-src 'none'; connect-src 'self'");
 
 pub struct File {
     pub bytes: &'static [u8],
@@ -72,9 +74,9 @@ fn media_type(path: &str) -> &'static str {
     }
 }
 
-impl Default for Files {
-    fn default() -> Self {
-        let built = |name| EMBEDDED_FILES.iter().find(|(path, ..)| *path == name).map(|(_, bytes, _)| *bytes);
+impl Files {
+    pub fn new(embedded: &[EmbeddedFile]) -> Self {
+        let built = |name| embedded.iter().find(|(path, ..)| *path == name).map(|(_, bytes, _)| *bytes);
         let shell = built(SHELL).and_then(|bytes| std::str::from_utf8(bytes).ok());
         let preloads = built(PRELOAD_MANIFEST).and_then(|bytes| serde_json::from_slice(bytes).ok()).unwrap_or_default();
         let file = |(path, bytes, brotli): &EmbeddedFile| {
@@ -87,17 +89,10 @@ impl Default for Files {
             };
             (*path, File { bytes, brotli: *brotli, etag, media_type: media_type(path), cache_control })
         };
-        let served = EMBEDDED_FILES.iter().filter(|(path, ..)| ![SHELL, PRELOAD_MANIFEST].contains(path));
+        let served = embedded.iter().filter(|(path, ..)| ![SHELL, PRELOAD_MANIFEST].contains(path));
         Self { by_path: served.map(file).collect(), shell, preloads }
     }
-}
 
-/// The service worker. It runs under the content security policy of its own response, and the default policy would
-/// block its requests and so break every page.
-const SERVICE_WORKER: &str = "/sw.js";
-const SERVICE_WORKER_CSP: HeaderValue = HeaderValue::from_static("default-src 'none'; connect-src 'self'");
-
-impl Files {
     /// Whether the UI was built before the binary, and so is embedded in it.
     pub(crate) fn is_built(&self) -> bool {
         self.shell.is_some()

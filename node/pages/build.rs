@@ -1,5 +1,5 @@
-//! Writes the table of the web UI's built files for `src/site/ui/files.rs` to embed. The files come from `ui/dist`. If
-//! that folder is empty, an optimised build (such as `cargo install`) builds the UI itself, outside the sources; any
+//! Writes the table of the web UI's built files for `src/lib.rs` to embed. The files come from `ui/dist`. If that
+//! folder is empty, an optimised build (such as `cargo install`) builds the UI itself, outside the sources; any
 //! other build has no UI. `USHER_BUILD_UI=yes` or `no` overrides this choice, and with `yes` the build fails if the UI
 //! cannot be built.
 
@@ -14,7 +14,7 @@ const NOT_SOURCES: [&str; 3] = ["dist", "node_modules", "screenshots"];
 
 fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(env::var("OUT_DIR")?);
-    let dist = built_ui(&Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../ui"), &out.join("ui"))?;
+    let dist = built_ui(&Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../../ui"), &out.join("ui"))?;
     let mut files = Vec::new();
     collect_files(&dist, &mut files)?;
     files.sort();
