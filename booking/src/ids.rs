@@ -190,32 +190,3 @@ ids! {
 impl OrderId {
     pub const ALL: RangeInclusive<Self> = Self(0)..=Self(u128::MAX);
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn ids_round_trip_through_text() {
-        for value in [0, 1, u128::MAX, compose(1_763_800_000_000, 0x1234_5678_9abc)] {
-            let id = HoldId(value);
-            assert_eq!(id.to_string().parse(), Ok(id));
-        }
-    }
-
-    #[test]
-    fn wrong_prefixes_and_invalid_characters_are_rejected() {
-        let text = HoldId(7).to_string();
-        assert!(text.parse::<OrderId>().is_err());
-        assert!(text.replace('0', "u").parse::<HoldId>().is_err());
-        assert!("hld_".parse::<HoldId>().is_err());
-        assert!("hld_zzzzzzzzzzzzzzzzzzzzzzzzzz".parse::<HoldId>().is_err(), "more than 128 bits");
-    }
-
-    #[test]
-    fn later_ids_sort_after_earlier_ones() {
-        assert_eq!([&OrderId::mint(2, 7).to_string(), "ord_2", "orders"].map(time_from_text), [Some(2), None, None]);
-        assert!(OrderId::mint(2, 0) > OrderId::mint(1, u128::MAX));
-        assert!(OrderId::mint(2, 0).to_string() > OrderId::mint(1, u128::MAX).to_string());
-    }
-}

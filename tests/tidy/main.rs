@@ -11,8 +11,9 @@ mod groups;
 mod patching;
 
 /// The workspace's crates, each with the workspace crates that it may import.
-const CRATES: [(&str, &[&str]); 23] = [
-    ("booking", &[]),
+const CRATES: [(&str, &[&str]); 24] = [
+    ("booking", &["containers"]),
+    ("booking/containers", &[]),
     ("storage", &[]),
     ("storage/platform", &[]),
     ("raft", &["booking", "platform", "storage"]),
@@ -232,7 +233,7 @@ fn crates_import_only_what_the_layout_allows() {
         dependency_names(&manifest("booking"), "dependencies").into_iter().collect();
     assert_eq!(
         booking_dependencies,
-        ["elsa", "itertools", "jiff", "serde", "sha2", "smallvec", "thiserror"],
+        ["containers", "elsa", "itertools", "jiff", "serde", "sha2", "smallvec", "thiserror"],
         "the rules need nothing else"
     );
     assert_no_violations(&violations);

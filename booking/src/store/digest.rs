@@ -87,34 +87,3 @@ impl Hasher for StableHasher {
         self.write_u64((x as i64).cast_unsigned());
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn order_does_not_matter_and_removal_undoes() {
-        let mut one = Digest::default();
-        one.add((1, "a"));
-        one.add((2, "b"));
-        let mut other = Digest::default();
-        other.add((2, "b"));
-        other.add((3, "c"));
-        other.add((1, "a"));
-        assert_ne!(one, other);
-        other.remove((3, "c"));
-        assert_eq!(one, other);
-    }
-
-    #[test]
-    fn similar_records_have_different_digests() {
-        let mut seen = std::collections::BTreeSet::new();
-        for place in 0_u32..1_000 {
-            for cell in 0_u64..4 {
-                let mut digest = Digest::default();
-                digest.add((7_u128, place, cell));
-                assert!(seen.insert(digest.0), "{place} {cell}");
-            }
-        }
-    }
-}

@@ -12,8 +12,6 @@
 //! - `legacy/`: the forms in which records and commands were stored up to rules version 8
 
 pub mod added;
-pub mod buckets;
-pub mod chunks;
 pub(crate) mod deadlines;
 pub mod digest;
 pub(crate) mod files;
@@ -21,6 +19,6 @@ pub mod legacy;
 pub(crate) mod loader;
 pub(crate) mod quota;
 pub mod record;
-pub mod shared;
-pub mod sparse;
 pub(crate) mod table;
+
+pub use containers::{buckets, chunks, shared, sparse};

@@ -11,6 +11,8 @@ use std::sync::Arc;
 
 use smallvec::SmallVec;
 
+use containers::CowMap;
+
 use crate::limits;
 use crate::state::State;
 use crate::store::buckets::BucketMap;
@@ -152,21 +154,6 @@ impl<V: Stored> Index<V> for () {
     type Entry = ();
     fn entry(_: V::Key, _: &Arc<V>) {}
     fn set(&mut self, (): &(), _: bool) {}
-}
-
-/// An ordered map whose clone is cheap.
-pub(crate) trait CowMap<K, V>: Default {
-    fn len(&self) -> usize;
-    fn get(&self, key: &K) -> Option<&V>;
-    fn get_mut(&mut self, key: &K) -> Option<&mut V>;
-    /// Inserts a value, and returns the previous one.
-    fn insert(&mut self, key: K, value: V) -> Option<V>;
-    fn remove(&mut self, key: &K) -> Option<V>;
-    /// All entries in the order of their keys.
-    fn iter<'a>(&'a self) -> impl DoubleEndedIterator<Item = (&'a K, &'a V)>
-    where
-        K: 'a,
-        V: 'a;
 }
 
 /// All records of a kind, in the order of their keys, in copy-on-write chunks.

@@ -43,5 +43,6 @@ mod showtime_changes;
 mod sources;
 mod templates;
 mod time;
+mod unit;
 mod vat;
 mod waitlist;

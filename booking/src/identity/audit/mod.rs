@@ -315,33 +315,3 @@ impl State {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::ids::KeyId;
-
-    /// Stored hash chains would fail verification if the hash changed. The expected values were calculated
-    /// independently, from the format described in the manual.
-    #[test]
-    fn entry_hash_is_stable() {
-        let first_half = |origin: Option<Origin>| {
-            let audit_entry = AuditEntry {
-                id: AuditEntryId { log: OrganizationId(7).into(), number: 2 },
-                at_ms: 1_000,
-                actor: Actor::Key(KeyId(5)),
-                action: Action::OrderSold,
-                object: "ord".into(),
-                name: "Zoë".into(),
-                count: 3,
-                origin: origin.map(Box::new),
-                previous: std::array::from_fn(|n| 8 * n as u8),
-                changes: Added(None),
-            };
-            u128::from_be_bytes(*audit_entry.hash().first_chunk().unwrap())
-        };
-        let origin = Origin { address: Some([192, 0, 2, 1].into()), request_id: "abc".into() };
-        assert_eq!(first_half(Some(origin)), 0xface_5e2b_33da_9cad_8c3d_add6_b94a_2be8);
-        assert_eq!(first_half(None), 0x486d_0b39_142c_ec34_96e4_e5dd_be61_f8aa);
-    }
-}

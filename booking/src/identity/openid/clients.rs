@@ -87,7 +87,7 @@ fn validate(details: &ClientDetails) -> Result<ClientDetails, Rejection> {
 }
 
 /// Whether a URI is safe to redirect to with an authorization code: RFC 9700 section 4.1, RFC 8252 section 7.
-fn is_safe_redirect_uri(uri: &str) -> bool {
+pub fn is_safe_redirect_uri(uri: &str) -> bool {
     let plain = uri.chars().all(|c| c.is_ascii_graphic() && !matches!(c, '#' | '"' | '<' | '>' | '\\' | '*'));
     let Some((scheme, rest)) = uri.split_once(':').filter(|_| plain) else { return false };
     let authority = rest.strip_prefix("//").map(|rest| rest.split(['/', '?']).next().unwrap_or_default());
@@ -140,41 +140,5 @@ impl State {
     pub fn clients_of(&self, organization: OrganizationId) -> impl DoubleEndedIterator<Item = &Arc<Client>> {
         let range = (organization, ClientId(0))..=(organization, ClientId(u128::MAX));
         self.issuer.clients.index().by_organization.range(range).filter_map(|((_, id), ())| self.issuer.clients.get(id))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_safe_redirect_uris_are_accepted() {
-        let good = [
-            "https://a.example/cb",
-            "https://a.example:8443?x=1",
-            "http://127.0.0.1:9/cb",
-            "http://[::1]/",
-            "http://localhost/cb",
-            "org.example.app:/cb",
-        ];
-        for uri in good {
-            assert!(is_safe_redirect_uri(uri), "{uri}");
-        }
-        let bad = [
-            "",
-            "https://",
-            "http://a.example/cb",
-            "http://127.0.0.1.evil.example/",
-            "http://localhost@evil.example/",
-            "https://a.example/#x",
-            "javascript:alert(1)",
-            "data:text/html,x",
-            "https://*.example/",
-            "/cb",
-            "https://a.example/a b",
-        ];
-        for uri in bad {
-            assert!(!is_safe_redirect_uri(uri), "{uri}");
-        }
     }
 }

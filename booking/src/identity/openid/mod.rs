@@ -15,7 +15,7 @@ use crate::identity::api_keys::Scope;
 use crate::ids::{ClientId, GrantId, OrganizationId, SessionId, SigningKeyId, UserId};
 use crate::store::table::{Table, owner};
 
-pub(crate) mod clients;
+pub mod clients;
 pub(crate) mod grants;
 pub(crate) mod signing;
 

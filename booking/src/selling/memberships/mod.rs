@@ -122,7 +122,7 @@ impl Index<Membership> for MembershipIndex {
 }
 
 /// The first midnight in UTC that is at least `months` later, or earlier if they are negative.
-fn months_after(at_ms: u64, months: i32) -> u64 {
+pub fn months_after(at_ms: u64, months: i32) -> u64 {
     let later = || {
         let day = Offset::UTC.to_datetime(Timestamp::from_millisecond(i64::try_from(at_ms).ok()?).ok()?);
         let later = Offset::UTC.to_timestamp(day.checked_add(Span::new().try_months(months).ok()?).ok()?).ok()?;
@@ -272,18 +272,5 @@ impl State {
 
     pub(crate) fn memberships_keep_customer(&self, id: CustomerId) -> bool {
         self.memberships_of_customer(id).any(|one| one.next_step.is_some())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_period_ends_at_midnight_and_a_renewal_adds_no_day() {
-        let ms = |time: &str| time.parse::<Timestamp>().unwrap().as_millisecond().cast_unsigned();
-        assert_eq!(months_after(ms("2027-01-02T09:30Z"), 12), ms("2028-01-03T00:00Z"));
-        assert_eq!(months_after(ms("2028-01-03T00:00Z"), 12), ms("2029-01-03T00:00Z"));
-        assert_eq!(months_after(ms("2027-01-31T09:30Z"), 1), ms("2027-03-01T00:00Z"));
     }
 }

@@ -169,6 +169,6 @@ mod tests {
     fn crates_and_their_dependencies_are_read_from_cargo() {
         let crates = crates().unwrap();
         assert!(crates["api"].contains("api/bank") && crates["node"].contains("api"), "{crates:?}");
-        assert!(crates["booking"].is_empty(), "{crates:?}");
+        assert!(crates["storage"].is_empty(), "{crates:?}");
     }
 }

@@ -7,10 +7,10 @@
 
 use std::sync::Arc;
 
-use crate::store::table::CowMap;
+use crate::CowMap;
 
 /// How many top bits of a key select its bucket. When short-lived and long-lived idempotency records have both reached
-/// [`crate::limits::IDEMPOTENCY_MAX`], a bucket has about 490 entries. The first write after a clone copies one bucket.
+/// their limit, a bucket has about 490 entries. The first write after a clone copies one bucket.
 const BITS: u32 = 12;
 
 /// An ordered map from hashes to values that is cheap to clone.
@@ -27,6 +27,7 @@ impl<V> Default for BucketMap<V> {
     }
 }
 
+#[inline]
 const fn bucket_of(key: u128) -> usize {
     (key >> (u128::BITS - BITS)) as usize
 }
@@ -42,6 +43,7 @@ struct Bucket<V> {
 }
 
 /// The home slot of a key, where probing starts. A larger key never has an earlier home slot.
+#[inline]
 const fn home_of(key: u128, homes: usize) -> usize {
     let fraction = (key << BITS) >> 64;
     ((fraction * homes as u128) >> 64) as usize

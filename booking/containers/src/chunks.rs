@@ -9,13 +9,13 @@ use std::cmp::Ordering;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
-use crate::store::table::CowMap;
+use crate::CowMap;
 
 /// The maximum size of a chunk, not counting data that its entries point to. The first write after a clone copies this
 /// much.
 const CHUNK_BYTES: usize = 16 * 1024;
 
-pub(crate) type SharedEntries<K, V> = Arc<Vec<(K, V)>>;
+pub type SharedEntries<K, V> = Arc<Vec<(K, V)>>;
 
 /// A non-empty run of consecutive entries.
 #[derive(Debug, Clone)]
@@ -114,7 +114,7 @@ impl<K: Ord + Copy> FromIterator<K> for ChunkMap<K, ()> {
 
 impl<K: Ord + Copy> ChunkMap<K, u32> {
     /// Increments or decrements the count under a key. A count of zero removes the entry.
-    pub(crate) fn adjust_count(&mut self, key: K, increment: bool) {
+    pub fn adjust_count(&mut self, key: K, increment: bool) {
         let count = self.get(&key).copied().unwrap_or(0);
         let count = if increment { count.saturating_add(1) } else { count.saturating_sub(1) };
         self.set(key, count, count > 0);
@@ -236,7 +236,7 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
     }
 
     /// Inserts the entry if `present` is true, and removes the key otherwise.
-    pub(crate) fn set(&mut self, key: K, value: V, present: bool) {
+    pub fn set(&mut self, key: K, value: V, present: bool) {
         if present {
             self.insert(key, value);
         } else {
@@ -245,7 +245,7 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
     }
 
     /// Removes the entries in `before` and inserts those in `after`, unless the two are equal.
-    pub(crate) fn replace_entries(
+    pub fn replace_entries(
         &mut self,
         before: impl Iterator<Item = (K, V)> + Clone,
         after: impl Iterator<Item = (K, V)> + Clone,
@@ -295,7 +295,7 @@ impl<K: Ord + Copy, V: Clone> ChunkMap<K, V> {
         }
     }
 
-    pub(crate) fn chunks(&self) -> impl Iterator<Item = &SharedEntries<K, V>> {
+    pub fn chunks(&self) -> impl Iterator<Item = &SharedEntries<K, V>> {
         self.chunks.iter().map(|chunk| &chunk.entries)
     }
 

@@ -14,7 +14,7 @@ pub struct Shared<T: ?Sized>(Arc<T>);
 
 impl<T: ?Sized + PartialEq> Shared<T> {
     /// Replaces this value with a reference to `other` if the two are equal, which saves memory.
-    pub(crate) fn share_with(&mut self, other: &Self) {
+    pub fn share_with(&mut self, other: &Self) {
         if self == other {
             *self = other.clone();
         }

@@ -63,8 +63,9 @@ impl<'de, T: SharedDefault + Deserialize<'de>> Deserialize<'de> for Sparse<T> {
 
 #[cfg(test)]
 mod tests {
+    use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
+
     use super::*;
-    use crate::store::digest;
 
     impl SharedDefault for u64 {
         fn shared_default() -> &'static Self {
@@ -79,6 +80,7 @@ mod tests {
         *reset = 0;
         assert!(never_set.0.is_none() && reset.0.is_some());
         assert_eq!(never_set, reset);
-        assert_eq!([digest::hash(&never_set), digest::hash(&reset)], [digest::hash(0_u64); 2]);
+        let hasher = BuildHasherDefault::<DefaultHasher>::default();
+        assert_eq!([hasher.hash_one(&never_set), hasher.hash_one(&reset)], [hasher.hash_one(0_u64); 2]);
     }
 }
