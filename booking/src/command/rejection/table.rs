@@ -35,11 +35,6 @@ macro_rules! reasons {
                     $(Self::$name $({ $($field),+ })? => reasons!(@first $($first)? $sentence),)+
                 }
             }
-
-            /// One sample of each variant, with default values, for the tests that pin their bytes.
-            pub fn samples() -> Vec<Self> {
-                vec![$(Self::$name $({ $($field: <$type>::default()),+ })?),+]
-            }
         }
 
         impl std::fmt::Display for $kind {
