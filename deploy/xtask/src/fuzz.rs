@@ -2,6 +2,7 @@
 //!
 //! `tests/fuzz/instrument` instruments only our own crates. Dependencies are reused from the test build.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
@@ -53,14 +54,36 @@ fn corpora() -> PathBuf {
     step::root().join("tests/fuzz/corpus")
 }
 
-/// The names of the fuzz targets, taken from the corpus folders. A test in `tests/fuzz` checks that every target has a
-/// folder.
+/// The names of the fuzz targets, taken from the corpora. A test in `tests/fuzz` checks that every target has one.
 fn targets() -> Result<Vec<String>> {
-    let folders = std::fs::read_dir(corpora()).context("there are no corpora")?;
-    let mut names: Vec<String> =
-        folders.map(|folder| Ok(folder?.file_name().to_string_lossy().into_owned())).collect::<Result<_>>()?;
+    let files = std::fs::read_dir(corpora()).context("there are no corpora")?;
+    let name = |file: PathBuf| file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+    let mut names: Vec<String> = files.map(|file| Ok(name(file?.path()))).collect::<Result<_>>()?;
     names.sort();
     Ok(names)
+}
+
+fn empty_folder(folder: &Path) -> Result<()> {
+    drop(std::fs::remove_dir_all(folder));
+    Ok(std::fs::create_dir_all(folder)?)
+}
+
+/// A corpus is committed as one file with an input in hex on each line, but libFuzzer needs a file for each input.
+fn unpack(corpus: &Path, folder: &Path) -> Result<()> {
+    empty_folder(folder)?;
+    for (number, line) in (1..).zip(std::fs::read_to_string(corpus)?.lines()) {
+        let input = hex::decode(line).with_context(|| format!("{}:{number}", corpus.display()))?;
+        std::fs::write(folder.join(format!("line-{number}")), input)?;
+    }
+    Ok(())
+}
+
+fn pack(folder: &Path, corpus: &Path) -> Result<()> {
+    let mut lines = BTreeSet::new();
+    for file in std::fs::read_dir(folder)? {
+        lines.insert(hex::encode(std::fs::read(file?.path())?) + "\n");
+    }
+    Ok(std::fs::write(corpus, lines.into_iter().collect::<String>())?)
 }
 
 /// The folder for inputs found since the corpus was last regenerated.
@@ -139,9 +162,14 @@ fn summary(log: &str) -> &str {
 /// Fuzzes the targets, starting from the committed corpora, the inputs found in earlier runs, and fresh seeds.
 pub(crate) fn run(args: &[String]) -> Result<()> {
     let options = parse_options(args)?;
+    let corpus = |target: &str| corpora().join(target).with_extension("txt");
+    let unpacked = |target: &str| step::target().join("fuzz/corpus").join(target);
+    for target in &options.targets {
+        unpack(&corpus(target), &unpacked(target))?;
+    }
     let folders = |target: &str| {
         let seeds = step::target().join("fuzz/seeds").join(target);
-        [found_inputs_dir(target), corpora().join(target), seeds].map(|folder| folder.display().to_string())
+        [found_inputs_dir(target), unpacked(target), seeds].map(|folder| folder.display().to_string())
     };
     let fuzz = |target: &str| {
         let mut args = vec![format!("-max_total_time={}", options.seconds)];
@@ -156,9 +184,8 @@ pub(crate) fn run(args: &[String]) -> Result<()> {
         return Ok(());
     }
     for target in &options.targets {
-        let (corpus, minimized) = (corpora().join(target), step::target().join("fuzz/kept").join(target));
-        drop(std::fs::remove_dir_all(&minimized));
-        std::fs::create_dir_all(&minimized)?;
+        let minimized = step::target().join("fuzz/kept").join(target);
+        empty_folder(&minimized)?;
         let merge = |target: &str| {
             // Minimise by the edges covered and ignore hit counts, which leaves about a tenth as many files.
             let mut args =
@@ -168,12 +195,23 @@ pub(crate) fn run(args: &[String]) -> Result<()> {
         };
         let single_target = Options { targets: vec![target.clone()], keep: true, seconds: options.seconds, runs: 0 };
         run_all(&single_target, merge, 30 * MINUTE)?;
-        std::fs::remove_dir_all(&corpus)?;
-        std::fs::create_dir_all(&corpus)?;
-        for file in std::fs::read_dir(&minimized)? {
-            let file = file?;
-            std::fs::copy(file.path(), corpus.join(file.file_name()))?;
-        }
+        pack(&minimized, &corpus(target))?;
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_corpus_is_packed_as_it_was_unpacked() {
+        let scratch = tempfile::tempdir().unwrap();
+        let (corpus, folder) = (scratch.path().join("corpus.txt"), scratch.path().join("inputs"));
+        std::fs::write(&corpus, "ff0a\n\n00\n").unwrap();
+        unpack(&corpus, &folder).unwrap();
+        assert_eq!(std::fs::read(folder.join("line-1")).unwrap(), [0xff, 0x0a]);
+        pack(&folder, &corpus).unwrap();
+        assert_eq!(std::fs::read_to_string(corpus).unwrap(), "\n00\nff0a\n");
+    }
 }

@@ -48,7 +48,7 @@ use std::path::PathBuf;
 
 /// A fuzz target: a function that checks one input, and the seed inputs for it.
 pub struct Target {
-    /// The target's name, which is also the name of its corpus folder.
+    /// The target's name, which is also the name of its corpus.
     pub name: &'static str,
     /// Panics if the input violates one of the target's properties.
     try_bytes: fn(&[u8]),
@@ -70,9 +70,9 @@ impl Target {
         (self.seeds)()
     }
 
-    /// The folder of the saved corpus, `corpus/<name>` in this crate.
+    /// The file of the saved corpus, `corpus/<name>.txt` in this crate. Each line is one input in hex.
     pub fn corpus(&self) -> PathBuf {
-        PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("corpus").join(self.name)
+        PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("corpus").join(self.name).with_extension("txt")
     }
 }
 

@@ -22,11 +22,10 @@ const MUTATED_BYTES_MAX: usize = 4_096;
 fn inputs(target: &Target) -> Vec<(String, Vec<u8>)> {
     let seeds = target.seeds();
     assert!(!seeds.is_empty(), "{} begins with nothing", target.name);
-    let saved = std::fs::read_dir(target.corpus()).unwrap_or_else(|e| panic!("{}: {e}", target.name));
-    let mut files: Vec<_> = saved.map(|file| file.unwrap().path()).collect();
-    files.sort();
-    assert!(!files.is_empty(), "{} has no corpus", target.name);
-    let saved = files.iter().map(|file| (file.display().to_string(), std::fs::read(file).unwrap()));
+    let saved = std::fs::read_to_string(target.corpus()).unwrap_or_else(|e| panic!("{}: {e}", target.name));
+    assert!(!saved.is_empty(), "{} has no corpus", target.name);
+    let name = |number| format!("{}:{number}", target.corpus().display());
+    let saved = (1..).zip(saved.lines()).map(|(number, line)| (name(number), hex::decode(line).unwrap()));
     let fresh = seeds.into_iter().enumerate().map(|(n, seed)| (format!("{}, seed {n}", target.name), seed));
     fresh.chain(saved).collect()
 }
@@ -98,6 +97,6 @@ fn corpora_seeds_and_mutations_pass_every_target() {
 #[test]
 fn every_corpus_has_a_target() {
     let saved = std::fs::read_dir(TARGETS[0].corpus().parent().unwrap()).unwrap();
-    let saved: BTreeSet<String> = saved.map(|folder| folder.unwrap().file_name().into_string().unwrap()).collect();
-    assert_eq!(saved, TARGETS.iter().map(|target| target.name.to_owned()).collect());
+    let saved: BTreeSet<PathBuf> = saved.map(|file| file.unwrap().path()).collect();
+    assert_eq!(saved, TARGETS.iter().map(Target::corpus).collect());
 }
