@@ -12,7 +12,7 @@
 //! - `provider`: the payment provider's webhooks and responses.
 //! - `statements`: bank statements.
 //! - `process`: the configuration, and the responses that the command line reads from a node.
-//! - `fixture`, `rig`: test fixtures from `booking` and `storage`.
+//! - `fixture`, `tracer`, `rig`: test fixtures from `booking` and `storage`.
 //! - `config`, `follow`, `payments`: sources of `node`, included by path because it is not a library.
 //! - `allocation`: memory bounds.
 
@@ -43,6 +43,9 @@ mod rig;
 mod rules;
 mod searches;
 mod statements;
+#[path = "../../../booking/tests/rules/golden/tracer.rs"]
+#[expect(dead_code, reason = "only the samples are used")]
+mod tracer;
 
 use std::path::PathBuf;
 

@@ -289,6 +289,11 @@ pub(crate) fn command_seeds() -> Vec<Vec<u8>> {
     }
     seeds.push(sequence(1, &[plan, show, all[12].clone(), sell(2, 3), all[19].clone(), all[20].clone()], 0, 0));
     seeds.push(sequence(0, &all, 0, 0));
+    // Every variant of every command, with and without its added fields. Their ids are those of the fixture.
+    for rules in [booking::FIRST_RULES_VERSION, booking::RULES_VERSION] {
+        let derived = crate::tracer::trace::<Command>(rules).samples;
+        seeds.extend(derived.iter().map(|command| sequence(0, std::slice::from_ref(command), 1, 0)));
+    }
     seeds
 }
 
