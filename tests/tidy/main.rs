@@ -11,7 +11,7 @@ mod groups;
 mod patching;
 
 /// The workspace's crates, each with the workspace crates that it may import.
-const CRATES: [(&str, &[&str]); 24] = [
+const CRATES: [(&str, &[&str]); 25] = [
     ("booking", &["containers"]),
     ("booking/containers", &[]),
     ("storage", &[]),
@@ -50,6 +50,7 @@ const CRATES: [(&str, &[&str]); 24] = [
     ("node/effects", &["booking", "raft"]),
     // Black-box tests use only the public interface.
     ("tests", &["seeded"]),
+    ("tests/contract", &[]),
     ("tests/seeded", &[]),
     ("tests/fuzz", &["api", "bank", "booking", "client", "effects", "raft", "search", "storage"]),
     // The lab talks to a cluster only as a client.
@@ -76,8 +77,9 @@ const OWNED: [(&str, &[&str]); 10] = [
 /// Restricted packages that another crate may use in its tests only.
 const OWNED_IN_TESTS: [(&str, &str); 1] = [("bincode", "booking")];
 /// Workspace crates that another crate may import in its tests only. The API is tested on a cluster with an in-memory
-/// disk, and with the pages.
-const WORKSPACE_IMPORTS_IN_TESTS: [(&str, &str); 2] = [("storage", "api"), ("pages", "api")];
+/// disk, with the pages, and against its description. `node` names what gives libraries their features in all tests.
+const WORKSPACE_IMPORTS_IN_TESTS: [(&str, &str); 4] =
+    [("storage", "api"), ("pages", "api"), ("contract", "api"), ("contract", "node")];
 
 /// Packages that only a single file may use.
 const CONFINED: [(&str, &str); 1] = [("bincode", "raft/src/encoding/codec.rs")];

@@ -1,15 +1,19 @@
 //! Shared test support: a real single-node cluster with an API key, and a fixture with an event on sale. Nothing is
 //! mocked.
 
-use std::sync::Arc;
+use std::io::Read as _;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use api::internals::site::openapi::openapi;
 use api::payments::Payments;
 use api::{Api, Config, WallClock};
 use axum::body::{Body, to_bytes};
 use axum::http::{HeaderMap, Request, StatusCode};
 use booking::messages::Message;
 use composer::{Email, PendingEmail};
+use contract::Contract;
+use flate2::read::GzDecoder;
 use raft::{Clock, Cluster, Dependencies, Options, Secret, SystemClock, TcpNetwork, ThreadExecutor};
 use serde_json::{Value, json};
 use storage::MemDisk;
@@ -177,11 +181,24 @@ impl Node {
         self.cluster.wait_applied(index + 1, Duration::from_secs(30)).await.expect("nothing changes");
     }
 
-    /// Passes a request to the API's router, without a network connection.
+    /// Passes a request to the API's router, without a network connection. The response must be as the OpenAPI document
+    /// describes it.
     pub(crate) async fn send(&self, request: Request<Body>) -> TestResponse {
+        static CONTRACT: LazyLock<Contract> = LazyLock::new(|| Contract::new(str::from_utf8(&openapi()).unwrap()));
+        let (method, uri) = (request.method().clone(), request.uri().clone());
         let (parts, body) = self.api.handle(request).await.into_parts();
         let body = to_bytes(body, usize::MAX).await.unwrap().to_vec();
-        TestResponse { status: parts.status, headers: parts.headers, body }
+        let response = TestResponse { status: parts.status, headers: parts.headers, body };
+        let mut plain = response.body.clone();
+        if response.header("content-encoding") == "gzip" && !plain.is_empty() {
+            plain.clear();
+            GzDecoder::new(&*response.body).read_to_end(&mut plain).unwrap();
+        }
+        let (status, content_type) = (response.status.as_u16(), response.header("content-type"));
+        if let Err(mismatch) = CONTRACT.check(method.as_str(), uri.path(), status, content_type, &plain) {
+            panic!("{method} {uri} answered {status}, but {mismatch}");
+        }
+        response
     }
 
     /// Sends a request with a JSON body, or without a body if `body` is null.

@@ -12,6 +12,18 @@ use api::internals::http::router::ROUTES;
 use api::internals::site::openapi::{openapi, schemas};
 use serde_json::Value;
 
+/// The document is committed so that a change of the API shows in the diff.
+#[test]
+fn the_committed_document_is_current() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/openapi.json");
+    let current = format!("{:#}\n", serde_json::from_slice::<Value>(&openapi()).unwrap());
+    if std::env::var_os("USHER_BLESS").is_some() {
+        std::fs::write(path, &current).unwrap();
+    }
+    let is_current = std::fs::read_to_string(path).is_ok_and(|committed| committed == current);
+    assert!(is_current, "api/openapi.json is out of date: USHER_BLESS=1 cargo xtask test http committed_document");
+}
+
 #[test]
 fn the_document_has_every_route_and_no_other() {
     let document: Value = serde_json::from_slice(&openapi()).unwrap();
