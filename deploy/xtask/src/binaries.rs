@@ -153,8 +153,8 @@ pub(crate) fn build_program(lane: &Lane<'_>, name: &str) -> Result<PathBuf> {
     Ok(step::target().join("debug").join(name))
 }
 
-/// Builds the targets that this run has not built yet.
-pub(crate) fn build_tests(lane: &Lane<'_>, targets: &[&TestTarget]) -> Result<()> {
+/// Builds the targets that this run has not built yet, with these further arguments for cargo.
+pub(crate) fn build_tests(lane: &Lane<'_>, targets: &[&TestTarget], args: &[&str]) -> Result<()> {
     let mut built = lane.built();
     let (mut named, mut packages, mut embeds_ui) = (Vec::new(), Vec::new(), false);
     for target in targets.iter().filter(|target| !built.tests.contains_key(&target.source)) {
@@ -171,7 +171,7 @@ pub(crate) fn build_tests(lane: &Lane<'_>, targets: &[&TestTarget]) -> Result<()
     ];
     for (name, scope, selection) in builds.into_iter().filter(|(.., selection)| !selection.is_empty()) {
         let mut cargo = step::cargo();
-        cargo.args(["test", "--no-run"]).args(scope).args(&selection);
+        cargo.args(["test", "--no-run"]).args(scope).args(&selection).args(args);
         let mut list = step::cargo();
         list.args(cargo.get_args()).args(["--quiet", "--message-format", "json"]);
         built.compile(lane, name, cargo.arg("--timings"), embeds_ui)?;
@@ -191,7 +191,7 @@ fn parse_artifact(line: &str) -> Option<(PathBuf, PathBuf)> {
 
 /// Builds a target, and returns a command that runs it with the working directory and environment that cargo would set.
 pub(crate) fn test_command(lane: &Lane<'_>, target: &TestTarget) -> Result<Command> {
-    build_tests(lane, &[target])?;
+    build_tests(lane, &[target], &[])?;
     let program = lane.built().tests.get(&target.source).context("cargo built no such test")?.clone();
     let mut command = if target.starts_nodes() {
         build_program(lane, "usher")?;

@@ -188,9 +188,20 @@ impl<'a> Suite<'a> {
         planned.into_iter().flat_map(|step| self.targets_of(step)).collect()
     }
 
+    /// Optimising `booking` takes longer than a few of its tests, but all of them would run ten times as long without
+    /// it.
+    fn build_args(&self) -> &'static [&'static str] {
+        let has_filters = self.plan.filters("rules").is_some_and(|filters| !filters.is_empty());
+        if has_filters && self.plan.steps().count() == 1 {
+            &["--config", "profile.dev.package.booking.opt-level=0"]
+        } else {
+            &[]
+        }
+    }
+
     fn build(&self) -> Result<()> {
         let (lane, targets) = (self.run.foreground(), self.planned_targets());
-        binaries::build_tests(&lane, &targets)?;
+        binaries::build_tests(&lane, &targets, self.build_args())?;
         let mut planned = steps().filter(|(step, _)| self.plan.filters(step).is_some());
         if planned.any(|(_, action)| matches!(action, Usher(_) | FilteredUsher(_) | Tests([CLUSTER]))) {
             binaries::build_program(&lane, "usher")?;
@@ -245,6 +256,15 @@ mod tests {
         assert_eq!(built_for(&[("rules", "voucher"), ("fmt", "")]), ["tests rules of booking"]);
         assert_eq!(built_for(&[("api", "voucher"), ("storage", "voucher")]), ["tests http of api"]);
         assert!(built_for(&[("browser", "basket")]).is_empty());
+    }
+
+    #[test]
+    fn the_rules_are_unoptimised_only_for_a_few_of_their_own_tests() {
+        let is_optimised = |entries: &[(&str, &str)]| {
+            Suite::new(&entries.iter().copied().collect(), Filters::Guessed).unwrap().build_args().is_empty()
+        };
+        assert!(!is_optimised(&[("rules", "voucher")]));
+        assert!(is_optimised(&[("rules", "")]) && is_optimised(&[("rules", "voucher"), ("http", "voucher")]));
     }
 
     #[test]
