@@ -105,7 +105,9 @@ export const eventPage = (demo) => ({
     const cards = page.locator('li.event');
     const scrollY = () => page.evaluate(() => Math.round(window.scrollY));
     const isBackAt = (position) => until(`the page is at ${position}`, async () => (await scrollY()) === position);
-    await page.goto(`${demo.url}/?utm_source=newsletter`);
+    await page.goto(`${demo.url}/?srsltid=x&utm_source=newsletter&dm_i=4AB1,9XYZ`);
+    await cards.first().waitFor();
+    assert.equal(await page.getByRole('link', { name: 'Clear filters' }).count(), 0);
     await page.getByRole('button', { name: 'Show more' }).tap();
     const link = cards.nth(24).getByRole('link');
     await link.evaluate((element) => element.scrollIntoView({ block: 'center' }));

@@ -16,6 +16,7 @@
   import { go, here } from '../router.svelte';
   import { letters } from '../show/letters';
   import { type Common, commonPlace } from './browse/places';
+  import { searchIn } from './browse/search';
   import { shortcuts, type Span } from './browse/when';
   import './hero.css';
 
@@ -31,8 +32,7 @@
   let busy = $state(false);
   let asked: URLSearchParams | undefined;
   let panel: 'dates' | 'filters' | undefined = $state();
-  /** Newsletters and social networks add parameters to links, which the search would refuse. */
-  const query = $derived(new URLSearchParams([...new URLSearchParams(here.query)].filter(([name]) => !/^(utm|mc)_|clid$/.test(name))));
+  const query = $derived(searchIn(here.query));
   const get = (name: string) => query.get(name) ?? '';
   const filtered = $derived([...query.keys()].some((name) => name !== 'sort' && name !== 'organization'));
 

@@ -42,7 +42,7 @@
 
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 {#if paying}<paying.Returning {order} /><paying.Withheld {order} />{/if}
-{#if order.state === 'pending' && here.query === '?repriced'}
+{#if order.state === 'pending' && new URLSearchParams(here.query).has('repriced')}
   <p class="note bad" role="alert">{say('order.repriced')}</p>
 {/if}
 {#if paying && order.state === 'pending' && order.transfer}
