@@ -3,8 +3,8 @@
   import type { Schemas } from '../../api/client';
   import { cluster } from '../../api/clock';
   import { date, dayKey, languageName, money } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
   import { span } from './when';
+  import { tell } from './words';
 
   /** `get` and `set` read and change the parameters of the URL. */
   type Props = { panel: 'dates' | 'filters'; result: Schemas['SearchResult']; get: (name: string) => string; set: (parts: Record<string, string>) => void };
@@ -35,42 +35,42 @@
 {#if panel === 'dates'}
   <form class="stack" onsubmit={apply}>
     <div class="row">
-      <label class="field"><span>{say('filter.from')}</span><input type="date" min={today} max="9998-12-31" bind:value={first} /></label>
-      <label class="field"><span>{say('filter.until')}</span><input type="date" min={first || today} max="9998-12-31" bind:value={last} /></label>
+      <label class="field"><span>{tell('filter.from')}</span><input type="date" min={today} max="9998-12-31" bind:value={first} /></label>
+      <label class="field"><span>{tell('filter.until')}</span><input type="date" min={first || today} max="9998-12-31" bind:value={last} /></label>
     </div>
     <div class="row">
-      <button class="button small">{say('filter.show')}</button>
+      <button class="button small">{tell('filter.show')}</button>
       {#each result.facets.month.map((of) => of.value).sort() as month (month)}<button class="button small quiet" type="button" onclick={() => set(wholeMonth(month))}>{monthName(month)}</button>{/each}
     </div>
   </form>
 {:else}
   <div class="filters">
-    {#if get('city') || result.facets.city.length > 1}<label class="field"><span>{say('filter.city')}</span>
+    {#if get('city') || result.facets.city.length > 1}<label class="field"><span>{tell('filter.city')}</span>
       <select value={get('city')} onchange={(e) => set({ city: e.currentTarget.value })}>
-        <option value="">{say('filter.any')}</option>
+        <option value="">{tell('filter.any')}</option>
         {#each result.facets.city as of (of.value)}<option value={of.value}>{of.value} ({of.events})</option>{/each}
         {#if get('city') && !result.facets.city.some((c) => c.value === get('city'))}<option value={get('city')}>{get('city')}</option>{/if}
       </select>
     </label>{/if}
-    <label class="field"><span>{say('filter.language')}</span>
+    <label class="field"><span>{tell('filter.language')}</span>
       <select value={get('language')} onchange={(e) => set({ language: e.currentTarget.value })}>
-        <option value="">{say('filter.any')}</option>
+        <option value="">{tell('filter.any')}</option>
         {#each result.facets.language as of (of.value)}<option value={of.value}>{languageName(of.value)}</option>{/each}
       </select>
     </label>
-    <label class="field"><span>{say('filter.price')}</span>
+    <label class="field"><span>{tell('filter.price')}</span>
       <select value={get('price_max')} onchange={(e) => set({ price_max: e.currentTarget.value, currency: e.currentTarget.value ? currency : '' })}>
-        <option value="">{say('filter.any')}</option>
-        {#each steps as amount (amount)}<option value={String(amount)}>{say('filter.upto', { price: money({ amount, currency }, true) })}</option>{/each}
+        <option value="">{tell('filter.any')}</option>
+        {#each steps as amount (amount)}<option value={String(amount)}>{tell('filter.upto', { price: money({ amount, currency }, true) })}</option>{/each}
       </select>
     </label>
-    <label class="field"><span>{say('sort')}</span>
+    <label class="field"><span>{tell('sort')}</span>
       <select value={get('sort')} onchange={(e) => set({ sort: e.currentTarget.value, ...(e.currentTarget.value === 'price' ? { currency } : {}) })}>
-        <option value="">{get('q') ? say('sort.relevance') : say('sort.date')}</option>
-        {#if get('q')}<option value="date">{say('sort.date')}</option>{/if}
-        <option value="price">{say('sort.price')}</option>
+        <option value="">{get('q') ? tell('sort.relevance') : tell('sort.date')}</option>
+        {#if get('q')}<option value="date">{tell('sort.date')}</option>{/if}
+        <option value="price">{tell('sort.price')}</option>
       </select>
     </label>
   </div>
-  <label class="check"><input type="checkbox" checked={get('accessible') === 'true'} onchange={(e) => set({ accessible: e.currentTarget.checked ? 'true' : '' })} /> {say('filter.accessible')}</label>
+  <label class="check"><input type="checkbox" checked={get('accessible') === 'true'} onchange={(e) => set({ accessible: e.currentTarget.checked ? 'true' : '' })} /> {tell('filter.accessible')}</label>
 {/if}

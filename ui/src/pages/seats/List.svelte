@@ -1,12 +1,12 @@
 <!-- The plan as a list: standing areas and every single seat. Screen readers hear when others take seats nearby. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { say } from '../../i18n/words.svelte';
   import type { Shows } from '../../seats/house';
   import SeatList from '../../seats/SeatList.svelte';
   import Areas from './Areas.svelte';
   import { toggleSeat } from './finding';
   import type { Selection } from './selection.svelte';
+  import { tell } from './words';
 
   /** Somebody in the list hears of others' purchases at most so often. */
   const TELL_EVERY_MS = 15_000;
@@ -28,7 +28,7 @@
   export function changed(seat: number): void {
     if (house.section[seat] === section && !house.isFree(seat)) taken += 1;
     if (taken && list?.inUse() && performance.now() - toldAt > TELL_EVERY_MS) {
-      spoken = say('told.taken', { n: taken, section: house.sections[section]?.name ?? '' });
+      spoken = tell('told.taken', { n: taken, section: house.sections[section]?.name ?? '' });
       [taken, toldAt] = [0, performance.now()];
     }
     list?.changed(seat);

@@ -74,7 +74,7 @@
       {#if opens}<Filled text={say('state.soon')} when="{day(opens, zone)}, {time(opens, zone)}" />
       {:else}{say(closed)}{/if}
     </h2>
-    {#if selection.house.count}<p>{say('look.only')}</p>{/if}
+    {#if selection.house.count}<p>{tell('look.only')}</p>{/if}
   </div>
 {:else if tooLittleRoom !== undefined}
   <NextTime {selection} room={tooLittleRoom} />

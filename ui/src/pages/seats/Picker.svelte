@@ -225,12 +225,12 @@
         {selection.season?.priceNote}
         {say('prices.whole')}
         {#if selection.season}<br />{:else}<details>
-            <summary>{say('voucher.have')}</summary>
+            <summary>{tell('voucher.have')}</summary>
             {#if later}<later.PromoCode {selection} />{/if}
           </details>{/if}
         {#if house.count}
           <button class="button quiet small" type="button" onclick={() => (paused = !paused)}>
-            {say(paused ? 'live.resume' : 'live.pause')}
+            {tell(paused ? 'live.resume' : 'live.pause')}
           </button>
         {/if}
       </div>

@@ -23,6 +23,7 @@ import { tiersOf } from '../../seats/tiers';
 import { placesWith } from './live-seats.svelte';
 import type { Selection } from './selection.svelte';
 import { readQuotas } from '../../seats/quotas';
+import { tell } from './words';
 
 type Body = Schemas['HoldBody'];
 
@@ -157,9 +158,9 @@ export async function applyPromoCode(selection: Selection): Promise<string> {
     );
     live.refresh();
     const opensMore = opens.places.length + opens.areas.length + types(opens) > types(showtime);
-    return say(opensMore ? 'voucher.opens' : 'voucher.good');
+    return tell(opensMore ? 'voucher.opens' : 'voucher.good');
   } catch (error) {
-    if (await keptAsGift(selection, problemOf(error))) return say('voucher.gift');
+    if (await keptAsGift(selection, problemOf(error))) return tell('voucher.gift');
     throw error;
   }
 }

@@ -5,7 +5,6 @@ import { now } from '../../api/now.svelte';
 import type { Problem } from '../../api/problem';
 import { store, stored, visit } from '../../api/storage';
 import { type Hold, lastParty } from '../../basket/store.svelte';
-import { say } from '../../i18n/words.svelte';
 import type { SeatAccess } from '../../members/seats';
 import { isSame, type Line, linesOf, type Named, places, wanted } from '../../seats/cart';
 import { type Area, COMPANION, type House, type Shows, WHEELCHAIR } from '../../seats/house';
@@ -26,6 +25,7 @@ import { hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '../../seats/n
 import { allowHeld } from '../../seats/quotas';
 import type { SeasonSale } from '../../subscriptions/sale.svelte';
 import { type LiveSeats, placesWith } from './live-seats.svelte';
+import { tell } from './words';
 
 /** The index of a price tier, wheelchair spaces, or everything. */
 export type Filter = number | 'wheelchair' | undefined;
@@ -262,7 +262,7 @@ export class Selection {
     const { proposeAgain, lost, lines } = this;
     const isTaken = ({ seat }: { seat?: number | undefined }) => taken.includes(seat ?? -1);
     this.choose(proposeAgain ? [] : placesOf(lines).filter((place) => !isTaken(place)));
-    if (proposeAgain) proposeAgain(say('best.again'));
+    if (proposeAgain) proposeAgain(tell('best.again'));
     else this.lost = [...lost, ...lines.filter(isTaken)];
   }
 }
