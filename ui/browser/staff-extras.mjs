@@ -30,6 +30,7 @@ async function setUp(page, title) {
   await page.getByLabel('Name', { exact: true }).fill('Wine');
   await button(page, 'Save').click();
   await page.getByText('Enter a price').waitFor();
+  await page.getByText('Enter a rate').waitFor();
   await page.getByLabel(/^Price/).fill('6,50');
   await page.getByLabel('VAT rate').fill('20');
   for (const name of ['red', 'sparkling']) {
@@ -177,7 +178,16 @@ export const staffExtras = (demo) => ({
     await call('POST', '/extras', { name: 'Programme', price, events: [event], one_per_ticket: true });
     await call('POST', '/funds', { name: 'New roof' });
 
-    await page.reload();
+    await open('extras');
+    await page.locator('[data-extra=Programme]').getByText('No VAT rate chosen').waitFor();
+    await open('');
+    await page.locator('[data-need=extras_vat]', { hasText: '“Programme”' }).getByRole('link').click();
+    await page.getByLabel('VAT rate').fill('0');
+    await button(page, 'Save').click();
+    await page.locator('[data-extra=Programme]').waitFor();
+    assert.equal(await page.getByText('No VAT rate chosen').count(), 0);
+
+    await open(`desk/${showtime}`);
     await hold(page, 1);
     await page.locator('[data-add-lines]').click();
     await page.getByLabel('Programme', { exact: true }).fill('1');

@@ -44,7 +44,9 @@ export const staffMemberships = (demo) => ({
     await page.getByLabel('Name', { exact: true }).fill('Friends');
     await button(page, 'Save').click();
     await page.getByText('Enter a price').waitFor();
+    await page.getByText('Enter a rate').waitFor();
     await page.getByLabel(/^Price/).fill('40');
+    await page.getByLabel('VAT rate').fill('0');
     await page.getByLabel('Discount on tickets').selectOption('percent');
     await page.getByLabel('Per cent off').fill('20');
     await shows(page.locator('[data-benefits]'), 'Members get 20% off for up to 2 tickets per performance.');
@@ -113,6 +115,22 @@ export const staffMemberships = (demo) => ({
   'staff memberships: prices follow the customer on the desk, who joins, renews and is refunded': async () => {
     const { page, call, open, run, ada } = await openHouse(demo, 'Revue');
     await call('POST', '/membership-schemes', FRIENDS);
+    const review = async () => {
+      await open('');
+      await page.locator('[data-need=schemes_vat]', { hasText: '“Friends”' }).getByRole('link').click();
+      assert.equal(await page.getByLabel('VAT rate').inputValue(), '');
+    };
+    await review();
+    await page.getByLabel('On sale online').uncheck();
+    await button(page, 'Save').click();
+    await page.locator('[data-scheme=Friends]').getByText('No VAT rate chosen').waitFor();
+    await review();
+    await page.getByLabel('VAT rate').fill('0');
+    await page.getByLabel('On sale online').check();
+    await button(page, 'Save').click();
+    await page.locator('[data-scheme=Friends]').waitFor();
+    assert.equal(await page.getByText('No VAT rate chosen').count(), 0);
+
     await open(`desk/${run[0]}`);
     await hold(page, 2);
     await page.locator('[data-add-lines]').click();

@@ -10976,6 +10976,8 @@ export interface components {
             tickets_per_performance?: number;
             /** @description In basis points. */
             vat_rate?: number;
+            /** @description Whether a request has ever named `vat_rate`. */
+            vat_rate_chosen: boolean;
             /** Format: int64 */
             version: number;
             /** @description Whether a member's tickets and order have no fees. */

@@ -7,6 +7,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { readExtras } from './read';
+  import { isUnratedExtra } from './unrated';
   import { word } from './words';
 
   const work = new Work();
@@ -40,6 +41,7 @@
             <th scope="row" class="whole grow">
               <a href="/admin/extras/{extra.id}">{extra.name}</a>
               {#if !extra.offered}<span class="tag">{word('setup.extra.off')}</span>{/if}
+              {#if isUnratedExtra(extra)}<span class="tag warn">{word('setup.extra.vat.none')}</span>{/if}
               {#if extra.variants.length}
                 <span class="small dim variants">{extra.variants.map(({ name }) => name).join(' · ')}</span>
               {/if}

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { draftOf, emptyDraft, readDraft } from './extra';
 
-const wine = { ...emptyDraft('EUR', ['evt_1']), name: ' Wine ', price: '6,50' };
+const wine = { ...emptyDraft('EUR', ['evt_1']), name: ' Wine ', price: '6,50', vat: '20' };
 
 test('amounts and rates may have a decimal comma, and empty fields clear their values', () => {
   const variants = [
@@ -19,6 +19,18 @@ test('a rate and a stock of zero are not taken for empty fields', () => {
   const { body } = readDraft({ ...wine, vat: '0', stock: '0' });
   expect(body).toMatchObject({ vat_rate: 0, stock: 0 });
   expect(readDraft(draftOf(body)).body).toEqual(body);
+});
+
+test('a new extra needs a rate, even off sale', () => {
+  expect(emptyDraft('EUR', []).vat).toBe('');
+  expect(readDraft({ ...wine, vat: ' ' }).faults).toEqual(['vat']);
+  expect(readDraft({ ...wine, vat: '', isOffered: false }).faults).toEqual(['vat']);
+});
+
+test('an extra that never had a rate can only be taken off sale without one', () => {
+  const draft = draftOf({ ...readDraft(wine).body, vat_rate: null });
+  expect(readDraft(draft).faults).toEqual(['vat']);
+  expect(readDraft({ ...draft, isOffered: false })).toMatchObject({ faults: [], body: { vat_rate: null } });
 });
 
 test('each field that cannot be read is named', () => {

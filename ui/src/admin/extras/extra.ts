@@ -12,6 +12,8 @@ export type Draft = {
   currency: string;
   price: string;
   vat: string;
+  /** It is on sale without a rate of its own, and taking it off sale must not wait for the accountant. */
+  mayStopUnrated: boolean;
   variants: { name: string; price: string }[];
   stock: string;
   closes: string;
@@ -27,6 +29,7 @@ export const draftOf = (extra: Schemas['NewExtra']): Draft => ({
   currency: extra.price.currency,
   price: textOf(extra.price.amount, extra.price.currency),
   vat: typeof extra.vat_rate === 'number' ? rateText(extra.vat_rate) : '',
+  mayStopUnrated: !!extra.offered && typeof extra.vat_rate !== 'number',
   variants: (extra.variants ?? []).map(({ name, price }) => ({
     name,
     price: price ? textOf(price.amount, price.currency) : '',
@@ -42,6 +45,11 @@ export const emptyDraft = (currency: string, events: string[]): Draft => ({
   ...draftOf({ name: '', price: { amount: 0, currency }, events }),
   price: '',
 });
+
+type Rated = Pick<Draft, 'vat' | 'mayStopUnrated' | 'isOffered'>;
+
+export const isRateWrong = ({ vat, mayStopUnrated, isOffered }: Rated): boolean =>
+  vat.trim() ? rateOf(vat) === undefined : isOffered || !mayStopUnrated;
 
 export const wholeOf = (text: string, max: number): number | undefined =>
   /^\d+$/.test(text.trim()) && Number(text) <= max ? Number(text) : undefined;
@@ -65,11 +73,12 @@ export function readDraft(draft: Draft): { body: Schemas['NewExtra']; faults: Fa
     const own = optional(`variant.${nth}.price`, typed.price, amountOf(typed.price, currency));
     variants.push(own === null ? { name } : { name, price: { amount: own, currency } });
   }
+  if (isRateWrong(draft)) faults.push('vat');
   const body = {
     name: draft.name.trim(),
     description: draft.description.trim(),
     price: { amount: amount ?? 0, currency },
-    vat_rate: optional('vat', draft.vat, rateOf(draft.vat)),
+    vat_rate: rateOf(draft.vat) ?? null,
     variants,
     stock: optional('stock', draft.stock, wholeOf(draft.stock, STOCK_MAX)),
     closes_minutes_before: optional('closes', draft.closes, wholeOf(draft.closes, MINUTES_MAX)) ?? 0,

@@ -132,6 +132,7 @@
             <Field
               label={setup('setup.extra.vat')}
               inputmode="decimal"
+              hint={word('mem.vat.hint')}
               wrong={wrong('vat', setup('setup.extra.vat.wrong'))}
               bind:text={draft.vat}
             />

@@ -3,6 +3,7 @@
   import { client, given } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
   import { LAPSING_DAYS, listAddress } from '../customers/filters';
+  import { isUnratedScheme } from '../extras/unrated';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
@@ -39,6 +40,7 @@
         <div class="row">
           <h2>{scheme.name}</h2>
           {#if scheme.price && !scheme.offered}<span class="tag">{word('mem.off')}</span>{/if}
+          {#if isUnratedScheme(scheme)}<span class="tag warn">{word('mem.vat.none')}</span>{/if}
           <span class="dim">{termsOf(scheme)}</span>
           <span class="row push">
             <a

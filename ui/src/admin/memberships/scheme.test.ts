@@ -10,6 +10,24 @@ test('a scheme is the same after it has been through the form', () => {
   expect(readDraft(draftOf(body, 'GBP')).body).toEqual(body);
 });
 
+test('a scheme with a price needs a rate, which may be zero', () => {
+  expect(read({}).faults).toEqual(['vat']);
+  expect(read({ vat: '0' })).toMatchObject({ faults: [], body: { vat_rate: 0 } });
+});
+
+test('a rate that nobody chose is neither shown nor sent', () => {
+  const saved = read({ vat: '0' }).body;
+  expect(draftOf({ ...saved, vat_rate_chosen: true }, 'EUR').vat).toBe('0');
+  const draft = draftOf({ ...saved, vat_rate_chosen: false }, 'EUR');
+  expect(draft.vat).toBe('');
+  expect(readDraft(draft).faults).toEqual(['vat']);
+  for (const change of [{ isOffered: false }, { isSold: false }]) {
+    const { body, faults } = readDraft({ ...draft, ...change });
+    expect(faults).toEqual([]);
+    expect(JSON.stringify(body)).not.toContain('vat_rate');
+  }
+});
+
 test('a discount clears the other kinds', () => {
   const fixed_price = { amount: 0, currency: 'EUR' };
   expect(read({ discount: 'fixed', value: '0' }).body.discount).toEqual({
@@ -27,6 +45,7 @@ test('only the fields that are shown can be wrong', () => {
   expect(read({ price: '', months: '0', discount: 'percent', value: '0', tickets: '0' }).faults).toEqual([
     'months',
     'price',
+    'vat',
     'value',
     'tickets',
   ]);

@@ -1,6 +1,7 @@
 // A membership scheme as its form has it, and as the API takes it.
 import type { Schemas } from '../../api/client';
-import { wholeOf } from '../extras/extra';
+import { isRateWrong, wholeOf } from '../extras/extra';
+import { isUnratedScheme } from '../extras/unrated';
 import { amountOf, rateOf, rateText, textOf } from '../prices/amounts';
 
 export const DISCOUNTS = ['none', 'percent', 'amount', 'fixed'] as const;
@@ -14,6 +15,8 @@ export type Draft = {
   currency: string;
   price: string;
   vat: string;
+  /** It is on sale without a chosen rate, and taking it off sale must not wait for the accountant. */
+  mayStopUnrated: boolean;
   months: string;
   discount: (typeof DISCOUNTS)[number];
   value: string;
@@ -33,13 +36,14 @@ function discountDraft({ discount }: Body): Pick<Draft, 'discount' | 'value'> {
   return { discount: discount?.amount ? 'amount' : 'fixed', value: textOf(money.amount, money.currency) };
 }
 
-export const draftOf = (scheme: Body, usualCurrency: string): Draft => ({
+export const draftOf = (scheme: Body & { vat_rate_chosen?: boolean }, usualCurrency: string): Draft => ({
   name: scheme.name,
   description: scheme.description ?? '',
   isSold: !!scheme.price,
   currency: (scheme.price ?? scheme.discount?.amount ?? scheme.discount?.fixed_price)?.currency ?? usualCurrency,
   price: scheme.price ? textOf(scheme.price.amount, scheme.price.currency) : '',
-  vat: rateText(scheme.vat_rate ?? 0),
+  vat: scheme.vat_rate === undefined || scheme.vat_rate_chosen === false ? '' : rateText(scheme.vat_rate),
+  mayStopUnrated: !!scheme.offered && isUnratedScheme(scheme),
   months: String(scheme.months ?? 12),
   ...discountDraft(scheme),
   tickets: String(scheme.tickets_per_performance ?? 2),
@@ -69,13 +73,13 @@ function discountOf({ discount, value, currency }: Draft): Body['discount'] {
 /** The body may be sent only if there are no faults. Fields that the form hides have none. */
 export function readDraft(draft: Draft): { body: Body; faults: Fault[] } {
   const { currency, isSold } = draft;
-  const [amount, vat, discount] = [amountOf(draft.price, currency), rateOf(draft.vat || '0'), discountOf(draft)];
+  const [amount, vat, discount] = [amountOf(draft.price, currency), rateOf(draft.vat), discountOf(draft)];
   const [months, tickets] = [wholeOf(draft.months, MONTHS_MAX), wholeOf(draft.tickets, TICKETS_MAX)];
   const checks: [Fault, boolean][] = [
     ['name', !draft.name.trim()],
     ['months', !months],
     ['price', isSold && amount === undefined],
-    ['vat', isSold && vat === undefined],
+    ['vat', isSold && isRateWrong(draft)],
     ['value', discount === undefined],
     ['tickets', hasAllowance(draft) && !tickets],
   ];
@@ -83,7 +87,8 @@ export function readDraft(draft: Draft): { body: Body; faults: Fault[] } {
     name: draft.name.trim(),
     description: draft.description.trim(),
     price: isSold && amount !== undefined ? { amount, currency } : null,
-    vat_rate: vat,
+    // A request that names a rate counts as choosing it.
+    vat_rate: isSold ? vat : undefined,
     months,
     discount,
     excluded_events: discount ? draft.excluded : [],

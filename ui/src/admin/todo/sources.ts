@@ -3,6 +3,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import { now } from '../../api/now.svelte';
 import { date, dayKey, dayShort } from '../../i18n/format';
+import { isUnratedExtra, isUnratedScheme } from '../extras/unrated';
 import { addMonths } from '../month/months';
 import { loadSending } from '../outbox/sending';
 import { dueAt } from '../orders/due';
@@ -121,6 +122,24 @@ async function lastMonth(): Promise<Chore[]> {
   return [{ kind: 'month', href: `/admin/month/${month}`, values: { when } }];
 }
 
+/** A single one is named and leads to its form, and several lead to their list. */
+function unrated(kind: Chore['kind'], list: string, all: { id: string; name: string }[]): Chore[] {
+  const [first, second] = all;
+  if (!first) return [];
+  return [{ kind, href: second ? list : `${list}/${first.id}`, values: { n: all.length, name: first.name } }];
+}
+
+async function vatRates(): Promise<Chore[]> {
+  const [extras, schemes] = await Promise.all([
+    every((query) => given(client.GET('/api/v1/extras', { params: { query } }))),
+    every((query) => given(client.GET('/api/v1/membership-schemes', { params: { query } }))),
+  ]);
+  return [
+    ...unrated('extras_vat', '/admin/extras', extras.filter(isUnratedExtra)),
+    ...unrated('schemes_vat', '/admin/memberships', schemes.filter(isUnratedScheme)),
+  ];
+}
+
 export const SOURCES: Source[] = [
   { right: 'finance', read: lostSales, isUrgent: true, everyMs: 15_000 },
   { right: 'finance', read: provider, isUrgent: true },
@@ -134,5 +153,6 @@ export const SOURCES: Source[] = [
   { right: 'finance', read: credits },
   { right: 'orders', read: mails },
   { right: 'orders', read: tills },
+  { right: 'manage', read: vatRates, everyMs: 300_000 },
   { right: 'finance', read: lastMonth, everyMs: 300_000 },
 ];
