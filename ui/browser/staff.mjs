@@ -60,8 +60,23 @@ export const staff = (demo) => ({
     await workFor(first);
     await page.locator('.ticket').first().waitFor();
     assert.equal(await page.evaluate(() => JSON.stringify([document.cookie, localStorage, sessionStorage]).includes('usk_')), false);
+    const lists = [];
+    for (const name of ['orders', 'customers']) {
+      const [response] = await Promise.all([page.waitForResponse(`**/api/v1/${name}?*`), page.goto(`${demo.url}/admin/${name}`)]);
+      await response.finished();
+      lists.push(response.url());
+    }
+    await page.goto(`${demo.url}/admin/vouchers/new`);
+    await page.getByLabel(/^Code/).fill('UNSAVED');
+    await page.waitForFunction(() => JSON.stringify(sessionStorage).includes('UNSAVED'));
+    await page.goto(`${demo.url}/admin`);
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.waitForURL(/\/account\?next=%2Fadmin$/);
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /UNSAVED|@/);
+    for (const url of lists) {
+      const isCached = await page.evaluate((url) => fetch(url, { cache: 'only-if-cached', mode: 'same-origin' }).then(({ ok }) => ok, () => false), url);
+      assert.equal(isCached, false, `${url} is not in the browser's cache`);
+    }
     await page.goto(`${demo.url}/admin/orders`);
     await page.waitForURL(/\/account\?next=%2Fadmin%2Forders$/);
     good(page);

@@ -3,15 +3,13 @@
 import { client, given, type Schemas } from '../api/client';
 import { problemOf } from '../api/problem';
 import { store, stored } from '../api/storage';
+import { forgetStaff, WHO } from './forget';
 import type { Viewer } from './frame/places';
-import { forgetDoors } from './kept-door';
 import { hasRight, type Right } from './rights';
 
 type Account = Schemas['Account'];
 type House = Schemas['Membership'];
 
-/** Who worked here last: at a door without a network nobody can be asked. It opens nothing by itself. */
-const WHO = 'usher.staff';
 /** A network that takes longer is none, where it is known who worked here last. */
 const PATIENCE_MS = 4_000;
 /** The house that was chosen last, of several. */
@@ -57,8 +55,8 @@ function enter(account: Account | undefined): void {
 
 export async function signOut(): Promise<void> {
   await given(client.POST('/api/v1/sessions/sign-out', {}));
-  enter(undefined);
-  await forgetDoors();
+  // Without an account the page leaves for the sign-in form, which would cut this short.
+  await forgetStaff().finally(() => enter(undefined));
 }
 
 client.use({

@@ -98,6 +98,7 @@
   });
   const leave = () => work.do(async () => {
     await given(client.POST('/api/v1/sessions/sign-out', {}));
+    if (account?.operator || account?.organizations.length) await (await import('../admin/forget')).forgetStaff();
     await look();
   });
   const submit = (run: () => Promise<void>) => (event: SubmitEvent) => { event.preventDefault(); void run(); };
