@@ -4,7 +4,7 @@ import { button, clerk, look, nav } from './clerk.mjs';
 import { api } from './demo.mjs';
 import { eventWithDates, sell } from './programme.mjs';
 import { newHouse } from './season.mjs';
-import { fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
 import { smallHouse } from './small-house.mjs';
 
 const card = (page, name) => page.getByRole('region', { name });
@@ -63,18 +63,24 @@ export const eventFigures = (demo) => ({
       await buyer.goto(`${demo.url}/e/${event}?utm_source=poster&utm_campaign=old`);
       await buyer.getByRole('heading', { level: 1 }).waitFor();
       await buyer.goto(`${demo.url}/e/${event}?utm_source=Newsletter&utm_campaign=spring`);
-      await buyer.waitForFunction(() => sessionStorage.getItem('usher.campaign')?.includes('spring'));
-      await buyer.goto(`${demo.url}/s/${showtime}`);
+      await buyer.locator(`#app a[href="/s/${showtime}"]`).first().click();
       await takeBest(buyer);
       await buyer.getByLabel('Name', { exact: true }).waitFor();
       await buyer.reload();
       await fillIn(buyer);
       await button(buyer, /^Pay/).click();
+      await reachPaymentPage(buyer);
+      await buyer.goBack();
+      await buyer.reload();
+      await button(buyer, 'Change my order').click();
+      await button(buyer, /^Pay/).click();
       await pay(buyer);
       await state(buyer, 'paid');
+      assert.match(buyer.url(), /utm_campaign=spring/);
+      assert.doesNotMatch(await buyer.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /utm_|spring/);
 
       const { items } = await call('GET', '/orders?consistency=linearizable');
-      const page = await clerk(demo, `/admin/order/${items[0].id}`, owner);
+      const page = await clerk(demo, `/admin/order/${items.find((order) => order.state === 'paid').id}`, owner);
       await page.getByText('Campaign: newsletter / spring').waitFor();
       await page.goto(`${demo.url}/admin/sales?event=${event}`);
       await page

@@ -56,14 +56,20 @@ export const widget = (demo) => ({
   'widget: the campaign of its page goes along to the checkout': async () => {
     const { event } = await row(demo);
     const page = await visitor(DESK);
-    await page.goto(`${await pageWith(demo, code(demo.url, event))}?utm_source=Poster&utm_campaign=spring`);
+    await page.goto(`${await pageWith(demo, code(demo.url, event))}?utm_source=Poster&utm_campaign=spring&srsltid=x`);
     await live(page);
     await openList(page);
     await seat(page, 3).check();
     await button(page, 'Add to basket').click();
+    const stored = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+    assert.doesNotMatch(await stored(), /utm_|spring/);
     await button(page, 'Checkout').click();
     await page.getByLabel('Name', { exact: true }).waitFor();
-    await page.waitForFunction(() => sessionStorage.getItem('usher.campaign') === '{"utm_source":"poster","utm_campaign":"spring"}');
+    await page.reload();
+    await fillIn(page);
+    const [request] = await Promise.all([page.waitForRequest('**/api/v1/orders'), button(page, /^Pay/).click()]);
+    const { utm_source, utm_campaign } = request.postDataJSON();
+    assert.deepEqual([utm_source, utm_campaign], ['poster', 'spring']);
   },
 
   'widget: a visitor chooses a date and seats on the theatre’s site, reloads, and pays at Usher': privately(demo, async (page) => {

@@ -14,8 +14,6 @@ import { reloadIfUpgraded } from './upgrade';
 
 async function start(): Promise<void> {
   addEventListener('vite:preloadError', reloadIfUpgraded);
-  const { search } = location;
-  if (search.includes('utm_')) void import('./tagged-link').then((link) => link.rememberCampaign(search));
   setHasMailServer(!meta('no-mail').length);
   followTranslation(document.body);
   // In the house's own looks from the first moment, if the page brought them: nothing jumps.

@@ -1,5 +1,6 @@
 //! Addresses and pages: which page an address names, and going from one to the next without loading anew.
 //! Deliberately not here: what the pages show.
+import { withCampaign } from './api/campaign';
 import { restorePosition, savePosition } from './scroll';
 
 /** What an address names. */
@@ -33,8 +34,11 @@ export const seatsLink = (id: string): string => (id.startsWith('pkg_') ? `/subs
 /** Where a subscriber answers for the next season. */
 export const renewalLink = (code: string): string => `/renew#${code}`;
 
+/** Pages store their query, for example with a scroll position, and a campaign's tags must not be stored. */
+const untaggedQuery = () => location.search.replace(/[?&]utm_[^&]*/g, '').replace(/^&/, '?');
+
 /** Where the visitor is; changes with each step. */
-export const here = $state({ path: location.pathname, query: location.search, hash: location.hash, steps: 0 });
+export const here = $state({ path: location.pathname, query: untaggedQuery(), hash: location.hash, steps: 0 });
 
 let leaving = false;
 /** Whether the browser is on its way to another document. iOS has no event for that. */
@@ -56,13 +60,13 @@ function look(): void {
     document.querySelector('link[rel=canonical]')?.remove();
   }
   here.path = location.pathname;
-  here.query = location.search;
+  here.query = untaggedQuery();
   here.hash = location.hash;
 }
 
 /** Goes to an address of ours; `replace` leaves no step to come back to. Another page opens at its top. */
 export function go(to: string, replace = false): void {
-  history[replace ? 'replaceState' : 'pushState'](null, '', to);
+  history[replace ? 'replaceState' : 'pushState'](null, '', withCampaign(to));
   const moved = here.path !== location.pathname;
   look();
   // Staff pages replace their address while they stay where they are.
@@ -71,7 +75,7 @@ export function go(to: string, replace = false): void {
 
 /** Gives the page another address, as when what it is about has just been made: it stays as it is, with what is typed in it. */
 export function rename(to: string): void {
-  history.replaceState(null, '', to);
+  history.replaceState(null, '', withCampaign(to));
   here.path = location.pathname;
   look();
 }

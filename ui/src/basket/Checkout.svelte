@@ -2,7 +2,7 @@
      never lead to a second order. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { campaign } from '../api/campaign';
+  import { campaign, withCampaign } from '../api/campaign';
   import { client, drawn, given } from '../api/client';
   import { type Problem, problemOf, told } from '../api/problem';
   import { money } from '../i18n/format';
@@ -144,7 +144,7 @@
           body: {
             holds,
             ...wanted,
-            ...campaign(),
+            ...campaign,
             buyer: {
               name: name.trim(),
               email: email.trim(),
@@ -153,7 +153,7 @@
             },
             payment: {
               method,
-              return_url: `${location.origin}/c/${holds[0]}?payment={PAYMENT_STATUS_TOKEN}`,
+              return_url: withCampaign(`${location.origin}/c/${holds[0]}?payment={PAYMENT_STATUS_TOKEN}`),
               gift_vouchers: quote.gifts,
             },
             text_messages: !!phone.trim() && details.choices.texts,

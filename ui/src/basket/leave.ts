@@ -1,4 +1,5 @@
 // Where a buyer goes once an order is placed.
+import { withCampaign } from '../api/campaign';
 import type { Schemas } from '../api/client';
 import { go, leaveTo } from '../router.svelte';
 
@@ -9,6 +10,6 @@ export function leaveFor(order: Schemas['Order'], token: string, shown: Schemas[
   if (state === 'pending' && payment?.amount.amount !== shown.amount) return go(`/o/${id}?repriced#${token}`, replace);
   if (!payment?.page) return go(`/o/${id}#${token}`, replace);
   // Back from the payment page leads to the order, not to the form.
-  history.replaceState(null, '', `/o/${id}#${token}`);
+  history.replaceState(null, '', withCampaign(`/o/${id}#${token}`));
   leaveTo(payment.page);
 }

@@ -6,6 +6,7 @@
 </script>
 
 <script lang="ts">
+  import { withCampaign } from '../api/campaign';
   import { client, given, type Schemas } from '../api/client';
   import { noteSignedIn } from '../api/kept';
   import { problemOf } from '../api/problem';
@@ -58,7 +59,7 @@
   void look();
 
   /** Only to pages of ours: nobody is sent on by a link that somebody else made. */
-  const goOn = async () => { if (next && isOurs(next)) leaveTo(next); else await look(); };
+  const goOn = async () => { if (next && isOurs(next)) leaveTo(next === '/find' ? withCampaign(next) : next); else await look(); };
   const enter = () => work.do(async () => {
     byPasskey = false;
     try {

@@ -3,7 +3,6 @@
 import { campaign } from '../api/campaign';
 import { answering, client, given, nodes, type Schemas } from '../api/client';
 import { store, stored } from '../api/storage';
-import { rememberCampaign } from '../tagged-link';
 
 let key = '';
 
@@ -21,7 +20,6 @@ export function startAt(script: string): void {
 
 /** What the widget shows of an event. Refused with `cross-origin` on a site that its organization has not listed. */
 export async function readEvent(event: string): Promise<Schemas['Widget']> {
-  rememberCampaign(location.search);
   const found = await given(client.GET('/api/v1/events/{event}/widget', { params: { path: { event } } }));
   store(key, found.nodes);
   add(found.nodes);
@@ -31,7 +29,7 @@ export async function readEvent(event: string): Promise<Schemas['Widget']> {
 /** The address of one of Usher's pages at the node that answered last, with the campaign that led to this website. */
 export function addressOf(path: string): string {
   const url = new URL(answering() + path);
-  for (const [name, value] of Object.entries(campaign())) url.searchParams.set(name, value);
+  for (const [name, value] of Object.entries(campaign)) url.searchParams.set(name, value);
   return url.href;
 }
 

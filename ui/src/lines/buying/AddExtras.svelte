@@ -1,7 +1,7 @@
 <!-- Buying extras for tickets that have been paid for. They become an order of their own, which adds to that one. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { campaign } from '../../api/campaign';
+  import { campaign, withCampaign } from '../../api/campaign';
   import { client, drawn, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
   import { leaveFor } from '../../basket/leave';
@@ -78,8 +78,8 @@
     if (isOrdering || !options || !method) return;
     [isOrdering, refusal] = [true, undefined];
     if (await redeem?.finish()) return void (isOrdering = false);
-    const return_url = `${location.origin}/o/${order.id}?added&payment={PAYMENT_STATUS_TOKEN}`;
-    const body = { holds: [], ...wanted, ...campaign(), payment: { method, return_url, gift_vouchers: quote.gifts } };
+    const return_url = withCampaign(`${location.origin}/o/${order.id}?added&payment={PAYMENT_STATUS_TOKEN}`);
+    const body = { holds: [], ...wanted, ...campaign, payment: { method, return_url, gift_vouchers: quote.gifts } };
     if (unanswered.body !== JSON.stringify(body)) unanswered = { body: JSON.stringify(body), key: drawn() };
     const [shown, keyed] = [options.due, { ...headers, 'Idempotency-Key': unanswered.key }];
     try {

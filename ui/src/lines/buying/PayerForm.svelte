@@ -5,6 +5,7 @@
 
 <script lang="ts">
   import { onMount, type Snippet, tick, untrack } from 'svelte';
+  import { withCampaign } from '../../api/campaign';
   import { drawn, type Schemas } from '../../api/client';
   import { rememberedBuyer } from '../../api/kept';
   import { type Problem, problemOf, told } from '../../api/problem';
@@ -96,7 +97,9 @@
     if (unanswered.body !== text) unanswered = { body: text, key: drawn() };
     // The whole key would let whoever sees the URL repeat the request, and get the order's token.
     const key = unanswered.key.slice(0, 8);
-    const return_url = `${location.origin}/${page}?of=${organization}&placed=${key}&payment={PAYMENT_STATUS_TOKEN}`;
+    const return_url = withCampaign(
+      `${location.origin}/${page}?of=${organization}&placed=${key}&payment={PAYMENT_STATUS_TOKEN}`,
+    );
     try {
       const headers = { 'Idempotency-Key': unanswered.key };
       const placed = await place({ headers, buyer, payment: { method, return_url } });

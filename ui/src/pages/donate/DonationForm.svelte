@@ -23,7 +23,7 @@
   const labelFor = (method: string) =>
     total.amount ? tell(method === 'transfer' ? 'donate.transfer' : 'donate.pay') : say('nav.donate');
   const place = ({ headers, ...body }: Placing) =>
-    given(client.POST('/api/v1/donation-orders', { headers, body: { ...body, ...campaign(), donations } }));
+    given(client.POST('/api/v1/donation-orders', { headers, body: { ...body, ...campaign, donations } }));
 </script>
 
 <PayerForm

@@ -36,7 +36,7 @@
     rename(`/join?of=${organization}&scheme=${chosen}${asGift ? '&gift' : ''}`);
   async function place({ headers, ...body }: Placing): Promise<Schemas['Order']> {
     const placed = await given(
-      client.POST('/api/v1/membership-orders', { headers, body: { ...body, ...campaign(), memberships } }),
+      client.POST('/api/v1/membership-orders', { headers, body: { ...body, ...campaign, memberships } }),
     );
     notePlaced(placed);
     return placed;
