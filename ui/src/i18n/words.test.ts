@@ -4,6 +4,9 @@ import { date, dayKey, languageName, lasting, money, sum, time, yourTime } from 
 import alertDe from '../pages/alert/de.json';
 import alertEn from '../pages/alert/en.json';
 import alertTr from '../pages/alert/tr.json';
+import browseDe from '../pages/browse/de.json';
+import browseEn from '../pages/browse/en.json';
+import browseTr from '../pages/browse/tr.json';
 import outDe from '../pages/unsubscribe/de.json';
 import outEn from '../pages/unsubscribe/en.json';
 import outTr from '../pages/unsubscribe/tr.json';
@@ -60,14 +63,14 @@ import { loadWords, say, setHasMailServer } from './words.svelte';
 
 const values = (text: string) => [...new Set([...text.matchAll(/\{(\w+)\}/g)].map((m) => m[1]))].sort();
 
-test.each([['de', de, en], ['tr', tr, en], ['de, of exchanges', exchangeDe, exchangeEn], ['tr, of exchanges', exchangeTr, exchangeEn], ['de, of figures', figuresDe, figuresEn], ['tr, of figures', figuresTr, figuresEn], ['de, of the legal pages', legalDe, legalEn], ['tr, of the legal pages', legalTr, legalEn], ['de, of a lost order', lostDe, lostEn], ['tr, of a lost order', lostTr, lostEn], ['de, of seats', seatsDe, seatsEn], ['tr, of seats', seatsTr, seatsEn], ['de, of the basket', basketDe, basketEn], ['tr, of the basket', basketTr, basketEn], ['de, of refunds', refundDe, refundEn], ['tr, of refunds', refundTr, refundEn], ['de, of passing on', passDe, passEn], ['tr, of passing on', passTr, passEn], ['de, of the waitlist', waitDe, waitEn], ['tr, of the waitlist', waitTr, waitEn], ['de, of sale alerts', alertDe, alertEn], ['tr, of sale alerts', alertTr, alertEn], ['de, of unsubscribing', outDe, outEn], ['tr, of unsubscribing', outTr, outEn], ['de, of the queue', queueDe, queueEn], ['tr, of the queue', queueTr, queueEn], ['de, of paying', payDe, payEn], ['tr, of paying', payTr, payEn], ['de, of help', textDe, textEn], ['tr, of help', textTr, textEn], ['de, of extra dates', extraDe, extraEn], ['tr, of extra dates', extraTr, extraEn], ['de, of venues', venueDe, venueEn], ['tr, of venues', venueTr, venueEn], ['de, of the widget', widgetDe, widgetEn], ['tr, of the widget', widgetTr, widgetEn]])('%s says all that English says', (_, words, english) => {
+test.each([['de', de, en], ['tr', tr, en], ['de, of exchanges', exchangeDe, exchangeEn], ['tr, of exchanges', exchangeTr, exchangeEn], ['de, of filters', browseDe, browseEn], ['tr, of filters', browseTr, browseEn], ['de, of figures', figuresDe, figuresEn], ['tr, of figures', figuresTr, figuresEn], ['de, of the legal pages', legalDe, legalEn], ['tr, of the legal pages', legalTr, legalEn], ['de, of a lost order', lostDe, lostEn], ['tr, of a lost order', lostTr, lostEn], ['de, of seats', seatsDe, seatsEn], ['tr, of seats', seatsTr, seatsEn], ['de, of the basket', basketDe, basketEn], ['tr, of the basket', basketTr, basketEn], ['de, of refunds', refundDe, refundEn], ['tr, of refunds', refundTr, refundEn], ['de, of passing on', passDe, passEn], ['tr, of passing on', passTr, passEn], ['de, of the waitlist', waitDe, waitEn], ['tr, of the waitlist', waitTr, waitEn], ['de, of sale alerts', alertDe, alertEn], ['tr, of sale alerts', alertTr, alertEn], ['de, of unsubscribing', outDe, outEn], ['tr, of unsubscribing', outTr, outEn], ['de, of the queue', queueDe, queueEn], ['tr, of the queue', queueTr, queueEn], ['de, of paying', payDe, payEn], ['tr, of paying', payTr, payEn], ['de, of help', textDe, textEn], ['tr, of help', textTr, textEn], ['de, of extra dates', extraDe, extraEn], ['tr, of extra dates', extraTr, extraEn], ['de, of venues', venueDe, venueEn], ['tr, of venues', venueTr, venueEn], ['de, of the widget', widgetDe, widgetEn], ['tr, of the widget', widgetTr, widgetEn]])('%s says all that English says', (_, words, english) => {
   expect(Object.keys(words).sort()).toEqual(Object.keys(english).sort());
   for (const [key, text] of Object.entries(english)) expect([key, values((words as Record<string, string>)[key] ?? '')]).toEqual([key, values(text)]);
   for (const text of Object.values(words)) expect(text.trim().length).toBeGreaterThan(0);
 });
 
 test('pages that bring words of their own leave those of others as they are', () => {
-  for (const words of [exchangeEn, lostEn, seatsEn, basketEn, refundEn, legalEn, passEn, waitEn, textEn, accountEn, alertEn, outEn, payEn, queueEn, widgetEn]) expect(Object.keys(words).filter((key) => key in en)).toEqual([]);
+  for (const words of [browseEn, exchangeEn, lostEn, seatsEn, basketEn, refundEn, legalEn, passEn, waitEn, textEn, accountEn, alertEn, outEn, payEn, queueEn, widgetEn]) expect(Object.keys(words).filter((key) => key in en)).toEqual([]);
 });
 
 test('counts have their form', async () => {
