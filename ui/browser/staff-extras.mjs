@@ -179,13 +179,13 @@ export const staffExtras = (demo) => ({
     await call('POST', '/funds', { name: 'New roof' });
 
     await open('extras');
-    await page.locator('[data-extra=Programme]').getByText('No VAT rate chosen').waitFor();
+    await page.locator('[data-extra=Programme]').getByText('VAT rate needed').waitFor();
     await open('');
     await page.locator('[data-need=extras_vat]', { hasText: '“Programme”' }).getByRole('link').click();
     await page.getByLabel('VAT rate').fill('0');
     await button(page, 'Save').click();
     await page.locator('[data-extra=Programme]').waitFor();
-    assert.equal(await page.getByText('No VAT rate chosen').count(), 0);
+    assert.equal(await page.getByText('VAT rate needed').count(), 0);
 
     await open(`desk/${showtime}`);
     await hold(page, 1);

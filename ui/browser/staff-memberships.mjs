@@ -123,13 +123,13 @@ export const staffMemberships = (demo) => ({
     await review();
     await page.getByLabel('On sale online').uncheck();
     await button(page, 'Save').click();
-    await page.locator('[data-scheme=Friends]').getByText('No VAT rate chosen').waitFor();
+    await page.locator('[data-scheme=Friends]').getByText('VAT rate needed').waitFor();
     await review();
     await page.getByLabel('VAT rate').fill('0');
     await page.getByLabel('On sale online').check();
     await button(page, 'Save').click();
     await page.locator('[data-scheme=Friends]').waitFor();
-    assert.equal(await page.getByText('No VAT rate chosen').count(), 0);
+    assert.equal(await page.getByText('VAT rate needed').count(), 0);
 
     await open(`desk/${run[0]}`);
     await hold(page, 2);

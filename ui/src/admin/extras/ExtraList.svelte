@@ -41,7 +41,6 @@
             <th scope="row" class="whole grow">
               <a href="/admin/extras/{extra.id}">{extra.name}</a>
               {#if !extra.offered}<span class="tag">{word('setup.extra.off')}</span>{/if}
-              {#if isUnratedExtra(extra)}<span class="tag warn">{word('setup.extra.vat.none')}</span>{/if}
               {#if extra.variants.length}
                 <span class="small dim variants">{extra.variants.map(({ name }) => name).join(' · ')}</span>
               {/if}
@@ -51,7 +50,10 @@
               {:else}<span class="tag warn">{word('setup.extra.events.none')}</span>{/if}
             </td>
             <td class="n" data-name={word('setup.extra.stock')}>{extra.stock ?? word('setup.extra.unlimited')}</td>
-            <td class="n"><Exact text={priceOf(extra)} /></td>
+            <td class="n">
+              <Exact text={priceOf(extra)} />
+              {#if isUnratedExtra(extra)}<div><span class="tag warn">{word('setup.extra.vat.none')}</span></div>{/if}
+            </td>
           </tr>
         {/each}
       </tbody>
