@@ -3665,7 +3665,7 @@ export interface paths {
         put?: never;
         /**
          * Import tickets sold in another system
-         * @description Up to 20,000 at once, all or none. Tickets whose codes were imported earlier are skipped, so you can send a newer export of the same list. No e-mails are sent. Old codes work at the door until a ticket is transferred.
+         * @description Up to 20,000 at once, all or none. Tickets whose codes were imported earlier are skipped, so you can send a newer export of the same list. No e-mails are sent. Old codes work at the door until a ticket is transferred. If lines have errors, the answer is 409 `conflict`, and `wrong` says how many.
          */
         post: operations["post_organizations_organization_imports"];
         delete?: never;
@@ -7937,7 +7937,7 @@ export interface components {
         /** @description What an order's line says about its membership. */
         BoughtMembership: {
             gift: boolean;
-            /** @description Until a gift has been activated: the link that does it. */
+            /** @description Until a gift has been activated: the link that does it. Staff and programs see it only with the scope `sell`. */
             gift_url?: string | null;
             /** @description Only in an order. */
             id?: string | null;
@@ -10974,9 +10974,9 @@ export interface components {
             ticket_types?: string[];
             /** @description How many tickets for one showtime can have the discount or a hidden type; by default 2. */
             tickets_per_performance?: number;
-            /** @description In basis points. */
+            /** @description In basis points. It is 0 until a request names it. */
             vat_rate?: number;
-            /** @description Whether a request has ever named `vat_rate`. */
+            /** @description False until a request has named `vat_rate`. */
             vat_rate_chosen: boolean;
             /** Format: int64 */
             version: number;
@@ -11462,7 +11462,7 @@ export interface components {
             ticket_types?: string[];
             /** @description How many tickets for one showtime can have the discount or a hidden type; by default 2. */
             tickets_per_performance?: number;
-            /** @description In basis points. */
+            /** @description In basis points. It is 0 until a request names it. */
             vat_rate?: number;
             /** @description Whether a member's tickets and order have no fees. */
             waives_fees?: boolean;
@@ -12806,9 +12806,13 @@ export interface components {
         /** @description Problem details (RFC 9457). Which of the optional members there are depends on `code`; its page, `type`, describes them. */
         Problem: {
             areas?: components["schemas"]["NamedPlace"][];
+            cause?: string;
+            /** @description A proof of work in the format of ALTCHA. */
+            challenge?: Record<string, never>;
             /** @enum {string} */
             code: "malformed-request" | "token-missing" | "token-invalid" | "token-expired" | "role-required" | "sign-in-failed" | "code-missing" | "second-factor-required" | "cross-origin" | "not-found" | "changes-gone" | "method-not-allowed" | "not-acceptable" | "request-timeout" | "seats-taken" | "not-enough-places" | "seats-available" | "already-waiting" | "orphan-seat" | "not-on-sale" | "voucher-used-up" | "conflict" | "hold-expired" | "precondition-failed" | "too-large" | "unsupported-media-type" | "idempotency-key-reused" | "too-many-places" | "too-many-for-buyer" | "amount-too-small" | "answer-wrong" | "invalid-plan" | "invalid-image" | "rule-violated" | "rate-limited" | "queue-required" | "address-limit" | "proof-required" | "voucher-invalid" | "internal" | "provider-unreachable" | "wallet-unreachable" | "no-leader" | "no-majority" | "node-behind" | "outcome-unknown" | "disk-full";
-            column?: string;
+            /** @description A name in a file, a number in a template. */
+            column?: string | number;
             detail: string;
             errors?: {
                 detail?: string;
@@ -12816,31 +12820,42 @@ export interface components {
                 pointer?: string;
             }[];
             event?: string;
+            event_title?: string;
             free?: number;
             /** Format: date-time */
             from?: string;
             has?: number;
             hold?: string;
+            least?: components["schemas"]["Money"];
             line?: number;
             lost?: components["schemas"]["NamedPlace"][];
             max?: number;
             missing?: components["schemas"]["Gap"][];
+            organization?: string;
+            page?: string;
             pointer?: string;
             question?: string;
+            queue?: string;
             /** @description Which rule refused, such as `hold-released`. */
             reason?: string;
+            remedy?: string;
             repriced?: components["schemas"]["NamedPlace"][];
             request_id: string;
+            role?: string;
             scope?: string;
             seats?: components["schemas"]["NamedPlace"][];
             showtime?: string;
+            /** Format: date-time */
+            starts_at?: string;
             status: number;
             suggestion?: components["schemas"]["NamedPlace"][];
             ticket?: number | null;
             title: string;
             type: string;
+            unusual?: string[];
             version?: number;
             word?: string;
+            wrong?: number;
         };
         PromoterLink: {
             /** @description Null if there is none. Its token follows the `#`. */

@@ -268,9 +268,9 @@ fn build_report(import: &mut Import, lines: &[LineBody], known: usize, done: boo
 #[utoipa::path(post, path = "/api/v1/organizations/{organization}/imports", tag = "Holds and orders",
     summary = "Import tickets sold in another system",
     description = "Up to 20,000 at once, all or none. Tickets whose codes were imported earlier are skipped, so you can \
-        send a newer export of the same list. No e-mails are sent. Old codes work at the door until a ticket is transferred.",
-    request_body = ImportBody, responses((status = 200, description = "The result", body = ImportJson),
-        (status = 409, description = "`conflict`: some lines have errors; `wrong` says how many")))]
+        send a newer export of the same list. No e-mails are sent. Old codes work at the door until a ticket is transferred. \
+        If lines have errors, the answer is 409 `conflict`, and `wrong` says how many.",
+    request_body = ImportBody, responses((status = 200, description = "The result", body = ImportJson)))]
 pub(crate) async fn create(
     AxumState(app): AxumState<App>,
     Id(organization): Id<OrganizationId>,

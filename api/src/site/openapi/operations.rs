@@ -33,7 +33,7 @@ pub(super) fn complete(route: &Route, operation: &mut Map<String, Value>) {
     let responses = operation.entry("responses").or_insert_with(|| json!({}));
     if let Some(responses) = responses.as_object_mut() {
         responses.values_mut().for_each(fix_body_schemas);
-        if is_get && is_api {
+        if is_get {
             responses.insert("304".to_owned(), json!({ "description": "Not modified", "headers": common_headers() }));
         }
         // All errors have the same form. With only a `default` response for them, generated clients get a single error
@@ -44,12 +44,14 @@ pub(super) fn complete(route: &Route, operation: &mut Map<String, Value>) {
 }
 
 /// Corrects the schemas of a request or response body, which client generators take literally: files are bytes, not
-/// text or arrays of numbers, and a form may be omitted but cannot be null.
+/// text or arrays of numbers, a problem has its one schema, and a form may be omitted but cannot be null.
 fn fix_body_schemas(body: &mut Value) {
     for (media, content) in body.get_mut("content").and_then(Value::as_object_mut).into_iter().flatten() {
         let Some(schema) = content.get_mut("schema") else { continue };
         if BINARY.contains(&media.as_str()) {
             *schema = json!({ "type": "string", "format": "binary" });
+        } else if media == "application/problem+json" {
+            *schema = json!({ "$ref": "#/components/schemas/Problem" });
         } else if media == "application/x-www-form-urlencoded"
             && let Some(form) =
                 schema.get("oneOf").and_then(|either| either.as_array()?.iter().find(|one| one.get("$ref").is_some()))

@@ -80,29 +80,61 @@ fn security_schemes() -> Value {
     })
 }
 
+/// The members of a problem that are plain strings.
+const PROBLEM_TEXTS: [&str; 18] = [
+    "type",
+    "title",
+    "detail",
+    "request_id",
+    "cause",
+    "event",
+    "event_title",
+    "hold",
+    "organization",
+    "page",
+    "pointer",
+    "question",
+    "queue",
+    "remedy",
+    "role",
+    "scope",
+    "showtime",
+    "word",
+];
+
 fn problem() -> Value {
     let codes: Vec<&str> = Kind::ALL.iter().map(|kind| kind.row().code).collect();
-    let (text, number) = (|| json!({ "type": "string" }), || json!({ "type": "integer" }));
-    let places = || json!({ "type": "array", "items": { "$ref": "#/components/schemas/NamedPlace" } });
+    let text = || json!({ "type": "string" });
+    let list_of = |name: &str| json!({ "type": "array", "items": { "$ref": format!("#/components/schemas/{name}") } });
+    let error = json!({ "type": "object", "properties": { "in": text(), "pointer": text(), "detail": text() } });
+    let members: [(&[&str], Value); 13] = [
+        (&PROBLEM_TEXTS, text()),
+        (&["status", "free", "has", "line", "max", "version", "wrong"], json!({ "type": "integer" })),
+        (&["from", "starts_at"], json!({ "type": "string", "format": "date-time" })),
+        (&["areas", "lost", "repriced", "seats", "suggestion"], list_of("NamedPlace")),
+        (&["code"], json!({ "type": "string", "enum": codes })),
+        (&["reason"], json!({ "type": "string", "description": "Which rule refused, such as `hold-released`." })),
+        (&["errors"], json!({ "type": "array", "items": error })),
+        (&["missing"], list_of("Gap")),
+        (&["unusual"], json!({ "type": "array", "items": text() })),
+        (&["ticket"], json!({ "type": ["integer", "null"] })),
+        (&["least"], json!({ "$ref": "#/components/schemas/Money" })),
+        (&["challenge"], json!({ "type": "object", "description": "A proof of work in the format of ALTCHA." })),
+        (
+            &["column"],
+            json!({ "type": ["string", "integer"], "description": "A name in a file, a number in a template." }),
+        ),
+    ];
+    let properties: Map<String, Value> = members
+        .iter()
+        .flat_map(|(names, schema)| names.iter().map(|name| ((*name).to_owned(), schema.clone())))
+        .collect();
     json!({
         "type": "object",
         "description": "Problem details (RFC 9457). Which of the optional members there are depends on `code`; its page, \
             `type`, describes them.",
         "required": ["type", "title", "status", "code", "detail", "request_id"],
-        "properties": {
-            "type": text(), "title": text(), "status": number(), "code": { "type": "string", "enum": codes },
-            "detail": text(), "request_id": text(),
-            "errors": { "type": "array", "items": { "type": "object",
-                "properties": { "in": text(), "pointer": text(), "detail": text() } } },
-            "areas": places(), "lost": places(), "repriced": places(), "seats": places(), "suggestion": places(),
-            "column": text(), "event": text(), "hold": text(), "pointer": text(), "question": text(), "scope": text(),
-            "showtime": text(), "word": text(),
-            "reason": { "type": "string", "description": "Which rule refused, such as `hold-released`." },
-            "free": number(), "has": number(), "line": number(), "max": number(), "version": number(),
-            "from": { "type": "string", "format": "date-time" },
-            "missing": { "type": "array", "items": { "$ref": "#/components/schemas/Gap" } },
-            "ticket": { "type": ["integer", "null"] },
-        }
+        "properties": properties,
     })
 }
 

@@ -54,7 +54,9 @@ fn plain_page(app: &App, event: &Arc<Event>, headers: &HeaderMap) -> Response {
     description = "For public events, with schema.org data. The event's `path` is the canonical address, which has the \
         title before the ID. The ID alone works too.",
     responses((status = 200, description = "An HTML page", body = String, content_type = "text/html"),
-        (status = 301, description = "The title in the address is out of date")))]
+        (status = 301, description = "The title in the address is out of date"),
+        (status = 404, description = "There is no such public event. Browsers get a page, and others a problem",
+            content((String = "text/html"), (Object = "application/problem+json")))))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: Request) -> Result<Response, Problem> {
     let (parts, _) = request.into_parts();
     let path = parts.uri.path();

@@ -18,7 +18,11 @@ fn api_is_compatible_with_released_versions() {
         let file = std::fs::File::open(folder.join("openapi.json.gz")).unwrap();
         let mut text = String::new();
         flate2::read::GzDecoder::new(file).read_to_string(&mut text).unwrap();
-        let document = serde_json::from_str(&text).unwrap();
+        let mut document: Value = serde_json::from_str(&text).unwrap();
+        // Up to 0.5.0, this was described as a string, although an error in a template always had a number there.
+        if let Some(column) = document.pointer_mut("/components/schemas/Problem/properties/column/type") {
+            *column = json!(["string", "integer"]);
+        }
         let changes = breaking_changes(&document, &current);
         assert!(
             changes.is_empty(),
