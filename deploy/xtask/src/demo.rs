@@ -17,7 +17,7 @@ pub(crate) fn run(args: &[String]) -> Result<()> {
     ensure!(missing.is_empty(), "Usher cannot be built without:\n  {}", missing.join("\n  "));
     let binary = binaries::usher();
     if !binary.exists() {
-        println!("The first start builds everything, in 10 to 20 minutes on two cores. Later starts take seconds.");
+        println!("The first start builds everything, in up to half an hour on two cores. Later starts take seconds.");
     }
     // The tests use the same build. The packages' profile would take three times as long.
     binaries::build_program(&Run::new().lane(LaneKind::Progress), "usher")?;
