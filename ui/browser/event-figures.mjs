@@ -62,7 +62,7 @@ export const eventFigures = (demo) => ({
       const buyer = await visitor(PHONE);
       await buyer.goto(`${demo.url}/e/${event}?utm_source=poster&utm_campaign=old`);
       await buyer.getByRole('heading', { level: 1 }).waitFor();
-      await buyer.goto(`${demo.url}/e/${event}?utm_source=Newsletter&utm_campaign=spring`);
+      await buyer.goto(`${demo.url}/e/${event}?utm_source=Newsletter&utm_campaign=spring&dm_i=4AB1`);
       await buyer.locator(`#app a[href="/s/${showtime}"]`).first().click();
       await takeBest(buyer);
       await buyer.getByLabel('Name', { exact: true }).waitFor();
@@ -77,7 +77,10 @@ export const eventFigures = (demo) => ({
       await pay(buyer);
       await state(buyer, 'paid');
       assert.match(buyer.url(), /utm_campaign=spring/);
-      assert.doesNotMatch(await buyer.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /utm_|spring/);
+      assert.doesNotMatch(
+        await buyer.evaluate(() => JSON.stringify([localStorage, sessionStorage])),
+        /utm_|spring|dm_i/,
+      );
 
       const { items } = await call('GET', '/orders?consistency=linearizable');
       const page = await clerk(demo, `/admin/order/${items.find((order) => order.state === 'paid').id}`, owner);

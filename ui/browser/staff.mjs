@@ -66,6 +66,8 @@ export const staff = (demo) => ({
       await response.finished();
       lists.push(response.url());
     }
+    await page.goto(`${demo.url}/admin/customers?q=UNSAVED`);
+    await page.getByRole('heading', { level: 1 }).waitFor();
     await page.goto(`${demo.url}/admin/vouchers/new`);
     await page.getByLabel(/^Code/).fill('UNSAVED');
     await page.waitForFunction(() => JSON.stringify(sessionStorage).includes('UNSAVED'));

@@ -34,11 +34,8 @@ export const seatsLink = (id: string): string => (id.startsWith('pkg_') ? `/subs
 /** Where a subscriber answers for the next season. */
 export const renewalLink = (code: string): string => `/renew#${code}`;
 
-/** Pages store their query, for example with a scroll position, and a campaign's tags must not be stored. */
-const untaggedQuery = () => location.search.replace(/[?&]utm_[^&]*/g, '').replace(/^&/, '?');
-
 /** Where the visitor is; changes with each step. */
-export const here = $state({ path: location.pathname, query: untaggedQuery(), hash: location.hash, steps: 0 });
+export const here = $state({ path: location.pathname, query: location.search, hash: location.hash, steps: 0 });
 
 let leaving = false;
 /** Whether the browser is on its way to another document. iOS has no event for that. */
@@ -60,7 +57,7 @@ function look(): void {
     document.querySelector('link[rel=canonical]')?.remove();
   }
   here.path = location.pathname;
-  here.query = untaggedQuery();
+  here.query = location.search;
   here.hash = location.hash;
 }
 

@@ -6,9 +6,12 @@ const KEY = 'usher.scroll';
 /** How long a page may take to grow to its former height. */
 const PATIENCE_MS = 10_000;
 
-let positions: Record<string, number> = {};
+let positions: Record<number, number> = {};
 let target: number | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
+
+/** An address may hold a customer's name or an advert's tags, so only its hash is stored. */
+const keyOf = (address: string) => [...address].reduce((hash, char) => (hash * 31 + char.charCodeAt(0)) | 0, 0);
 
 const stop = () => (target = undefined);
 const apply = () => {
@@ -17,14 +20,14 @@ const apply = () => {
 
 /** Notes the position on the page at `address`, which is being left. */
 export function savePosition(address: string): void {
-  positions[address] = target ?? scrollY;
+  positions[keyOf(address)] = target ?? scrollY;
   stop();
 }
 
 /** Returns to the noted position whenever the page grows, until the visitor does something. */
 export function restorePosition(address: string): void {
   if (history.scrollRestoration !== 'manual') return;
-  target = positions[address] ?? 0;
+  target = positions[keyOf(address)] ?? 0;
   requestAnimationFrame(apply);
   clearTimeout(timer);
   timer = setTimeout(stop, PATIENCE_MS);
@@ -41,5 +44,5 @@ export function keepPositions(address: () => string): void {
     visit.set(KEY, JSON.stringify(positions));
   });
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  if (navigation?.type !== 'navigate' && positions[address()]) restorePosition(address());
+  if (navigation?.type !== 'navigate' && positions[keyOf(address())]) restorePosition(address());
 }

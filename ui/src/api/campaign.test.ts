@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { go, here, rename } from '../router.svelte';
+import { go, rename } from '../router.svelte';
 import { campaign, campaignIn, withCampaign } from './campaign';
 
 const follow = (query: string) => Object.assign(campaign, campaignIn(query));
@@ -30,13 +30,6 @@ test('the campaign stays in the address from page to page, once', () => {
   rename('/q/sht_1');
   go(location.href, true);
   expect(location.search).toBe('?utm_source=poster');
-});
-
-test('the query that pages see, and may store, has no tags', () => {
-  go('/?utm_source=poster&utm_medium=print&q=utm_x&utm_campaign=spring');
-  expect(here.query).toBe('?q=utm_x');
-  go('/basket?utm_source=poster');
-  expect(here.query).toBe('');
 });
 
 test('the placeholder in the address that a payment returns to stays as it is', () => {

@@ -15,7 +15,9 @@ export function keepInAddress(event: string, choices: Choices): void {
     else query.delete(name);
   }
   const search = String(query) && `?${query}`;
-  visit.set(`usher.event.${event}`, search);
+  // Whatever else a link has added to the address, such as an advert's tags, must not be stored.
+  const own = String(new URLSearchParams([...query].filter(([name]) => /^(date|view|month|preview)$/.test(name))));
+  visit.set(`usher.event.${event}`, own && `?${own}`);
   if (search !== here.query && routeOf(here.path).id === event) rename(here.path + search + here.hash);
 }
 
