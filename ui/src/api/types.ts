@@ -7937,6 +7937,8 @@ export interface components {
         /** @description What an order's line says about its membership. */
         BoughtMembership: {
             gift: boolean;
+            /** @description Only for a gift in an order: whether it can be activated now. */
+            gift_open?: boolean | null;
             /** @description Until a gift has been activated: the link that does it. Staff and programs see it only with the scope `sell`. */
             gift_url?: string | null;
             /** @description Only in an order. */

@@ -20,7 +20,7 @@
   <button class="button small" type="button" aria-live="polite" onclick={async () => (isCopied = await copy(url))}>
     {tell(isCopied ? 'bought.copied' : 'bought.copy')}
   </button>
-{:else}
+{:else if !membership.gift_open}
   <div class="small dim">{tell(membership.gift ? 'bought.activated' : 'bought.card')}</div>
   {#if !membership.gift && hasJoined(membership.scheme)}
     {#await readMember(organization).catch(() => undefined) then member}

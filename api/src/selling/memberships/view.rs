@@ -188,6 +188,9 @@ pub(crate) struct BoughtMembershipJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub(crate) id: Option<MembershipId>,
+    /// Only for a gift in an order: whether it can be activated now.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) gift_open: Option<bool>,
     /// Until a gift has been activated: the link that does it. Staff and programs see it only with the scope `sell`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) gift_url: Option<String>,

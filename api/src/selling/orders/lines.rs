@@ -96,6 +96,7 @@ impl LineJson {
                 months: sold.months,
                 gift: sold.is_gift,
                 id: None,
+                gift_open: None,
                 gift_url: None,
             }),
         }
@@ -117,7 +118,9 @@ impl LineJson {
             let Some(json) = all.get_mut(usize::from(nth)).and_then(|json| json.membership.as_mut()) else { continue };
             let is_open = state.membership(sold.id).is_some_and(|one| one.state == MembershipState::Gift);
             let url = || format!("{}/member#{}", base_url(app), app.tokens.gift_membership(sold.id));
-            (json.id, json.gift_url) = (Some(sold.id), is_open.then(url));
+            json.id = Some(sold.id);
+            json.gift_open = sold.is_gift.then_some(is_open);
+            json.gift_url = is_open.then(url);
         }
         all
     }

@@ -162,7 +162,7 @@ async fn only_the_buyer_and_staff_who_sell_get_the_link_of_a_gift_membership() {
     };
     let has_link = |response: TestResponse| {
         let text = response.expect(200).to_string();
-        assert!(text.contains("\"gift\":true"), "{text}");
+        assert!(text.contains("\"gift_open\":true"), "{text}");
         text.contains("ugm_")
     };
     assert!(has_link(get(&hold["token"], &order).await));
