@@ -16,6 +16,8 @@ const PATIENCE_MS = 4_000;
 const HOUSE = 'usher.house';
 
 const session: { account?: Account; house?: House; known: boolean; ended: boolean } = $state({ known: false, ended: false });
+/** Requests that are under way while somebody signs out get a 401, which must not say that the session has run out. */
+let isSigningOut = false;
 
 /** Whether it is known by now who works here. */
 export const known = (): boolean => session.known;
@@ -54,9 +56,14 @@ function enter(account: Account | undefined): void {
 }
 
 export async function signOut(): Promise<void> {
-  await given(client.POST('/api/v1/sessions/sign-out', {}));
-  // Without an account the page leaves for the sign-in form, which would cut this short.
-  await forgetStaff().finally(() => enter(undefined));
+  isSigningOut = true;
+  try {
+    await given(client.POST('/api/v1/sessions/sign-out', {}));
+    // Without an account the page leaves for the sign-in form, which would cut this short.
+    await forgetStaff().finally(() => enter(undefined));
+  } finally {
+    isSigningOut = false;
+  }
 }
 
 client.use({
@@ -65,7 +72,7 @@ client.use({
     return request;
   },
   onResponse({ response }) {
-    if (response.status !== 401 || !session.account) return;
+    if (response.status !== 401 || !session.account || isSigningOut) return;
     enter(undefined);
     session.ended = true;
   },
