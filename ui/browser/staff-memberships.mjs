@@ -208,6 +208,7 @@ export const staffMemberships = (demo) => ({
     await open(`memberships/${scheme}`);
     await page.getByLabel('Discount on tickets').selectOption('amount');
     await page.getByLabel('Off each ticket').fill('3');
+    await page.getByLabel(/^VAT rate/).fill('0');
     await button(page, 'Save').click();
     await page.locator('[data-scheme]').getByText('€3 off').waitFor();
 
