@@ -134,7 +134,8 @@ pub(crate) struct BrandBody {
     #[schema(max_items = 6)]
     links: Vec<LinkJson>,
     /// For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of
-    /// ticket types, the names of price tiers and fees, and the labels of links.
+    /// ticket types, the names of price tiers and fees, and the labels of links. Only buyers see them: the API,
+    /// invoices and reports have the original names.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(value_type = BTreeMap<String, BTreeMap<String, String>>, examples(json!({"de": {"Child": "Kind"}})))]
     translations: BTreeMap<Box<str>, Translations>,

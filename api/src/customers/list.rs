@@ -70,7 +70,8 @@ struct PageJson {
 }
 
 #[utoipa::path(get, path = "/api/v1/customers", tag = "Customers", summary = "Find customers",
-    description = "Newest first; with `q`, best first. Case and accents are ignored.",
+    description = "Newest first; with `q`, best first. Case and accents are ignored. The first search after a node has \
+        started takes longer, because it builds the index.",
     params(Filter, ("cursor" = Option<String>, Query, description = "`next_cursor` of the previous page"),
         ("limit" = Option<u32>, Query, minimum = 1, maximum = 100, description = "Maximum number of items; 20 by default")),
     responses((status = 200, description = "A page of customers", body = PageJson)))]

@@ -113,7 +113,9 @@ struct UpdateQuery {
 }
 
 #[utoipa::path(patch, path = "/api/v1/customers/{customer}", tag = "Customers", summary = "Update a customer",
-    description = "JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed.",
+    description = "JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed. With it, a \
+        booking for somebody else keeps that person's name, and an institution's bookings keep their own phone number, \
+        and their own e-mail address unless the patch removes it.",
     params(("update_bookings" = Option<bool>, Query, description = "Also give the new name, e-mail address and phone \
         number to the customer's upcoming orders, reservations and waitlist entries")),
     request_body = DetailsJson,

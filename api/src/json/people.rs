@@ -121,11 +121,12 @@ pub(crate) fn account_email(app: &App, typed: &str) -> Option<Box<str>> {
 #[serde(deny_unknown_fields)]
 #[schema(as = Buyer)]
 pub(crate) struct BuyerJson {
-    /// Required unless sold at the box office.
+    /// Required unless sold at the box office. A name that contains a web address is refused, because it could be used
+    /// for spam.
     #[serde(default)]
     #[schema(value_type = String, max_length = 200)]
     pub(crate) name: Box<str>,
-    /// Required unless sold at the box office.
+    /// Required unless sold at the box office. An international domain is stored as `xn--…`.
     #[serde(default)]
     #[schema(value_type = String, max_length = 200)]
     pub(crate) email: Box<str>,

@@ -14,7 +14,7 @@ use crate::http::problem::Problem;
 #[serde(deny_unknown_fields)]
 #[schema(as = Presale)]
 pub(crate) struct PresaleJson {
-    /// For those who enter this voucher's code.
+    /// For those who enter this voucher's code. A voucher that only opens a presale needs `unlocks_hidden`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     voucher: Option<VoucherId>,

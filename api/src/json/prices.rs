@@ -48,14 +48,17 @@ pub(crate) struct TypeJson {
     #[serde(default = "one")]
     #[schema(minimum = 1, maximum = 100)]
     min_per_order: u32,
-    /// Maximum number of these tickets in a hold and in an order.
+    /// Maximum number of these tickets in a hold and in an order. Types with the same `id` in several tiers count
+    /// together, against the highest of their limits.
     #[serde(default = "many")]
     #[schema(minimum = 1, maximum = 100)]
     max_per_order: u32,
     /// Only visible to staff. Can be sold by staff, or with a voucher that unlocks it.
     #[serde(default)]
     hidden: bool,
-    /// The most tickets with this `id` at the showtime, in all tiers together. Give it the same in each tier.
+    /// The most tickets with this `id` at the showtime, in all tiers together. Give it the same in each tier. It counts
+    /// holds, unpaid orders and valid tickets, and a hold beyond it gets the reason `quota-exceeded`. Lowering it takes
+    /// no tickets away.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(maximum = 100_000)]
     quota: Option<u32>,

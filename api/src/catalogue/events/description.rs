@@ -148,7 +148,8 @@ pub(crate) fn plain_text(text: &str) -> String {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct DescriptionBody {
-    /// In Markdown.
+    /// In Markdown. Numbered lines are a list only if they count 1, 2, 3, and a star inside a word stays a star. Links
+    /// can lead to web and e-mail addresses and to `tel:`.
     #[schema(max_length = 20_000)]
     text: String,
 }

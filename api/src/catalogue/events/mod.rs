@@ -78,7 +78,7 @@ pub(crate) struct EventBody {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(value_type = BTreeMap<String, String>)]
     summaries: BTreeMap<Box<str>, Box<str>>,
-    /// The full description, in Markdown.
+    /// The full description, in Markdown. It can have paragraphs, line breaks, emphasis, lists and links.
     #[serde(default)]
     description: Box<str>,
     /// Up to five translations of the description, by language, such as `de`.

@@ -131,7 +131,7 @@ pub(crate) struct ShowtimeBody {
     #[serde(default = "orphan_rule_until")]
     #[schema(maximum = 100)]
     orphan_rule_until_percent: u8,
-    /// At least one, all in the same currency.
+    /// At least one, all in the same currency. A tier with held or sold seats must keep its ID and its position.
     price_tiers: Vec<TierJson>,
     /// In addition to the fees of the price tiers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -75,7 +75,9 @@ pub(crate) async fn pay_out(
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/payments", tag = "Desk and books",
     summary = "Take payment for an order on invoice",
-    description = "Pays `unpaid`, in whole or in part. Without it, this repays a chargeback: `balance.owed_by_buyer`.",
+    description = "Pays `unpaid`, in whole or in part. Without it, this repays a chargeback: `balance.owed_by_buyer`. \
+        A `transfer` gets the reason `transfer-already-counted` if the order got a bank credit of that amount in the \
+        last 14 days. If it really is another transfer, record it with `POST /api/v1/bank-credits`.",
     request_body = InvoicePaymentBody, responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn pay(
     AxumState(app): AxumState<App>,

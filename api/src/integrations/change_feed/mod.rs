@@ -216,9 +216,10 @@ impl FeedScan<'_> {
 }
 
 #[utoipa::path(get, path = "/api/v1/changes", tag = "Changes and webhooks", summary = "Read the change feed",
-    description = "Everything that happens to the organization's orders, tickets, refunds, scans, events, showtimes and \
-        waitlists, in order and without gaps. You can go on at any node. Changes are kept for 31 days; if those you ask \
-        for are gone, the answer is 410 `changes-gone`, and you start over from `/changes/snapshot`.",
+    description = "Everything that happens to the organization's orders, tickets, refunds, scans, events, showtimes, \
+        waitlists and customers, in order and without gaps. You can go on at any node. Changes are kept for 31 days; \
+        if those you ask for are gone, the answer is 410 `changes-gone`, and you start over from `/changes/snapshot`. \
+        Prefer `next` to a log index, because a page can end within a log entry, and only `next` notices a restore.",
     params(
         ("after" = Option<String>, Query, description = "`next` of the previous response, `after` of a snapshot, or a log index. Without it: from the oldest change that is kept"),
         ("types" = Option<String>, Query, description = "Only these types, separated by commas, such as `order.paid,ticket.*`"),

@@ -39,7 +39,8 @@ pub(crate) struct ChangeJson {
 }
 
 /// The object as it was after the change, but with its current personal data. A scan comes with its ticket. Empty for a
-/// deletion, or if something that the object refers to has since been deleted.
+/// deletion, or if something that the object refers to has since been deleted. Values from other records are current
+/// too, such as the title of an order's event. A customer is always the current record, without notes and access needs.
 #[derive(Debug, Default, Serialize, ToSchema)]
 #[schema(as = ChangeData)]
 pub(crate) struct DataJson {

@@ -203,7 +203,9 @@ fn sign(app: &App, key: u16, list: &SignedJson<'_>) -> Option<String> {
     description = "A door uses this list to scan without a network, and uploads its scans later. With `Accept: \
         application/jose`, the list is signed (JWS with `typ` `door-list+jose`) by the organization's newest ticket \
         key, and also has `organization`, `showtime`, the log `index` and time `at` of the list, and the `cursor` of \
-        the page.", params(("cursor" = Option<String>, Query),
+        the page. Check that it is tonight's list, that it is recent enough, and that each `cursor` is the previous \
+        page's `next_cursor`. Of two lists, use the one with the greater `index`.",
+    params(("cursor" = Option<String>, Query),
         ("slots" = Option<String>, Query, description = "`day` for all showtimes of the event on the same day"),
         ("names" = Option<bool>, Query, description = "With names, until a day after the showtime")),
     responses((status = 200, description = "A page of tickets",

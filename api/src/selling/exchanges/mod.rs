@@ -191,9 +191,11 @@ fn check_minimum(app: &App, organization: OrganizationId, due: Option<Money>) ->
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/exchanges", tag = "Holds and orders", summary = "Exchange tickets",
-    description = "Voids the tickets and adds new ones to the same order, in one step. For staff with the scope `sell`, \
-        and for buyers if the event allows it; they need the tokens of the order and of the holds. If the difference is \
-        paid through the provider, the old tickets stay valid until then: see `exchange_payment`.",
+    description = "Voids the tickets and adds new ones to the same order, in one step. For staff with the scope \
+        `sell`, and for buyers if the event allows it; they need the tokens of the order and of the holds. If the \
+        difference is paid through the provider, the old tickets stay valid until then: see `exchange_payment`. It \
+        cannot be paid by bank transfer. A new exchange replaces one that has not been paid. Used tickets cannot be \
+        exchanged, and transferred ones only by staff.",
     request_body = ExchangeBody, responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn create(
     AxumState(app): AxumState<App>,

@@ -67,6 +67,7 @@ pub(crate) struct ExtraBody {
     #[serde(default)]
     #[schema(maximum = 525_600)]
     closes_minutes_before: u32,
+    /// Allows no more of it than tickets. This is checked only when the extra is bought, and when its hold shrinks.
     #[serde(default)]
     one_per_ticket: bool,
     /// False takes it off sale. An extra cannot be deleted.

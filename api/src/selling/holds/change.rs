@@ -20,7 +20,9 @@ use crate::selling::queues::gate::{self, HoldPermission};
 #[utoipa::path(patch, path = "/api/v1/holds/{hold}", tag = "Holds and orders", summary = "Change a hold",
     description = "With the hold's token as `Authorization: Bearer`. Send all places that the hold is to have, also to \
         change only the code. All or nothing; places that stay are never released and keep their price, and the \
-        deadline stays. Without `voucher` the hold keeps its code; `\"\"` removes it.",
+        deadline stays. Without `voucher` the hold keeps its code; `\"\"` removes it. If a place is added, new places, \
+        new ticket types and all fees are at today's prices, and the showtime must be on sale. A waitlist's offer \
+        cannot grow, and a hold cannot give up the code or membership that let it into a presale.",
     request_body = HoldBody, responses((status = 200, description = "The hold", body = HoldJson)))]
 pub(crate) async fn change(
     AxumState(app): AxumState<App>,

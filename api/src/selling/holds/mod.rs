@@ -162,18 +162,21 @@ pub(crate) struct HoldBody {
     #[serde(default)]
     #[schema(max_items = 100)]
     areas: Vec<AreaTicketsBody>,
-    /// Code of a voucher. It counts as used unless the hold ends without an order.
+    /// Code of a voucher. It counts as used unless the hold ends without an order. To hinder guessing, an unknown,
+    /// expired or unsuitable code gets the same refusal, `voucher-invalid`.
     #[schema(value_type = Option<String>, max_length = 32, examples("SUMMER-26"))]
     voucher: Option<Box<str>>,
     /// Staff with the scope `sell` only; recorded in the audit log.
     #[serde(default)]
     overrides: Vec<Override>,
     replaces: Option<ReplacedJson>,
-    /// Held together with the places. When a hold is changed, it keeps its extras unless this is given.
+    /// Held together with the places. When a hold is changed, it keeps its extras unless this is given. Not for a
+    /// reservation, an exchange or a package.
     #[schema(max_items = 200)]
     extras: Option<Vec<ExtraBody>>,
     /// A membership scheme whose benefits and presales the hold gets. It can then only be ordered together with that
-    /// membership. When a hold is changed, it keeps this unless it is given; `""` removes it.
+    /// membership. When a hold is changed, it keeps this unless it is given; `""` removes it. Such a hold cannot be
+    /// reserved or used for an exchange.
     #[schema(value_type = Option<String>)]
     joining: Option<Box<str>>,
     /// Staff only: whose memberships and presales the hold gets. It is kept and removed like `joining`.

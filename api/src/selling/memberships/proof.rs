@@ -16,7 +16,8 @@ use crate::http::problem::{Kind, Problem};
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "it only documents the header that `from_token` reads")]
 pub(crate) struct MemberHeader {
-    /// The token from the link in a member's e-mail
+    /// The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+    /// Signing in proves the same, but an address in `buyer` proves nothing
     #[param(rename = "X-Member-Token", nullable = false)]
     member_token: Option<String>,
 }

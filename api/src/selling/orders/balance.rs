@@ -33,7 +33,8 @@ pub(super) struct BalanceJson {
     charged_back: MoneyJson,
     /// In open disputes.
     disputed: MoneyJson,
-    /// Refunds that have not reached the buyer yet.
+    /// Refunds that have not reached the buyer yet. It also has a chargeback that the buyer repaid before it was won on
+    /// appeal: reverse that payment to give it back.
     owed_to_buyer: MoneyJson,
     /// The unpaid invoice, and chargebacks that no refund has been set off against.
     owed_by_buyer: MoneyJson,

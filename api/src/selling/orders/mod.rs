@@ -93,16 +93,19 @@ pub(crate) struct OrderBody {
     // Generated clients take the required fields by position, so programs rely on this one being among them.
     #[schema(value_type = Vec<String>, max_items = 20, required = true)]
     holds: Vec<HoldId>,
-    /// Beside those of the holds. They are sold with the places, or the order is refused.
+    /// Beside those of the holds. They are sold with the places, or the order is refused. Each needs a valid ticket for
+    /// its showtime, and can be listed once for each variant.
     #[serde(default)]
     extras: Vec<ExtraBody>,
+    /// Each fund can be listed once. Not on invoice, and not in a complimentary order.
     #[serde(default)]
     donations: Vec<DonationBody>,
     #[serde(default)]
     memberships: Vec<MembershipBody>,
-    /// A gift voucher to buy.
+    /// A gift voucher to buy. Not on invoice, not in a complimentary order, and not paid with another gift voucher.
     gift: Option<GiftBody>,
-    /// The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used.
+    /// The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used. The new
+    /// order has its own payment and token. It takes no holds, and cannot be paid by bank transfer.
     #[schema(value_type = Option<String>)]
     adds_to: Option<OrderId>,
     #[serde(default)]
@@ -122,15 +125,18 @@ pub(crate) struct OrderBody {
     #[serde(default)]
     beyond_limit: bool,
     waiver: Option<waiver::WaiverJson>,
-    /// Staff only. By default, the customer is found or created by the buyer's e-mail address.
+    /// Staff only. By default, the customer is found or created by the buyer's e-mail address. Without an address, a
+    /// name together with a phone number does the same.
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
     /// If the buyer has ticked a box for marketing e-mails: its wording.
     #[schema(value_type = Option<String>, max_length = 1_000)]
     marketing_consent: Option<Box<str>>,
-    /// Of the link that the buyer followed, for the report by campaign. It is stored in lower case.
+    /// Of the link that the buyer followed, for the report by campaign. It is stored in lower case. It stays after an
+    /// erasure, so it must not identify a person.
     #[schema(max_length = 200)]
     utm_source: Option<String>,
+    /// Like `utm_source`.
     #[schema(max_length = 200)]
     utm_campaign: Option<String>,
 }
@@ -143,10 +149,12 @@ pub(crate) struct CancelBody {
 }
 
 #[utoipa::path(post, path = "/api/v1/orders", tag = "Holds and orders", summary = "Create an order from holds",
-    description = "Takes all holds or none, and needs the token of each. Orders that cost nothing and sales at the \
-        box office (scope `sell`) are `paid` at once. Any other order is `pending`: it keeps its seats until \
-        `payments[0].pays_until`, and the buyer pays at `payments[0].page` or as `transfer` says. If the page is not there yet, get the \
-        order again.", request_body = OrderBody,
+    description = "Takes all holds or none, and needs the token of each. Orders that cost nothing and sales at the box \
+        office (scope `sell`) are `paid` at once. Any other order is `pending`: it keeps its seats until \
+        `payments[0].pays_until`, and the buyer pays at `payments[0].page` or as `transfer` says. If the page is not \
+        there yet, get the order again. An amount below the provider's minimum is refused with the reason \
+        `amount-too-small`.",
+    request_body = OrderBody,
     responses((status = 201, description = "The order", body = OrderJson)))]
 pub(crate) async fn place(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let body = request.json_on_hot_path()?;
@@ -305,6 +313,8 @@ pub(crate) fn is_buyer(app: &App, caller: &Caller, order: &Order) -> bool {
 }
 
 #[utoipa::path(get, path = "/api/v1/orders/{order}", tag = "Holds and orders", summary = "Get an order",
+    description = "After a restore, a lost order gives 404 with the reason `lost-sale` if it is listed, \
+        `lost-sale-refunded` if only its payment could be booked, and otherwise `after-backup`.",
     responses((status = 200, description = "The order", body = OrderJson)))]
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,

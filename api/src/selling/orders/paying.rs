@@ -37,11 +37,12 @@ pub(crate) struct PaymentBody {
     /// At the box office, instead of `kind`.
     tenders: Option<Vec<TenderBody>>,
     /// For the provider: where to send the buyer afterwards; a page of this cluster. `{PAYMENT_STATUS_TOKEN}` in it is
-    /// replaced with a token for `GET /api/v1/payment-status`.
+    /// replaced with a token for `GET /api/v1/payment-status`. By default it is the cluster's first public URL.
     #[schema(value_type = Option<String>, max_length = 2000)]
     return_url: Option<Box<str>>,
     /// For the provider: the payment token that the buyer's browser received, if any; otherwise the buyer pays on the
-    /// provider's page.
+    /// provider's page. With Stripe, it is the ID of a payment method (`pm_…`). If the bank asks the buyer to confirm,
+    /// `payments[0].page` leads there. After a decline, cancel the order and place a new one.
     #[schema(value_type = Option<String>, max_length = 200)]
     token: Option<Box<str>>,
     /// The codes of up to five gift vouchers, which pay as much of the total as their balances cover.

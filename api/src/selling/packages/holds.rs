@@ -175,7 +175,10 @@ pub(crate) fn created(app: &App, hold: &Hold) -> Result<ApiResponse, Problem> {
 #[utoipa::path(post, path = "/api/v1/packages/{package}/holds", tag = "Packages", summary = "Hold seats for all dates",
     description = "All dates or none, on the plan of the package's `home`. The result is one hold, which is read, \
         extended, released and ordered like any other, but cannot be changed or reserved. Its `package` shows any \
-        substitute seats. If one date is in the way, the 409 has its `showtime`.", request_body = HoldBody,
+        substitute seats. If one date is in the way, the 409 has its `showtime`. Except at the desk, it gets the \
+        reason `package-queued` while one of the showtimes has an active queue. A voucher gets `package-with-voucher`, \
+        unless it only opens a presale.",
+    request_body = HoldBody,
     responses((status = 201, description = "The hold", body = HoldJson)))]
 pub(crate) async fn place(
     AxumState(app): AxumState<App>,

@@ -64,7 +64,8 @@ impl From<PackageState> for StateJson {
 #[serde(deny_unknown_fields)]
 #[schema(as = NewPackagePrice)]
 struct PriceBody {
-    /// The ID of a price tier of the showtimes.
+    /// The ID of a price tier of the showtimes. At a showtime that lacks it, the tier with the same name or categories
+    /// stands in, or else its only tier.
     #[schema(value_type = String)]
     tier: Box<str>,
     /// By default the tier's default type.

@@ -17,6 +17,10 @@ use crate::json::money::MoneyJson;
 use crate::json::time::Time;
 use crate::selling::packages::season_tickets::SeatJson;
 
+/// The seats are kept, and count as blocked, while a right is `draft` (not invited yet), `open` (waits for an answer),
+/// `moving` (in the swap round) or `ordered` (unpaid). `kept` means paid. `paused` sits this season out, and keeps the
+/// seats only from new subscribers. `ended` was given up, `lapsed` got no answer, and `cancelled` was cancelled after
+/// it was kept. `impossible` has no seats, and `obstacle` says why. `waiting` is on the waitlist.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = SeatRightState)]

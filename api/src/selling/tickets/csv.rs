@@ -51,8 +51,8 @@ fn line(order: &Order, ticket: &Ticket, title: &str, json: &TicketJson) -> Strin
 
 #[utoipa::path(get, path = "/api/v1/tickets.csv", tag = "Holds and orders", summary = "Export tickets as CSV",
     description = "Like the export of orders, with one line for each ticket, void ones included. `showtime`, `event` \
-        and `place` leave out an order's other tickets; `state` is the order's. `price_minor` includes the ticket's own \
-        fees and taxes. `code` needs the scope `sell`.",
+        and `place` leave out an order's other tickets; `state` is the order's. `price_minor` includes the ticket's \
+        own fees and taxes. `code` needs the scope `sell`. Anybody who has a file with codes can get in at the door.",
     params(Export),
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {

@@ -380,7 +380,8 @@ impl ShowtimeQuery {
 #[utoipa::path(get, path = "/api/v1/orders/{order}/tickets", tag = "Holds and orders",
     summary = "List an order's tickets",
     description = "As JSON, or with `Accept: application/pdf` as a PDF of the valid tickets, one on each page; 409 \
-        `conflict` if there are none. Valid tickets have their `code` for their holder and for staff with the scope `sell`.",
+        `conflict` if there are none. Valid tickets have their `code` for their holder and for staff with the scope \
+        `sell`. A node renders two PDFs at a time, and answers 429 if 200 orders are waiting.",
     params(("showtime" = Option<String>, Query, description = "Only those for this showtime")),
     responses((status = 200, description = "The tickets",
             content((Page<TicketJson> = "application/json"),

@@ -134,10 +134,12 @@ async fn read_change(
 }
 
 #[utoipa::path(post, path = "/api/v1/showtime-changes", tag = "Catalogue", summary = "Apply a previewed change",
-    description = "Send the showtimes that the preview has included, and its `fingerprint`. All of them change or none: \
-        409 with the reason `preview-outdated` if any has been edited since, or has other warnings now. A \
+    description = "Send the showtimes that the preview has included, and its `fingerprint`. All of them change or \
+        none: 409 with the reason `preview-outdated` if any has been edited since, or has other warnings now. A \
         cancellation, a postponement, or a new date for a showtime with customers stops its sales at once, and takes \
-        effect after ten minutes unless it is undone. A cancelled showtime can be put on sale again.",
+        effect after ten minutes unless it is undone. A cancelled showtime can be put on sale again once all its \
+        refunds have been started. A change that waits can patch only the state, the times and the reason. Sales since \
+        the preview do not outdate a cancellation, and are refunded too.",
     request_body = ChangeBody, responses((status = 200, description = "Applied", body = AppliedJson)))]
 pub(crate) async fn apply(
     AxumState(app): AxumState<App>,

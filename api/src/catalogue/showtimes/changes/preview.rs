@@ -62,7 +62,9 @@ struct RowJson {
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[schema(as = ChangeWarning)]
 enum WarningJson {
+    /// The change would overwrite prices that differ from those of `prices_of`, or from those of most of the showtimes.
     OwnPrices,
+    /// The showtime would overlap with another in its venue, or be on sale twice. Without an end, it lasts two hours.
     Clash {
         title: String,
         starts_at: Time,
@@ -74,6 +76,7 @@ enum WarningJson {
     MovedSeats {
         count: u32,
     },
+    /// More places would be left without a price.
     UnpricedPlaces {
         count: u32,
     },
