@@ -49,7 +49,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
             credit: CreditJson::of_account(&state, user, organization.id),
         })
     });
-    Ok(state.ok(&OwnRecordsJson { records: records.collect() })?.with_cache_control("no-store"))
+    state.ok(&OwnRecordsJson { records: records.collect() })
 }
 
 #[utoipa::path(post, path = "/api/v1/account/customer-records/{organization}/consents", tag = "Customers",

@@ -84,5 +84,5 @@ pub(crate) async fn read(
     let latest = latest.unwrap_or_default();
     let [done, total] = [&latest.done, &latest.total].map(|steps| steps.load(Ordering::Relaxed));
     let json = ProgressJson { running, done, total, failure: latest.failure.get().cloned() };
-    Ok(ApiResponse::ok(&json)?.with_cache_control("no-store"))
+    ApiResponse::ok(&json)
 }

@@ -61,7 +61,7 @@ fn link_response(app: &App, caller: &Caller, id: EventId) -> Result<ApiResponse,
     let index = *event.ok_or_else(|| Kind::NotFound.problem())?.promoter_link;
     let site = base_url(app);
     let url = index.map(|index| format!("{site}/figures#{}", app.tokens.promoter_link(id, index)));
-    Ok(ApiResponse::ok(&LinkJson { url })?.at_index(state.index()).with_cache_control("no-store"))
+    Ok(ApiResponse::ok(&LinkJson { url })?.at_index(state.index()))
 }
 
 async fn set_link(app: &App, request: &WriteRequest, event: EventId, is_on: bool) -> Result<ApiResponse, Problem> {
@@ -137,5 +137,5 @@ pub(crate) async fn figures(AxumState(app): AxumState<App>, request: ReadRequest
     showtimes.sort_by_key(|showtime| showtime.starts_at.0);
     let organization_name = state.organization(event.organization).ok_or_else(gone)?.name.to_string();
     let figures = FiguresJson { title: event.details.title.to_string(), organization_name, at, showtimes };
-    Ok(ApiResponse::ok(&figures)?.at_index(state.index()).with_cache_control("no-store"))
+    Ok(ApiResponse::ok(&figures)?.at_index(state.index()))
 }

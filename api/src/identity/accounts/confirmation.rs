@@ -40,7 +40,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     let user = passwords::reauthenticate(&app, &request, signed_in.user.id, "this", password).await?;
     app.identity.sign_in_attempts.record_success(&user.email, request.client_ip());
     let token = app.tokens.confirmation(signed_in.session, app.now_ms() + VALID_MS);
-    Ok(ApiResponse::ok(&ConfirmationJson { token })?.with_cache_control("no-store"))
+    ApiResponse::ok(&ConfirmationJson { token })
 }
 
 /// Fails if the caller is signed in with a browser and has not just entered their password.

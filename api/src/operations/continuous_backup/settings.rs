@@ -168,7 +168,7 @@ pub(crate) async fn replace(AxumState(app): AxumState<App>, request: WriteReques
         SetUpJson { target: BackupTargetJson::new(&settings.target), keep_days, recovery_key, keeps_deleted_objects };
     let result = secret_request(&app, &request, ChangeBackup(BackupChange::Set(settings)))?.propose(&app, None).await?;
     result.accepted()?;
-    Ok(ApiResponse::ok(&json)?.with_result(&result).with_cache_control("no-store"))
+    Ok(ApiResponse::ok(&json)?.with_result(&result))
 }
 
 #[utoipa::path(delete, path = "/api/v1/cluster/backup/settings", tag = "Cluster",

@@ -100,7 +100,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
         schemes: schemes.map(|scheme| SchemeJson::new(scheme)).collect(),
         packages: seats.map(|one| one.seat.package).collect(),
     };
-    Ok(state.ok(&json)?.with_cache_control("no-store"))
+    state.ok(&json)
 }
 
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
@@ -189,7 +189,7 @@ pub(crate) async fn benefits(
         price_tiers: prices::tiers(details, &is_visible),
         prices: prices::current_prices(&state, &showtime, &is_visible, now_ms),
     };
-    Ok(ApiResponse::ok(&json)?.at_index(state.index()).with_cache_control("no-store"))
+    Ok(ApiResponse::ok(&json)?.at_index(state.index()))
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
