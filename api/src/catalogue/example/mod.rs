@@ -84,7 +84,7 @@ fn example_response(state: &State, organization: OrganizationId) -> ExampleRespo
     ExampleResponse { example }
 }
 
-#[utoipa::path(get, path = "/api/v1/organizations/{organization}/example", tag = "Organizations",
+#[utoipa::path(get, path = "/api/v1/organizations/{organization}/example", tag = "Organization",
     summary = "Read the example",
     responses((status = 200, description = "The example, or null", body = ExampleResponse)))]
 pub(crate) async fn read(
@@ -97,7 +97,7 @@ pub(crate) async fn read(
     state.ok(&example_response(&state, id))
 }
 
-#[utoipa::path(post, path = "/api/v1/organizations/{organization}/example", tag = "Organizations",
+#[utoipa::path(post, path = "/api/v1/organizations/{organization}/example", tag = "Organization",
     summary = "Add an example",
     description = "Adds a venue with a seating plan, three events with showtimes from today on, prices and some orders. \
         The events are unlisted, and their titles say that they are examples. An organization has one example at a time.",
@@ -118,7 +118,7 @@ pub(crate) async fn create(
     written.created(&created)
 }
 
-#[utoipa::path(delete, path = "/api/v1/organizations/{organization}/example", tag = "Organizations",
+#[utoipa::path(delete, path = "/api/v1/organizations/{organization}/example", tag = "Organization",
     summary = "Remove the example",
     description = "Removes the example with everything that was done on it: orders, tickets, holds, waitlist entries and \
         e-mails. Online payments are refunded first. Whatever belongs to other events stays. This cannot be undone.",

@@ -11,6 +11,7 @@ use axum::http::{HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use serde_json::Value;
 use utoipa::OpenApi;
+use utoipa::openapi::tag::TagBuilder;
 
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
@@ -47,6 +48,31 @@ const STYLE: &str = include_str!("../pages/style.css");
 ))]
 struct Document;
 
+/// The groups of operations, in the order in which a programmer meets them.
+const TAGS: [(&str, &str); 21] = [
+    ("Catalogue", "Venues, events and their performances (showtimes), with prices and pictures."),
+    ("Seating", "Seating plans, and seats that are taken off sale."),
+    ("Availability", "Which places are free, once or as a live feed."),
+    ("Holds and orders", "Hold places, order them and pay; then tickets, refunds and exchanges."),
+    ("At the door", "Scan tickets, online and offline."),
+    ("Changes and webhooks", "Follow what changes, by asking or by being called."),
+    ("Programme", "What is on, for websites, calendars and search engines."),
+    ("Customers", "The people who buy, and what they have agreed to."),
+    ("Vouchers", "Promo codes. Gift vouchers are under Desk and books."),
+    ("Packages", "Subscriptions and their renewal."),
+    ("Memberships", "Schemes, their members and their benefits."),
+    ("Waitlist", "Offer returned places to people who are waiting."),
+    ("Queue", "Let people into a busy sale in a fair order."),
+    ("Messages", "E-mails and text messages to customers."),
+    ("Desk and books", "Reservations, tills, gift vouchers, bank transfers, invoices, reports and the month end."),
+    ("Organization", "An organization's settings, staff, API keys, audit log and export."),
+    ("Accounts", "People's own accounts and sessions."),
+    ("Tokens", "OAuth and OpenID Connect."),
+    ("Cluster", "Nodes, backups and the services that they share. For operators."),
+    ("Operation", "Health checks and metrics of one node."),
+    ("Documentation", "This document and its pages."),
+];
+
 /// The OpenAPI document, generated on first use.
 pub fn openapi() -> Bytes {
     static DOCUMENT: LazyLock<Bytes> = LazyLock::new(|| Bytes::from(generate().to_string()));
@@ -55,6 +81,8 @@ pub fn openapi() -> Bytes {
 
 fn generate() -> Value {
     let mut document = Document::openapi();
+    let tag = |(name, description)| TagBuilder::new().name(name).description(Some(description)).build();
+    document.tags = Some(TAGS.map(tag).into());
     for route in ROUTES.iter() {
         document.merge(route.openapi());
     }

@@ -38,6 +38,15 @@ fn the_document_has_every_route_and_no_other() {
 }
 
 #[test]
+fn every_group_of_operations_has_its_place() {
+    let document: Value = serde_json::from_slice(&openapi()).unwrap();
+    let operations = document["paths"].as_object().unwrap().values().flat_map(|m| m.as_object().unwrap().values());
+    let used: BTreeSet<_> = operations.map(|operation| operation["tags"][0].as_str()).collect();
+    let ordered = document["tags"].as_array().unwrap().iter().map(|tag| tag["name"].as_str());
+    assert_eq!(used, ordered.collect());
+}
+
+#[test]
 fn operation_ids_are_unique_and_references_resolve() {
     let text = openapi();
     let document: Value = serde_json::from_slice(&text).unwrap();
