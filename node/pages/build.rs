@@ -14,7 +14,7 @@ const NOT_SOURCES: [&str; 3] = ["dist", "node_modules", "screenshots"];
 
 fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(env::var("OUT_DIR")?);
-    let dist = built_ui(&Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../../ui"), &out.join("ui"))?;
+    let dist = built_ui(&Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../.."), &out.join("copy"))?;
     let mut files = Vec::new();
     collect_files(&dist, &mut files)?;
     files.sort();
@@ -36,8 +36,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 }
 
 /// The folder with the built UI. The folder is empty if the binary is built without the UI.
-fn built_ui(ui: &Path, copy: &Path) -> Result<PathBuf, Box<dyn Error>> {
-    let dist = ui.join("dist");
+fn built_ui(root: &Path, copy: &Path) -> Result<PathBuf, Box<dyn Error>> {
+    let dist = root.join("ui/dist");
     // The folder must be a build input even while it is empty, so that cargo rebuilds the binary once the UI has been
     // built.
     fs::create_dir_all(&dist)?;
@@ -52,7 +52,7 @@ fn built_ui(ui: &Path, copy: &Path) -> Result<PathBuf, Box<dyn Error>> {
     if !wanted || fs::read_dir(&dist)?.next().is_some() {
         return Ok(dist);
     }
-    let Err(error) = build(ui, copy) else { return Ok(copy.join("dist")) };
+    let Err(error) = build(root, copy) else { return Ok(copy.join("ui/dist")) };
     if required {
         println!("cargo::error=The web UI cannot be built: {error}.");
     } else {
@@ -62,13 +62,13 @@ fn built_ui(ui: &Path, copy: &Path) -> Result<PathBuf, Box<dyn Error>> {
     Ok(dist)
 }
 
-/// Builds the UI in a copy of its sources.
-fn build(ui: &Path, copy: &Path) -> Result<(), Box<dyn Error>> {
+/// Builds the UI in a copy of its sources and those of the manual.
+fn build(root: &Path, copy: &Path) -> Result<(), Box<dyn Error>> {
     if copy.exists() {
         fs::remove_dir_all(copy)?;
     }
-    let mut sources = Vec::new();
-    for entry in fs::read_dir(ui)? {
+    let mut sources = vec![root.join("CHANGELOG.md")];
+    for entry in fs::read_dir(root.join("ui"))?.chain(fs::read_dir(root.join("docs"))?) {
         let path = entry?.path();
         if NOT_SOURCES.iter().any(|name| path.ends_with(name)) {
             continue;
@@ -81,10 +81,11 @@ fn build(ui: &Path, copy: &Path) -> Result<(), Box<dyn Error>> {
         }
     }
     for source in sources {
-        let to = copy.join(source.strip_prefix(ui)?);
+        let to = copy.join(source.strip_prefix(root)?);
         fs::create_dir_all(to.parent().unwrap_or(copy))?;
         fs::copy(source, to)?;
     }
+    let copy = &copy.join("ui");
     // All the UI's packages are development dependencies, which npm would leave out under NODE_ENV=production.
     npm(copy, &["ci", "--include=dev"])?;
     npm(copy, &["run", "build"])?;

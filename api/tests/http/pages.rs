@@ -216,6 +216,35 @@ async fn a_sole_organizations_pages_have_its_icon_and_its_logo_keeps_its_transpa
 }
 
 #[tokio::test]
+async fn the_manual_is_served_with_its_pictures() {
+    let node = Node::start().await;
+    let get = async |path: &str| node.buyer("GET", path, &Value::Null).await;
+    let bare = get("/manual").await;
+    assert_eq!((bare.status.as_u16(), bare.header("location")), (308, "/manual/"));
+    if ::pages::FILES.is_empty() {
+        assert_eq!(get("/manual/").await.status, 404);
+        return;
+    }
+    for (path, status, text) in [
+        ("/manual/", 200, "Usher manual"),
+        ("/manual/guide/desk", 200, "Sell tickets at the desk"),
+        ("/manual/guide/desk.html", 200, "Sell tickets at the desk"),
+        ("/manual/internals/architecture", 404, "/manual/assets/"),
+        ("/manual/../index", 404, "/manual/assets/"),
+    ] {
+        let page = get(path).await;
+        assert_eq!((page.status.as_u16(), page.header("content-type")), (status, "text/html; charset=utf-8"), "{path}");
+        let html = String::from_utf8_lossy(&page.body);
+        assert!(html.contains(text) && !html.contains("<script>"), "{path}");
+        assert_eq!(page.header("cache-control"), "no-cache", "{path}");
+    }
+    let mut paths = ::pages::FILES.iter().map(|(path, ..)| *path);
+    let picture = get(paths.find(|path| path.starts_with("/manual/") && path.contains(".webp")).unwrap()).await;
+    assert_eq!(picture.header("content-type"), "image/webp");
+    assert!(picture.header("cache-control").contains("immutable"));
+}
+
+#[tokio::test]
 async fn robots_txt_names_the_sitemap_and_excludes_private_pages() {
     let node = Node::start().await;
     let robots = node.buyer("GET", "/robots.txt", &Value::Null).await;
@@ -224,7 +253,7 @@ async fn robots_txt_names_the_sitemap_and_excludes_private_pages() {
     assert!(text.starts_with("User-agent: *\n") && text.contains("\nSitemap: http://localhost/sitemap.xml\n"));
     let is_excluded =
         |path: &str| text.lines().filter_map(|line| line.strip_prefix("Disallow: ")).any(|rule| path.starts_with(rule));
-    assert!(["/admin/orders", "/basket", "/o/ord_1", "/t/tkt_1", "/account"].into_iter().all(is_excluded));
+    assert!(["/admin/orders", "/basket", "/o/ord_1", "/t/tkt_1", "/account", "/manual/"].into_iter().all(is_excluded));
     assert!(!["/", "/events/play-evt_1", "/e/evt_1", "/assets/a.js", "/images/a.jpg"].into_iter().any(is_excluded));
 }
 

@@ -12,8 +12,9 @@ use crate::binaries::build_program;
 use crate::lane::{self, Lane};
 use crate::{outcome, step, test_demo};
 
-/// Entries of `ui/` that are not inputs of the UI build.
-const NOT_SOURCES: [&str; 6] = ["README.md", "browser", "design", "dist", "node_modules", "screenshots"];
+/// Entries of `ui/` and `docs/` that are not inputs of the UI build, which includes the manual.
+const NOT_SOURCES: [&str; 7] =
+    ["ui/README.md", "ui/browser", "ui/design", "ui/dist", "ui/node_modules", "ui/screenshots", "docs/internals"];
 /// The timeout for a build or a check, which shares the processor with the compiler.
 const STEP_LIMIT: Duration = Duration::from_mins(15);
 /// The timeout for all scenarios together, which take minutes on two cores.
@@ -58,7 +59,8 @@ pub(crate) fn build(lane: &Lane<'_>) -> Result<()> {
     install(lane)?;
     // Skip the build if no source has changed: it would rewrite `ui/dist`, and cargo would then build `usher` again.
     let (ui, stamp) = (step::root().join("ui"), step::target().join("ui-built"));
-    if ui.join("dist/sources.txt").exists() && modified(&stamp) > Some(last_change(&ui)?) {
+    let changed = last_change(&ui)?.max(last_change(&step::root().join("docs"))?);
+    if ui.join("dist/sources.txt").exists() && modified(&stamp) > Some(changed) {
         return Ok(());
     }
     // The stamp records when the build started, so that an edit during the build counts as newer.
@@ -78,7 +80,7 @@ fn last_change(folder: &Path) -> Result<SystemTime> {
     let mut last = SystemTime::UNIX_EPOCH;
     for entry in std::fs::read_dir(folder)? {
         let path = entry?.path();
-        if NOT_SOURCES.iter().any(|name| path == step::root().join("ui").join(name)) {
+        if NOT_SOURCES.iter().any(|name| path == step::root().join(name)) {
             continue;
         }
         last = last.max(path.metadata()?.modified()?);

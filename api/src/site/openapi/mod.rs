@@ -18,6 +18,7 @@ use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
 use crate::http::router::ROUTES;
+use crate::site::ui::manual;
 
 mod operations;
 pub(crate) mod schemas;
@@ -119,7 +120,8 @@ pub(crate) async fn document() -> ApiResponse {
 #[utoipa::path(get, path = "/docs", tag = "Documentation", summary = "Read the API documentation",
     responses((status = 200, description = "An HTML page", body = String, content_type = "text/html")))]
 pub(crate) async fn page() -> Page {
-    html(DOCS.to_owned())
+    let (_, page) = html(DOCS.to_owned());
+    ([(header::CONTENT_SECURITY_POLICY, manual::CSP)], page)
 }
 
 #[utoipa::path(get, path = "/docs.js", tag = "Documentation", summary = "Get the script of the documentation page",

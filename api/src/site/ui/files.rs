@@ -20,8 +20,8 @@ pub type EmbeddedFile = (&'static str, &'static [u8], Option<&'static [u8]>);
 const SHELL: &str = "/index.html";
 /// The manifest of the files that each page and language needs, written by `ui/build/pieces.mjs`.
 const PRELOAD_MANIFEST: &str = "/pieces.json";
-/// The folder of the files whose names contain a content hash.
-const HASHED_ASSETS: &str = "/assets/";
+/// The folders of the files whose names contain a content hash.
+const HASHED_ASSETS: [&str; 2] = ["/assets/", "/manual/assets/"];
 /// `Cache-Control` for files whose names change with their content.
 pub const CACHE_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 /// The script that other websites load.
@@ -67,6 +67,7 @@ fn media_type(path: &str) -> &'static str {
         "webmanifest" => "application/manifest+json",
         "svg" => "image/svg+xml",
         "png" => "image/png",
+        "webp" => "image/webp",
         "woff2" => "font/woff2",
         "wasm" => "application/wasm",
         "txt" => "text/plain; charset=utf-8",
@@ -84,7 +85,7 @@ impl Files {
             let etag = hex::encode(hash.get(..12).unwrap_or_default());
             let cache_control = match *path {
                 WIDGET => WIDGET_CACHE,
-                _ if path.starts_with(HASHED_ASSETS) => CACHE_IMMUTABLE,
+                _ if HASHED_ASSETS.iter().any(|folder| path.starts_with(folder)) => CACHE_IMMUTABLE,
                 _ => CACHE_REVALIDATE,
             };
             (*path, File { bytes, brotli: *brotli, etag, media_type: media_type(path), cache_control })

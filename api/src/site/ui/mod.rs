@@ -5,6 +5,7 @@
 pub(crate) mod event_page;
 pub(crate) mod files;
 mod manifest;
+pub(crate) mod manual;
 mod prerender;
 mod robots;
 mod shell;
@@ -95,7 +96,8 @@ pub(crate) async fn fallback(AxumState(app): AxumState<App>, request: Request) -
     if path == robots::PATH {
         return Ok(robots::respond(&app));
     }
-    if let Some(file) = app.site.files.serve(path, &parts.headers) {
+    let files = &app.site.files;
+    if let Some(file) = manual::respond(files, path, &parts.headers).or_else(|| files.serve(path, &parts.headers)) {
         return Ok(file);
     }
     // A request for a script under an outdated name must not get HTML.

@@ -11,8 +11,10 @@ use crate::http::response::ApiResponse;
 pub(super) const PATH: &str = "/robots.txt";
 
 /// The API is not among them, because a search engine that runs the pages' scripts needs it.
-const PRIVATE_PREFIXES: [&str; 12] = [
+const PRIVATE_PREFIXES: [&str; 14] = [
     "/admin",
+    "/manual",
+    "/docs",
     "/account",
     "/basket",
     "/find",
