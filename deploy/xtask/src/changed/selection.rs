@@ -125,6 +125,8 @@ impl Repository {
             _ if file.starts_with("tests/simulation/tests/defects/") => {
                 vec![Check::Step("defects")]
             }
+            // The UI's build makes the manual, and fails on a dead link.
+            _ if file.starts_with("docs/") && !file.starts_with("docs/internals/") => vec![Check::Step("ui")],
             _ if extension(file) == "md" && !file.contains("/src/") => Vec::new(),
             _ if file.starts_with("ui/browser/") => self.scenarios_where(|scenario| scenario.file == file),
             _ if file.starts_with("ui/") => [vec![Check::Step("ui")], self.related_scenarios(file)].concat(),
@@ -305,7 +307,8 @@ mod tests {
     #[test]
     fn a_file_outside_the_crates_selects_the_tests_that_reference_it() {
         assert_eq!(checks("deploy/kubernetes.yml"), [Check::Step("pods")]);
-        assert_eq!(checks("docs/glossary.md"), []);
+        assert_eq!(checks("docs/glossary.md"), [Check::Step("ui")]);
+        assert_eq!(checks("docs/internals/archive.md"), []);
     }
 
     #[test]
