@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::local::clock::LaggingClock;
-use crate::local::{self, LocalCluster, Ports, Provider};
+use crate::local::{self, LocalCluster, Ports, Provider, shell_program, shell_word};
 use monitoring::Monitoring;
 use sales::PROMO_CODE;
 
@@ -182,8 +182,7 @@ async fn set_up(
     output: Output,
 ) -> anyhow::Result<DemoState> {
     output.print_line(format!("starting {} nodes in {} …", args.nodes, cluster.folder().display()));
-    let nodes: Vec<String> = cluster.nodes.iter().map(|n| n.address().to_string()).collect();
-    provider.start(&nodes, START_TIMEOUT).await?;
+    provider.start(&node_urls(cluster), START_TIMEOUT).await?;
     let clock = LaggingClock::in_folder(cluster.folder());
     if saved.is_none() && !args.empty {
         clock.rewind(HISTORY_DAYS)?;
@@ -229,6 +228,10 @@ async fn set_up(
     Ok(saved)
 }
 
+fn node_urls(cluster: &LocalCluster) -> Vec<String> {
+    cluster.nodes.iter().map(|node| node.address().to_string()).collect()
+}
+
 fn print_summary(
     cluster: &LocalCluster,
     provider: &Provider,
@@ -248,29 +251,28 @@ fn print_summary(
         "others": saved.others, "payments": provider.to_json(), "clerk": saved.clerk, "monitoring": monitoring,
     });
     output.result(&value, || {
-        let nodes = cluster.nodes.iter().map(|n| {
-            format!("node {}   {}   pid {}\n", n.number, url(n), n.pid().map_or_else(String::new, |p| p.to_string()))
-        });
+        let pid = |pid: Option<u32>| pid.map_or_else(String::new, |pid| pid.to_string());
         let first = cluster.nodes.first().map(url).unwrap_or_default();
-        let others = saved.others.iter().map(|o| format!("         {}   {}\n", o.key, o.name));
-        let promo = if saved.empty { String::new() } else { format!("promo    {PROMO_CODE} takes 10% off\n") };
-        format!(
-            "\n{}payments {}   pid {}   test cards: {}\n{promo}staff    {first}/admin   {}, password {}\nAPI key  \
-             {key}\n{}folder   {}\n\nBrowse:  {first}/   {first}/docs   {first}/api/v1/events\nTry:     usher --key \
-             {key} --server {first} cluster status\n\x20        kill -9 one of the pids: the other nodes keep \
-             selling\nWatch:   usher --key {key} --server {first} top\n\x20        {}\n\x20        for Grafana: \
-             GF_PATHS_PROVISIONING={}\n\nReady. Press Ctrl-C to stop.",
-            nodes.collect::<String>(),
-            provider.payment_settings().provider_url,
-            provider.pid().map_or_else(String::new, |p| p.to_string()),
-            TEST_CARDS_HINT,
-            saved.clerk.email,
-            saved.clerk.password,
-            others.collect::<String>(),
-            cluster.folder().display(),
-            monitoring.command(),
-            monitoring.folder.join("grafana").display()
-        )
+        let usher = format!("{} --key {key} --server {first}", shell_program());
+        let mut lines = vec![String::new()];
+        lines.extend(cluster.nodes.iter().map(|n| format!("node {}   {}   pid {}", n.number, url(n), pid(n.pid()))));
+        let payments = provider.payment_settings().provider_url;
+        lines.push(format!("payments {payments}   pid {}   test cards: {TEST_CARDS_HINT}", pid(provider.pid())));
+        lines.extend((!saved.empty).then(|| format!("promo    {PROMO_CODE} takes 10% off")));
+        lines.push(format!("staff    {first}/admin   {}, password {}", saved.clerk.email, saved.clerk.password));
+        lines.push(format!("API key  {key}"));
+        lines.extend(saved.others.iter().map(|other| format!("         {}   {}", other.key, other.name)));
+        lines.extend([
+            format!("folder   {}\n", cluster.folder().display()),
+            format!("Browse:  {first}/   {first}/manual/   {first}/docs"),
+            format!("Try:     {usher} cluster status"),
+            "         kill -9 one of the pids: the other nodes keep selling".to_owned(),
+            format!("Watch:   {usher} top"),
+            format!("         {}", monitoring.command()),
+            format!("         for Grafana: GF_PATHS_PROVISIONING={}\n", shell_word(monitoring.folder.join("grafana"))),
+            "Ready. Press Ctrl-C to stop.".to_owned(),
+        ]);
+        lines.join("\n")
     });
 }
 
@@ -285,14 +287,16 @@ async fn report_exits(cluster: &mut LocalCluster, provider: &mut Provider, outpu
         for node in &mut cluster.nodes {
             if node.is_running() && node.has_exited() {
                 output.print_line(format!(
-                    "node {} has stopped; restart it with: usher node --config {}",
+                    "node {} has stopped; restart it with: {} node --config {}",
                     node.number,
-                    node.config.display()
+                    shell_program(),
+                    shell_word(&node.config)
                 ));
             }
         }
         if provider.is_running() && provider.has_exited() {
-            output.print_line(format!("the payment provider has stopped; restart it with: {}", provider.command()));
+            let command = provider.command(&node_urls(cluster));
+            output.print_line(format!("the payment provider has stopped; restart it with: {command}"));
         }
     }
 }

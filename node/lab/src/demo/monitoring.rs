@@ -9,6 +9,8 @@ use client::Address;
 use serde::Serialize;
 use serde_json::json;
 
+use crate::local::shell_word;
+
 const ALERTS: &str = include_str!("../../../../deploy/monitoring/alerts.yml");
 const DASHBOARD: &str = include_str!("../../../../deploy/monitoring/dashboard.json");
 
@@ -55,6 +57,6 @@ impl Monitoring {
     /// has other defaults.
     pub(super) fn command(&self) -> String {
         let paths = "--config.file=prometheus.yml --storage.tsdb.path=data";
-        format!("(cd {} && prometheus {paths} --web.listen-address={})", self.folder.display(), self.prometheus)
+        format!("(cd {} && prometheus {paths} --web.listen-address={})", shell_word(&self.folder), self.prometheus)
     }
 }

@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 
 pub(crate) use node::LocalNode;
-pub(crate) use process::LocalProcess;
+pub(crate) use process::{LocalProcess, shell_program, shell_word};
 pub(crate) use provider::Provider;
 
 /// The names of all rate limits in a node's configuration. A test in `node` checks that the list is complete.

@@ -1,6 +1,6 @@
 //! Starts, monitors and stops a child process that runs this same binary. Signals are sent only to its own pid.
 
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::fs::File;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -155,4 +155,15 @@ fn last_lines(file: &Path) -> String {
     let text = std::fs::read_to_string(file).unwrap_or_default();
     let lines: Vec<&str> = text.lines().collect();
     lines.get(lines.len().saturating_sub(LINES)..).unwrap_or_default().join("\n")
+}
+
+/// Quotes a path or an argument for a shell, if that is needed.
+pub(crate) fn shell_word(word: impl AsRef<OsStr>) -> String {
+    // Only a zero byte cannot be quoted, and no path has one.
+    shlex::try_quote(&word.as_ref().to_string_lossy()).unwrap_or_default().into_owned()
+}
+
+/// How to start this program from a shell. It is seldom on the `PATH` when the demo runs.
+pub(crate) fn shell_program() -> String {
+    std::env::current_exe().map_or_else(|_| "usher".to_owned(), shell_word)
 }

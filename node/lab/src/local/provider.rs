@@ -10,7 +10,7 @@ use anyhow::Context;
 use client::Address;
 use serde_json::{Value, json};
 
-use super::{LocalProcess, read_or_create_secret};
+use super::{LocalProcess, read_or_create_secret, shell_program, shell_word};
 use crate::mock_psp;
 
 /// The path at which nodes receive the provider's webhooks.
@@ -72,10 +72,7 @@ impl Provider {
 
     /// Starts the provider and waits until it responds. Each webhook is sent to one of `nodes`.
     pub(crate) async fn start(&mut self, nodes: &[String], timeout: Duration) -> anyhow::Result<()> {
-        let mut arguments = self.arguments();
-        for node in nodes {
-            arguments.extend(["--webhook-url".into(), format!("{node}{WEBHOOK_PATH}").into()]);
-        }
+        let arguments = self.arguments(nodes);
         // Pass the secrets in the environment, because every user of the machine can read arguments.
         let secrets =
             [("USHER_PSP_KEY", self.key.as_str()), ("USHER_PSP_WEBHOOK_SECRET", self.webhook_secret.as_str())];
@@ -83,20 +80,26 @@ impl Provider {
         self.process.wait_for("/healthz", timeout).await
     }
 
-    fn arguments(&self) -> Vec<OsString> {
+    fn arguments(&self, nodes: &[String]) -> Vec<OsString> {
         let address = self.process.address();
         let listen = format!("{}:{}", address.host, address.port);
-        ["mock-psp".into(), "--listen".into(), listen.into(), "--data".into(), self.folder.join("psp").into()].into()
+        let mut arguments: Vec<OsString> = vec!["mock-psp".into(), "--listen".into(), listen.into()];
+        arguments.extend(["--data".into(), self.folder.join("psp").into()]);
+        for node in nodes {
+            arguments.extend(["--webhook-url".into(), format!("{node}{WEBHOOK_PATH}").into()]);
+        }
+        arguments
     }
 
     /// A shell command for restarting the provider by hand.
-    pub(crate) fn command(&self) -> String {
+    pub(crate) fn command(&self, nodes: &[String]) -> String {
         let PaymentSettings { provider_key_file, webhook_secret_file, .. } = self.payment_settings();
-        let arguments: Vec<_> = self.arguments().iter().map(|a| a.to_string_lossy().into_owned()).collect();
+        let arguments: Vec<_> = self.arguments(nodes).iter().map(shell_word).collect();
         format!(
-            "USHER_PSP_KEY=$(cat {}) USHER_PSP_WEBHOOK_SECRET=$(cat {}) usher {} --webhook-url NODE{WEBHOOK_PATH}",
-            provider_key_file.display(),
-            webhook_secret_file.display(),
+            "USHER_PSP_KEY=$(cat {}) USHER_PSP_WEBHOOK_SECRET=$(cat {}) {} {}",
+            shell_word(provider_key_file),
+            shell_word(webhook_secret_file),
+            shell_program(),
             arguments.join(" ")
         )
     }
