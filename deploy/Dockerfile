@@ -2,10 +2,13 @@
 # Build from the repository's root: docker build -f deploy/Dockerfile -t usher .
 # The web UI, which the program embeds.
 FROM node:22-trixie-slim AS ui
-WORKDIR /ui
+WORKDIR /src/ui
 COPY ui/package.json ui/package-lock.json ui/.npmrc ./
 RUN npm ci --no-audit --no-fund
 COPY ui ./
+# The manual is built with the UI.
+COPY docs ../docs
+COPY CHANGELOG.md ../
 RUN npm run build
 
 FROM rust:1-slim-trixie AS build
@@ -13,7 +16,7 @@ WORKDIR /src
 # The C compiler is for jemalloc and aws-lc.
 RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev make && rm -rf /var/lib/apt/lists/*
 COPY . .
-COPY --from=ui /ui/dist ui/dist
+COPY --from=ui /src/ui/dist ui/dist
 # For `usher --version`: --build-arg USHER_COMMIT=$(git rev-parse HEAD)
 ARG USHER_COMMIT
 RUN --mount=type=cache,target=/usr/local/cargo/registry --mount=type=cache,target=/src/target \

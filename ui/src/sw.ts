@@ -18,6 +18,8 @@ const SILENCE_MS = 10_000;
 function nameOf(request: Request): string | undefined {
   const url = new URL(request.url);
   if (request.method !== 'GET' || url.origin !== worker.location.origin) return undefined;
+  // The manual and the API reference are no part of the box office, and never get its page for outages.
+  if (/^\/(manual|docs)(\/|$)/.test(url.pathname)) return undefined;
   if (request.mode === 'navigate') return /^\/[ot]\//.test(url.pathname) ? '/kept/page' : /^\/admin\/door(\/|$)/.test(url.pathname) ? '/kept/door' : url.pathname;
   if (/^\/(assets\/|images\/|theme\.js|favicon\.svg)/.test(url.pathname)) return url.pathname;
   if (url.pathname === '/api/v1/season-tickets' && url.searchParams.has('order')) return url.pathname + url.search;
