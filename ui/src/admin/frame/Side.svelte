@@ -63,6 +63,7 @@
   {/each}
   <div class="who">
     <span class="small dim" title={who()}>{ownName()}{#if ownRole}<br />{tellStaff(`member.${ownRole}`)}{/if}</span>
+    {#await import('./help').catch(() => undefined) then help}{#if help}<a href={help.helpFor(address + here.hash)} target="_blank" title={tell('menu.help.more')}>{tell('menu.help')}</a>{/if}{/await}
     <button class="button quiet" type="button" onclick={signOut}>{tellStaff('sign.out')}</button>
     <a href="/">{tellStaff('nav.public')}</a>
     <details>

@@ -4,6 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { sayIf } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { TOPICS } from '../frame/help';
   import { who } from '../session.svelte';
   import Field from './Field.svelte';
   import { keepsSecret, PRESETS, toForm, toRequest, USUAL_PORTS } from './mail';
@@ -94,7 +95,10 @@
     {/if}
   </div>
   {#if isMicrosoft}
-    <p class="small dim">{word('services.mail.microsoft')}</p>
+    <p class="small dim">
+      {word('services.mail.microsoft')}
+      <a href={TOPICS.microsoft} target="_blank">{word('services.mail.microsoft.steps')}</a>
+    </p>
     <div class="fields">
       <Field
         label={word('services.mail.tenant')}

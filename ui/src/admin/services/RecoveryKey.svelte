@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { download } from '../../parts/download';
+  import { TOPICS } from '../frame/help';
   import { printer, printOut } from '../printing/printer.svelte';
   import { restoreCommand } from './backup';
   import RecoverySheet from './RecoverySheet.svelte';
@@ -20,7 +21,7 @@
       word('services.sheet.prepare'),
       ...(saved.target.access_key_id ? [word('services.sheet.bucket')] : []),
       restoreCommand(saved.target),
-      word('services.sheet.after'),
+      word('services.sheet.after', { link: location.origin + TOPICS.restore }),
     ].join('\n\n');
   const save = () => download(new Blob([`${sheet()}\n`], { type: 'text/plain' }), 'usher-recovery.txt');
   const print = () => printOut(RecoverySheet, { text: sheet() }, { ...printer(), paper: 'a4' });
