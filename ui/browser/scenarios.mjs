@@ -36,6 +36,7 @@ const FILES = {
   'booking-references.mjs': 'bookingReferences',
   'staff.mjs': 'staff',
   'staff-pages.mjs': 'staffPages',
+  'manual.mjs': 'manual',
   'programme.mjs': 'programme',
   'sales.mjs': 'sales',
   'event-figures.mjs': 'eventFigures',

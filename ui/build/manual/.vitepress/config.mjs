@@ -44,8 +44,7 @@ export default defineConfig({
   transformHtml: (html, _, { siteConfig }) => withoutInlineScripts(html, siteConfig.outDir),
   themeConfig: {
     logo: { src: '/favicon.svg', alt: '' },
-    // VitePress puts the base before every link of the navigation, and `/docs` is outside it.
-    nav: [{ text: 'API reference', link: '/../docs', target: '_self' }],
+    nav: [{ component: 'ApiLink' }],
     sidebar: sidebarOf(readFileSync(join(srcDir, 'index.md'), 'utf8')),
     outline: [2, 3],
     notFound: {

@@ -1,0 +1,55 @@
+//! The manual and the API reference, which every node serves without loading anything from other sites.
+import assert from 'node:assert/strict';
+import { button, clerk } from './clerk.mjs';
+import { DESK, PHONE, tooWide, visitor } from './visitor.mjs';
+
+/** Collects what must not happen in any tab of a window: errors, failed requests and requests to other origins. */
+function watch(context, origin) {
+  const flaws = [];
+  context.on('weberror', (error) => flaws.push(String(error.error())));
+  context.on('console', (message) => message.type() === 'error' && flaws.push(message.text()));
+  context.on('request', (request) => new URL(request.url()).origin !== origin && flaws.push(request.url()));
+  return flaws;
+}
+
+export const manual = (demo) => ({
+  'manual: a clerk follows Help from the desk, and searches the manual on a phone': async () => {
+    const desk = await clerk(demo, '/admin/desk', undefined, PHONE);
+    await button(desk.locator('.thumb'), 'More').click();
+    const flaws = watch(desk.context(), demo.url);
+    const [page] = await Promise.all([
+      desk.context().waitForEvent('page'),
+      desk.getByRole('link', { name: 'Help', exact: true }).click(),
+    ]);
+    await page.waitForURL(`${demo.url}/manual/guide/desk`);
+    assert.equal(desk.url(), `${demo.url}/admin/desk`);
+    // The sidebar is rendered by the scripts, so the search works once it is there.
+    await page.locator('.VPSidebarItem.is-active').waitFor({ state: 'attached' });
+    assert.equal(await tooWide(page), '');
+
+    await button(page, 'Search').click();
+    await page.getByRole('searchbox').fill('cash up');
+    await page.locator('.VPLocalSearchBox a[href^="/manual/guide/till#"]').first().click();
+    await page.getByRole('heading', { name: /cash up/i, level: 1 }).waitFor();
+    assert.deepEqual([await tooWide(page), flaws], ['', []]);
+  },
+
+  'docs: a programmer finds an operation in the API reference, and sends it to the node': async () => {
+    const page = await visitor(DESK);
+    const flaws = watch(page.context(), demo.url);
+    await page.goto(`${demo.url}/docs`);
+    await page.getByLabel('Bearer Token').first().fill(demo.key);
+    await button(page, /Search/).first().click();
+    await page.getByRole('combobox').fill('List webhooks');
+    await page.getByRole('option', { name: /List webhooks/ }).first().click();
+    await button(page, /^Test Request.*get \/api\/v1\/webhooks\)/i).click();
+    const [response] = await Promise.all([
+      page.waitForResponse((one) => one.url().startsWith(`${demo.url}/api/v1/webhooks`)),
+      button(page, /^Send get request/).click(),
+    ]);
+    assert.equal(await response.request().headerValue('authorization'), `Bearer ${demo.key}`);
+    assert.equal(response.status(), 200);
+    await page.getByRole('dialog').getByText('"items"').waitFor();
+    assert.deepEqual(flaws, []);
+  },
+});
