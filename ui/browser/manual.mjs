@@ -39,9 +39,14 @@ export const manual = (demo) => ({
     const flaws = watch(page.context(), demo.url);
     await page.goto(`${demo.url}/docs`);
     await page.getByLabel('Bearer Token').first().fill(demo.key);
-    await button(page, /Search/).first().click();
+    await button(page, /Search/)
+      .first()
+      .click();
     await page.getByRole('combobox').fill('List webhooks');
-    await page.getByRole('option', { name: /List webhooks/ }).first().click();
+    await page
+      .getByRole('option', { name: /List webhooks/ })
+      .first()
+      .click();
     await button(page, /^Test Request.*get \/api\/v1\/webhooks\)/i).click();
     const [response] = await Promise.all([
       page.waitForResponse((one) => one.url().startsWith(`${demo.url}/api/v1/webhooks`)),

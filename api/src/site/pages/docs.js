@@ -9,6 +9,7 @@ const INTRODUCTION =
 const STYLE = `
   .light-mode { --scalar-color-accent: #c4203c; }
   .dark-mode { --scalar-color-accent: #ff95a3; }
+  .darklight-reference { padding-top: 12px; }
   :root { --scalar-font: system-ui, sans-serif; --scalar-font-code: ui-monospace, monospace; }`;
 
 async function showViewer() {
@@ -19,6 +20,7 @@ async function showViewer() {
   for (const id of ["plain", "plain-style"]) document.getElementById(id).remove();
   window.Scalar.createApiReference("#viewer", {
     content,
+    slug: "usher",
     servers: [{ url: location.origin }],
     authentication: { preferredSecurityScheme: "apiKey" },
     // The API key must not outlive the page.
