@@ -46,6 +46,10 @@ test('templates, tags and attributes are text, and comments are hidden', () => {
   );
 });
 
+test('indented code is rendered like fenced code', () => {
+  expect(render('    {{ a }}\n')).toBe(render('```\n{{ a }}\n```'));
+});
+
 test('links lead to pages of the site or routes of the node, and other files are named', () => {
   expect(render('[a](till.md#cash-up)')).toContain('href="/manual/guide/till#cash-up"');
   expect(render('[a](../README.md#guide)')).toContain('href="/manual/#guide"');

@@ -21,6 +21,16 @@ function literalBraces(md) {
 }
 
 /**
+ * Treats indented code like fenced code, which is the only kind that VitePress styles and hides from Vue.
+ * @param {Renderer} md
+ */
+function indentedCode(md) {
+  md.core.ruler.push('indented-code', ({ tokens }) => {
+    for (const token of tokens) if (token.type === 'code_block') token.type = 'fence';
+  });
+}
+
+/**
  * Hides comments that begin a line. Like all other HTML, they would be shown as text.
  * @param {Renderer} md
  */
@@ -75,5 +85,5 @@ export const markdown = {
   image: { lazyLoading: true },
   // The default themes have too little contrast for comments.
   theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
-  config: (md) => md.disable('emoji').use(literalBraces).use(hiddenComments).use(siteLinks),
+  config: (md) => md.disable('emoji').use(literalBraces).use(indentedCode).use(hiddenComments).use(siteLinks),
 };

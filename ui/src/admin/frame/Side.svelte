@@ -20,6 +20,9 @@
   /** On a phone: whether all pages are shown. */
   let open = $state(false);
   let side: HTMLElement | undefined = $state();
+  /** No page waits for the table of help pages. Until it has arrived, the link leads to the manual's contents. */
+  let helpFor: ((address: string) => string) | undefined = $state();
+  import('./help').then((help) => (helpFor = help.helpFor), () => undefined);
 
   const entries = $derived(entriesFor(viewer()));
   const current = $derived(entryAt(address, viewer()));
@@ -57,13 +60,13 @@
     </select>
   {/if}
   <button class="button find" type="button" onclick={onfind}>{tell('palette')} <kbd aria-hidden="true">Ctrl K</kbd></button>
+  <a class="manual" href={helpFor?.(address + here.hash) ?? '/manual/'} target="_blank" title={tell('menu.help.more')}>{tell('menu.help')}<span aria-hidden="true">↗&#xFE0E;</span></a>
   {#each groups as { group, members } (group)}
     {#if entries.length > UNGROUPED_MAX && (group === 'season' || group === 'money')}<h2>{tell(`menu.${group}`)}</h2>{/if}
     <ul class="plain" class:apart={group === 'setup'}>{#each members as entry (entry.name)}<li>{@render link(entry)}</li>{/each}</ul>
   {/each}
   <div class="who">
     <span class="small dim" title={who()}>{ownName()}{#if ownRole}<br />{tellStaff(`member.${ownRole}`)}{/if}</span>
-    {#await import('./help').catch(() => undefined) then help}{#if help}<a href={help.helpFor(address + here.hash)} target="_blank" title={tell('menu.help.more')}>{tell('menu.help')}</a>{/if}{/await}
     <button class="button quiet" type="button" onclick={signOut}>{tellStaff('sign.out')}</button>
     <a href="/">{tellStaff('nav.public')}</a>
     <details>
@@ -87,8 +90,9 @@
   .find { flex: none; justify-content: space-between; inline-size: 100%; margin-block: var(--s2) var(--s1); }
   select.input { text-overflow: ellipsis; margin-block-start: var(--s2); }
   h2 { padding: var(--s3) var(--s2) 2px; font-size: var(--t-xs); font-weight: 400; color: var(--ink-2); }
-  li a { display: flex; align-items: center; justify-content: space-between; min-block-size: var(--item); padding: 2px var(--s2); line-height: 1.2; hyphens: auto; border-radius: var(--r-control); text-decoration: none; }
-  li a:hover { background: var(--soft); }
+  li a, .manual { display: flex; align-items: center; justify-content: space-between; min-block-size: var(--item); padding: 2px var(--s2); line-height: 1.2; hyphens: auto; border-radius: var(--r-control); text-decoration: none; }
+  li a:hover, .manual:hover { background: var(--soft); }
+  .manual { flex: none; color: var(--ink-2); }
   a[aria-current] { background: var(--accent-soft); color: var(--accent-ink); font-weight: 650; }
   li kbd { opacity: 0; margin-inline-start: auto; }
   li a:is(:hover, :focus-visible) kbd { opacity: 1; }
