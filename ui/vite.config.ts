@@ -27,6 +27,8 @@ export default defineConfig({
       experimental: { chunkOptimization: false },
       output: {
         entryFileNames: (chunk) => (chunk.name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js'),
+        // The first script lists the names of many files, and these compress better than the default of Base64.
+        hashCharacters: 'hex',
         // Few files: a browser asks for six at a time, and each time takes a round trip.
         codeSplitting: {
           groups: [
