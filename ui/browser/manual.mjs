@@ -43,19 +43,19 @@ export const manual = (demo) => ({
     await button(page, /Search/)
       .first()
       .click();
-    await page.getByRole('combobox').fill('List webhooks');
+    await page.getByRole('combobox').fill('List vouchers');
     await page
-      .getByRole('option', { name: /List webhooks/ })
+      .getByRole('option', { name: /List vouchers/ })
       .first()
       .click();
-    await button(page, /^Test Request.*get \/api\/v1\/webhooks\)/i).click();
+    await button(page, /^Test Request.*get \/api\/v1\/vouchers\)/i).click();
     const [response] = await Promise.all([
-      page.waitForResponse((one) => one.url().startsWith(`${demo.url}/api/v1/webhooks`)),
+      page.waitForResponse((one) => one.url().startsWith(`${demo.url}/api/v1/vouchers`)),
       button(page, /^Send get request/).click(),
     ]);
     assert.equal(await response.request().headerValue('authorization'), `Bearer ${demo.key}`);
     assert.equal(response.status(), 200);
-    await page.getByRole('dialog').getByText('"items"').waitFor();
+    await page.getByRole('dialog').getByText('"items"').first().waitFor();
     assert.deepEqual(flaws, []);
   },
 });
