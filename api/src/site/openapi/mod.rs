@@ -9,7 +9,7 @@ use axum::body::Bytes;
 use axum::extract::State as AxumState;
 use axum::http::{HeaderName, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
-use serde_json::Value;
+use serde_json::{Map, Value};
 use utoipa::OpenApi;
 use utoipa::openapi::tag::TagBuilder;
 
@@ -98,9 +98,22 @@ fn generate() -> Value {
             operations::complete(route, operation);
         }
     }
+    add_examples(&mut document);
     schemas::complete(&mut document);
     shared::deduplicate(&mut document);
     document
+}
+
+/// Gives the main `POST` requests a body that can be sent. Viewers would otherwise show every optional field, empty.
+fn add_examples(document: &mut Value) {
+    let examples: Map<String, Value> = serde_json::from_str(include_str!("examples.json")).unwrap_or_default();
+    for (path, example) in examples {
+        let operations = document.get_mut("paths").and_then(|paths| paths.get_mut(&path));
+        let body = operations.and_then(|all| all.pointer_mut("/post/requestBody/content/application~1json"));
+        if let Some(Value::Object(body)) = body {
+            body.insert("example".to_owned(), example);
+        }
+    }
 }
 
 /// An HTML page with its `Content-Security-Policy` header.

@@ -2,6 +2,7 @@
 
 pub(crate) mod caching;
 pub(crate) mod connections;
+mod examples;
 pub(crate) mod idempotency;
 pub(crate) mod invalid_input;
 pub(crate) mod limits;
