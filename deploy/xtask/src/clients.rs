@@ -21,7 +21,7 @@ struct Script {
 }
 
 /// The scripts that need only Python and its libraries.
-const SCRIPTS: [Script; 15] = [
+const SCRIPTS: [Script; 16] = [
     Script { file: "tests/clients/books.py", imports: "openpyxl, pypdf" },
     Script { file: "tests/clients/changes.py", imports: "aiosmtpd, cryptography, standardwebhooks" },
     Script { file: "tests/clients/draw.py", imports: "altcha" },
@@ -42,6 +42,7 @@ const SCRIPTS: [Script; 15] = [
     Script { file: "tests/clients/top.py", imports: "termios" },
     Script { file: "tests/clients/empty_demo.py", imports: "json" },
     Script { file: "tests/clients/demo_commands.py", imports: "json" },
+    Script { file: "tests/clients/manual.py", imports: "json" },
     Script { file: "tests/clients/stripe_refund.py", imports: "stripe" },
 ];
 
