@@ -59,8 +59,8 @@ pub(crate) fn build(lane: &Lane<'_>) -> Result<()> {
     install(lane)?;
     // Skip the build if no source has changed: it would rewrite `ui/dist`, and cargo would then build `usher` again.
     let (ui, stamp) = (step::root().join("ui"), step::target().join("ui-built"));
-    let changed = last_change(&ui)?.max(last_change(&step::root().join("docs"))?);
-    if ui.join("dist/sources.txt").exists() && modified(&stamp) > Some(changed) {
+    let manual = Some(last_change(&step::root().join("docs"))?).max(modified(&step::root().join("CHANGELOG.md")));
+    if ui.join("dist/sources.txt").exists() && modified(&stamp) > Some(last_change(&ui)?).max(manual) {
         return Ok(());
     }
     // The stamp records when the build started, so that an edit during the build counts as newer.

@@ -14,6 +14,18 @@ use crate::step;
 
 /// The npm packages whose code ships in the web UI. The others only build and test it.
 const UI_PACKAGES: [&str; 6] = ["altcha-lib", "clsx", "esm-env", "openapi-fetch", "svelte", "zxing-wasm"];
+/// Those whose code ships in the manual's site.
+const MANUAL_PACKAGES: [&str; 9] = [
+    "@vueuse/core",
+    "@vueuse/integrations",
+    "@vueuse/shared",
+    "focus-trap",
+    "mark.js",
+    "minisearch",
+    "tabbable",
+    "vitepress",
+    "vue",
+];
 /// The prefixes of licence files' names, in lower case.
 const LICENCE_FILE_PREFIXES: [&str; 6] = ["copying", "copyright", "licence", "license", "notice", "unlicense"];
 
@@ -64,6 +76,11 @@ fn system(libc: &str) -> Result<Vec<Component>> {
             &[step::root().join("booking/src/finance/books/countries-licence.txt")],
         ),
         component("Bricolage Grotesque font", "OFL-1.1", &[step::root().join("ui/src/fonts/OFL.txt")]),
+        component(
+            "Scalar, with the libraries in its bundle",
+            "MIT, Apache-2.0, ISC and BSD",
+            &[step::root().join("ui/build/api-viewer-licences.txt")],
+        ),
         // Compiled into the WebAssembly file of zxing-wasm.
         component("ZXing-C++", "Apache-2.0", &["/usr/share/common-licenses/Apache-2.0".into()]),
     ])
@@ -100,7 +117,7 @@ fn ui() -> Result<Vec<Component>> {
         let (name, licence) = about.trim().split_once('|').context("node printed something else")?;
         Ok(Component { name: name.to_owned(), licence: licence.to_owned(), texts })
     };
-    UI_PACKAGES.into_iter().map(component).collect()
+    UI_PACKAGES.into_iter().chain(MANUAL_PACKAGES).map(component).collect()
 }
 
 /// Lists the files in a folder, recursively.
