@@ -1,4 +1,4 @@
-//! Fails if a visitor has to load more than the limits in README.md allow.
+//! Fails if a visitor has to load more than the limits below allow.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
