@@ -367,7 +367,7 @@ export const scenes = {
   'cashing-up': {
     async show(page, demo) {
       await sell(page, demo, 'Ida Marsh', 2);
-      let cents = (await asClerk(page, demo, 'GET', '/tills/current')).expected_cash.amount;
+      let cents = (await asClerk(page, demo, 'GET', '/tills/current')).till.expected_cash;
       await open(page, demo, 'till');
       await page.getByRole('link', { name: 'Cash up' }).click();
       for (const [name, value] of Object.entries({ '€50': 5000, '€10': 1000, '€1': 100, '€0.50': 50, '€0.01': 1 })) {
@@ -376,7 +376,7 @@ export const scenes = {
       }
       await button(page, 'Compare').click();
       await page.getByLabel('Stays as float').fill('150');
-      return [head(page), page.locator('main .card').last()];
+      return [head(page), card(page, 'For next time')];
     },
   },
 };
