@@ -158,3 +158,9 @@ pub const FRONT_OF_HOUSE: u32 = 11;
 pub const CAMPAIGNS: u32 = 11;
 /// A membership scheme stores whether a VAT rate of 0 was chosen.
 pub const CHOSEN_VAT: u32 = 12;
+/// Every companion needs a paid ticket of their own, and a promised price includes no benefit that has ended.
+pub const BENEFIT_CONDITIONS: u32 = 12;
+/// A ticket for a postponed showtime is exchanged without charges, also if there is no choice.
+pub const POSTPONED_EXCHANGES: u32 = 12;
+/// Cancelling a subscription also refunds the evenings that wait to be sold again.
+pub const CANCELLED_RETURNS: u32 = 12;

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use itertools::Itertools as _;
 
 use super::{SeasonTicket, SeasonTicketState, season_tickets};
-use crate::Added;
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, CancelSubscription, RefundOrder};
 use crate::finance::refunds;
 use crate::messages::{self, MessageKind};
 use crate::selling::orders::{Order, Ticket};
 use crate::state::{Context, State};
+use crate::{Added, rules_version};
 
 /// What a cancellation does.
 #[derive(Debug)]
@@ -44,7 +44,8 @@ impl State {
         let is_left = |ticket: &&Ticket| {
             let date = self.showtime_of(&order, ticket);
             ticket.is_paid_for()
-                && ticket.is_with_subscriber()
+                && ticket.holder.is_none()
+                && (ticket.is_valid() || self.follows(rules_version::CANCELLED_RETURNS))
                 && ticket.admission.is_none()
                 && date.is_ok_and(|date| date.is_called_off() || date.details.starts_at_ms > now_ms)
         };
