@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::catalogue::prices::companions;
+use crate::catalogue::prices::companions::{self, Step};
 use crate::command::rejection::{Rejection, Violation};
 use crate::rules_version;
 use crate::selling::orders::{Order, Ticket};
@@ -76,6 +76,6 @@ pub(super) fn check_buyer_refund(
         let terms = state.refund_terms(order, ticket, now_ms).ok_or(Violation::NotRefundable)?;
         if terms.is_open(now_ms) { Ok(keeps_fees || terms.keeps_fees) } else { Err(Violation::RefundTooLate) }
     })?;
-    companions::check_refund(state, order, tickets)?;
+    companions::check_step(state, order, &Vec::from_iter(tickets), Step::Refund)?;
     Ok(keeps_fees)
 }

@@ -4,7 +4,8 @@
 //! - `rule`: what buyers may do themselves
 //! - `quote`: checking a request
 //! - `old_tickets`, `pairing`: the tickets that are given up, and which new place replaces each
-//! - `pricing`, `without_terms`: handing their terms on, and the difference; the same under rules 10
+//! - `handover`, `pricing`: handing their terms on, and the difference
+//! - `without_terms`: the same under rules 10
 //! - `completing`: the command, and the step that swaps the tickets
 //! - `exchange_order`: paying the difference through the provider
 //! - `proposals`: places to suggest at another showtime
@@ -22,6 +23,7 @@ use crate::selling::orders::{Order, OrderPart, Ticket};
 
 pub(crate) mod completing;
 pub(crate) mod exchange_order;
+mod handover;
 mod old_tickets;
 mod pairing;
 mod pricing;

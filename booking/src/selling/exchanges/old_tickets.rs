@@ -31,6 +31,8 @@ pub(super) struct OldTicket<'a> {
     pub(super) ids: PlaceIds,
     pub(super) showtime: &'a Showtime,
     pub(super) terms: Terms,
+    /// Its list price, in minor units.
+    pub(super) price: i64,
     /// What was paid for it, in minor units.
     pub(super) value: i64,
 }
@@ -66,6 +68,7 @@ impl<'a> OldTickets<'a> {
                 ids: PlaceIds::of_ticket(state, order, ticket),
                 showtime: state.showtime_of(order, ticket)?,
                 terms: terms.remove(&ticket.id).unwrap_or_default(),
+                price: ticket.line(order).map_or(0, |line| line.price),
                 value: ticket.line(order).map_or(0, Line::unit_total),
             };
             by_id.insert(ticket.id, old);

@@ -256,7 +256,9 @@ fn check_targets(
             return Err(Violation::ExchangeTarget.into());
         }
         check_type_limits(state, order, old, &new)?;
-        companions::check_giving_up(state, order, old.iter(), parts)?;
+        if !state.follows(rules_version::BENEFIT_CONDITIONS) {
+            companions::check_exchange(state, order, old, parts)?;
+        }
         if state.follows(rules_version::RESULT_LIMITS) {
             check_order_limits(state, order, &given, &new)?;
         }
@@ -303,6 +305,10 @@ impl State {
         let waives_difference = c.staff.is_some_and(|staff| staff.waives_difference || c.pay == Pay::Comp);
         let pricing = Pricing { old: &given, terms, by_staff: c.staff.is_some(), waives_difference, now_ms };
         let Priced { parts: mut retyped, replaces, amounts } = pricing.price(&parts, retyped_count)?;
+        // Only the priced parts say which tickets are free.
+        if c.staff.is_none() && self.follows(rules_version::BENEFIT_CONDITIONS) {
+            companions::check_exchange(self, &order, old, &retyped)?;
+        }
         redemption::check_buyer(self, &redemption::uses(&retyped), &order.buyer, Some(order.id))?;
         if c.expected_difference.is_some_and(|expected| expected != amounts.difference()) {
             return Err(Conflict::DifferenceChanged.into());

@@ -66,14 +66,15 @@ impl ExchangeTerms {
     }
 }
 
-impl Showtime {
-    /// Whether its buyers pay no fee for an exchange, and get a lower price back.
-    pub(super) fn waives_exchange_charges(&self, now_ms: u64) -> bool {
-        self.details.state == ShowtimeState::Cancelled || self.open_choice(now_ms).is_some()
-    }
-}
-
 impl State {
+    /// Whether a showtime's buyers pay no fee for an exchange, and get a lower price back.
+    pub(super) fn waives_exchange_charges(&self, showtime: &Showtime, now_ms: u64) -> bool {
+        if self.follows(rules_version::POSTPONED_EXCHANGES) && showtime.is_called_off() {
+            return true;
+        }
+        showtime.details.state == ShowtimeState::Cancelled || showtime.open_choice(now_ms).is_some()
+    }
+
     /// The terms for a valid ticket. Staff are bound by none, and get the rule's fee and lower price as a suggestion.
     pub fn exchange_terms(
         &self,
@@ -98,7 +99,7 @@ impl State {
         let Some(rule) = of_package.or_else(|| *self.event(showtime.event)?.details.exchanges) else {
             return if by_staff { Ok(ExchangeTerms::UNLIMITED) } else { Err(Violation::NotExchangeable.into()) };
         };
-        if self.follows(rules_version::CALLED_OFF_CHARGES) && showtime.waives_exchange_charges(now_ms) {
+        if self.follows(rules_version::CALLED_OFF_CHARGES) && self.waives_exchange_charges(showtime, now_ms) {
             let allows_any_event = by_staff || rule.allows_any_event;
             return Ok(ExchangeTerms { allows_any_event, is_choice: true, ..ExchangeTerms::UNLIMITED });
         }

@@ -244,7 +244,8 @@ impl Chooser<'_> {
                 let found = prices.tier(unit.tier).zip(prices.ticket_type(unit.tier, unit.ticket_type));
                 self.is_seller || found.is_some_and(|(tier, definition)| self.unlocks(tier, definition))
             };
-            Granting { showtime, prices, entitlements: self.entitlements, is_open: &is_open }.apply(&mut units)?;
+            let (rules, plan, entitlements) = (self.rules, self.inventory.plan(), self.entitlements);
+            Granting { rules, showtime, plan, prices, entitlements, is_open: &is_open }.apply(&mut units)?;
             price(&mut units.iter_mut().map(|unit| (unit, prices)).collect::<Vec<_>>(), &[]);
         }
         if self.rules < rules_version::TERMS {

@@ -2,6 +2,7 @@
 //! most, so that no exchange can lead to a lower price than buying directly.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use itertools::Itertools as _;
@@ -10,12 +11,15 @@ use serde::{Deserialize, Serialize};
 use super::schemes::{self, Scheme};
 use super::uses::Allowances;
 use crate::catalogue::Showtime;
+use crate::catalogue::plans::Plan;
 use crate::catalogue::prices::Prices;
+use crate::catalogue::prices::companions::{Companions, Company};
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
 use crate::catalogue::prices::terms::{Benefit, MemberTerms};
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::finance::money::Currency;
-use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId};
+use crate::ids::{CustomerId, MembershipId, OrganizationId, PlanId, SchemeId, ShowtimeId};
+use crate::rules_version;
 use crate::selling::holds::Hold;
 use crate::selling::orders::OrderPart;
 use crate::selling::orders::terms::PartDraft;
@@ -140,7 +144,9 @@ impl State {
 
 /// The inputs for applying membership benefits to the tickets of a hold.
 pub(crate) struct Granting<'a> {
+    pub(crate) rules: u32,
     pub(crate) showtime: &'a Showtime,
+    pub(crate) plan: &'a Plan,
     pub(crate) prices: &'a Prices,
     pub(crate) entitlements: &'a [Entitlement],
     /// Whether the buyer could have a ticket's hidden type without a membership.
@@ -148,6 +154,21 @@ pub(crate) struct Granting<'a> {
 }
 
 impl Granting<'_> {
+    /// The dearest of the tickets that can be a companion's.
+    fn companion<'u>(&self, units: &'u mut [Unit]) -> Option<&'u mut Unit> {
+        let count = units.len();
+        let room: i32 = units.iter().map(|unit| Company::of(unit, self.prices).room()).sum();
+        let is_possible = |unit: &Unit| {
+            if self.rules < rules_version::BENEFIT_CONDITIONS {
+                return count > 1;
+            }
+            let own = Company::of(unit, self.prices);
+            own != Company::Free && room - own.room() > 0 && !self.plan.is_wheelchair_space(unit.place)
+        };
+        let possible = units.iter_mut().filter(|unit| unit.terms.member.is_none() && is_possible(unit));
+        possible.min_by_key(|unit| Reverse(unit.price - unit.terms.code_amount()))
+    }
+
     /// Gives terms to tickets whose promo code has been priced. They have to be priced again afterwards.
     pub(crate) fn apply(&self, units: &mut [Unit]) -> Result<(), Rejection> {
         let mut all = self.entitlements.to_vec();
@@ -163,10 +184,8 @@ impl Granting<'_> {
                 None => return Err(Conflict::AllowanceUsed.into()),
             }
         }
-        let cost = |unit: &Unit| unit.price - unit.terms.code_amount();
-        if let Some(one) = all.iter().find(|one| one.has_companion_left).filter(|_| units.len() > 1)
-            && let Some(unit) =
-                units.iter_mut().filter(|unit| unit.terms.member.is_none()).min_by_key(|unit| Reverse(cost(unit)))
+        if let Some(one) = all.iter().find(|one| one.has_companion_left)
+            && let Some(unit) = self.companion(units)
         {
             one.give(unit, Benefit::Companion);
         }
@@ -201,43 +220,88 @@ pub(crate) fn carry_over(state: &State, old: &Hold, new: &Hold, parts: &mut [Ord
         return Ok(());
     };
     let entitlements = state.entitlements(showtime, old.beneficiary(), &[old, new], state.now_ms());
-    let mut drafts = PartDraft::all(state, parts);
-    for PartDraft { prices, units, .. } in &mut drafts {
+    let (mut drafts, rules) = (PartDraft::all(state, parts), state.meta().rules_version);
+    for PartDraft { part, prices, units, .. } in &mut drafts {
+        let plan = state.plan(part.places.plan).ok_or(Rejection::NotFound(Resource::Plan))?;
         for unit in &mut *units {
             unit.terms.member = None;
         }
-        Granting { showtime, prices, entitlements: &entitlements, is_open: &|_| true }.apply(units)?;
+        Granting { rules, showtime, plan, prices, entitlements: &entitlements, is_open: &|_| true }.apply(units)?;
     }
     PartDraft::price(state, &mut drafts, &[]);
     parts.iter_mut().zip(drafts).for_each(|(part, draft)| *part = draft.part);
     Ok(())
 }
 
+fn has_companion_terms(unit: &Unit) -> bool {
+    unit.terms.member.is_some_and(|one| one.benefit == Some(Benefit::Companion))
+}
+
 /// Decides which of an exchange's new tickets can use the benefit that they have been handed. One that cannot keeps it
-/// for a later exchange. `has_company` says whether the order keeps another ticket for the showtime.
-pub(crate) fn use_in_exchange(
-    state: &State,
-    allowances: &mut Allowances<'_>,
-    draft: &mut PartDraft,
-    has_company: bool,
-) {
-    let Some(showtime) = state.showtime(draft.part.showtime) else { return };
-    let is_companion = |unit: &Unit| unit.terms.member.is_some_and(|one| one.benefit == Some(Benefit::Companion));
-    let has_company = has_company || !draft.units.iter().all(is_companion);
-    let prices = &draft.prices;
-    let hidden = |unit: &Unit| prices.ticket_type(unit.tier, unit.ticket_type).filter(|found| found.hidden);
-    for unit in draft.units.iter_mut().sorted_by_key(|unit| (hidden(unit).is_none(), Reverse(unit.price))) {
-        let hidden_type = hidden(unit);
-        let Some(terms) = &mut unit.terms.member else { continue };
-        let applies = |benefit| match (benefit, hidden_type) {
-            (Benefit::Companion, _) => has_company,
-            (Benefit::Price, Some(found)) => terms.unlocks(state, &found.id),
-            (Benefit::Price, None) => {
-                state.scheme(terms.scheme).is_some_and(|one| one.has_discount_at(terms, showtime))
+/// for a later exchange.
+pub(crate) struct Using<'a> {
+    state: &'a State,
+    allowances: Allowances<'a>,
+    /// For each showtime, how many further companions the order is going to make possible.
+    room: BTreeMap<ShowtimeId, i32>,
+}
+
+impl<'a> Using<'a> {
+    /// `staying` are the tickets that the order keeps.
+    pub(crate) fn new(state: &'a State, allowances: Allowances<'a>, staying: &Companions, new: &[PartDraft]) -> Self {
+        let mut room = BTreeMap::new();
+        for PartDraft { part, prices, units, .. } in new {
+            let others = units.iter().filter(|unit| !has_companion_terms(unit));
+            *room.entry(part.showtime).or_insert_with(|| staying.room_at(part.showtime)) +=
+                others.map(|unit| Company::of(unit, prices).room()).sum::<i32>();
+        }
+        Self { state, allowances, room }
+    }
+
+    /// Rules 11 ask only whether the order `keeps_ticket` for the showtime, or gets another one in the same part.
+    pub(crate) fn apply(&mut self, draft: &mut PartDraft, keeps_ticket: bool) {
+        let state = self.state;
+        let Some(showtime) = state.showtime(draft.part.showtime) else { return };
+        let has_other_ticket = keeps_ticket || !draft.units.iter().all(has_companion_terms);
+        let (prices, plan) = (&draft.prices, draft.part.places.plan);
+        let hidden = |unit: &Unit| prices.ticket_type(unit.tier, unit.ticket_type).filter(|found| found.hidden);
+        let room = self.room.entry(showtime.id).or_default();
+        for unit in draft.units.iter_mut().sorted_by_key(|unit| (hidden(unit).is_none(), Reverse(unit.price))) {
+            let (hidden_type, company) = (hidden(unit), Company::of(unit, prices));
+            let has_company = if state.follows(rules_version::BENEFIT_CONDITIONS) {
+                *room > 0 && !is_on_space(state, plan, unit)
+            } else {
+                has_other_ticket
+            };
+            let Some(terms) = &mut unit.terms.member else { continue };
+            let applies = |benefit| match (benefit, hidden_type) {
+                (Benefit::Companion, _) => has_company,
+                (Benefit::Price, Some(found)) => terms.unlocks(state, &found.id),
+                (Benefit::Price, None) => {
+                    state.scheme(terms.scheme).is_some_and(|one| one.has_discount_at(terms, showtime))
+                }
+            };
+            terms.is_used =
+                terms.benefit.is_some_and(|one| applies(one) && self.allowances.may_use(terms, showtime.id, one));
+            self.allowances.add(terms, showtime.id, 1);
+            if terms.benefit == Some(Benefit::Companion) {
+                *room += if terms.is_used { -1 } else { company.room() };
             }
-        };
-        terms.is_used = terms.benefit.is_some_and(|one| applies(one) && allowances.may_use(terms, showtime.id, one));
-        allowances.add(terms, showtime.id, 1);
+        }
+    }
+}
+
+fn is_on_space(state: &State, plan: PlanId, unit: &Unit) -> bool {
+    state.plan(plan).is_some_and(|plan| plan.is_wheelchair_space(unit.place))
+}
+
+/// If an exchange has paired a companion's ticket with a wheelchair space, gives its terms to the seat beside it.
+pub(crate) fn move_companion_off_space(state: &State, draft: &mut PartDraft) {
+    let plan = draft.part.places.plan;
+    let (spaces, seats): (Vec<_>, Vec<_>) = draft.units.iter_mut().partition(|unit| is_on_space(state, plan, unit));
+    let misplaced = spaces.into_iter().filter(|unit| has_companion_terms(unit));
+    for (space, seat) in misplaced.zip(seats.into_iter().filter(|unit| !has_companion_terms(unit))) {
+        std::mem::swap(&mut space.terms.member, &mut seat.terms.member);
     }
 }
 

@@ -8,6 +8,7 @@ use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::prices::terms::{Benefit, MemberTerms};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::ids::{CustomerId, MembershipId, SchemeId, ShowtimeId};
+use crate::rules_version;
 use crate::selling::orders::{Order, OrderPart};
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
@@ -95,6 +96,8 @@ pub(crate) struct Allowances<'a> {
     /// The owner of a membership that has no record yet.
     customer: Option<CustomerId>,
     changes: BTreeMap<(Sharer, ShowtimeId, Benefit), i64>,
+    /// The part of the changes that [`Self::abandon`] has made.
+    abandoned: BTreeMap<(Sharer, ShowtimeId, Benefit), i64>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -107,7 +110,7 @@ struct Sharer {
 
 impl<'a> Allowances<'a> {
     pub(crate) const fn new(state: &'a State, customer: Option<CustomerId>) -> Self {
-        Self { state, customer, changes: BTreeMap::new() }
+        Self { state, customer, changes: BTreeMap::new(), abandoned: BTreeMap::new() }
     }
 
     fn sharer(&self, terms: &MemberTerms) -> Sharer {
@@ -130,6 +133,19 @@ impl<'a> Allowances<'a> {
         }
     }
 
+    /// Takes off the places of an unpaid exchange. No new use can replace one of theirs, because that may itself have
+    /// replaced the use of a ticket which now stays.
+    pub(crate) fn abandon(&mut self, showtime: ShowtimeId, places: &PricedPlaces) {
+        let mut own = Self::new(self.state, self.customer);
+        own.give_back(showtime, places);
+        for (key, change) in own.changes {
+            *self.changes.entry(key).or_default() += change;
+            if self.state.follows(rules_version::BENEFIT_CONDITIONS) {
+                *self.abandoned.entry(key).or_default() += change;
+            }
+        }
+    }
+
     /// Negative if the allowance is exceeded.
     pub(crate) fn left(&self, terms: &MemberTerms, showtime: ShowtimeId, benefit: Benefit) -> i64 {
         let (state, sharer) = (self.state, self.sharer(terms));
@@ -146,7 +162,8 @@ impl<'a> Allowances<'a> {
 
     /// A use that replaces another is possible even if the allowance has been lowered since.
     pub(crate) fn may_use(&self, terms: &MemberTerms, showtime: ShowtimeId, benefit: Benefit) -> bool {
-        self.changes.get(&(self.sharer(terms), showtime, benefit)).is_some_and(|change| *change < 0)
+        let key = (self.sharer(terms), showtime, benefit);
+        self.changes.get(&key).unwrap_or(&0) < self.abandoned.get(&key).unwrap_or(&0)
             || self.left(terms, showtime, benefit) > 0
     }
 

@@ -5,12 +5,13 @@ use booking::command::OfferChoice;
 use booking::command::rejection::Conflict;
 use booking::finance::refunds::choice::{BuyerChoice, ChoiceDefault};
 use booking::limits::DAY_MS;
+use booking::selling::exchanges::{ExchangeRule, LowerPrice};
 use booking::state::invariants;
 use booking::{Payload, Rejection};
 
-use super::exchanges::{FRIDAY, valid};
+use super::exchanges::{FRIDAY, self_service, valid};
 use super::{BoxOffice, SHOW, TICKET_PRICE};
-use crate::fixture::SHOP;
+use crate::fixture::{EXCHANGE_RULE, SHOP};
 
 pub(super) fn call_off(office: &mut BoxOffice, state: ShowtimeState, default: ChoiceDefault) -> Result<(), Rejection> {
     office.update_showtime(SHOW, |details| details.state = state);
@@ -52,4 +53,14 @@ fn a_new_date_ends_the_choice_and_cancelled_tickets_cannot_be_kept() {
     office.advance(DAY_MS);
     assert_eq!(office.latest(order.id), order);
     assert_eq!(call_off(&mut office, Cancelled, ChoiceDefault::Keep), Err(Conflict::ChoiceNotPossible.into()));
+}
+
+#[test]
+fn leaving_a_postponed_date_costs_no_fee_even_without_a_choice() {
+    let rule = ExchangeRule { free: 0, lower_price: LowerPrice::Keep, ..EXCHANGE_RULE };
+    let (mut office, order) = self_service(4_000, rule);
+    office.update_showtime(SHOW, |details| details.state = Postponed);
+    let amounts = office.change_date(order.id, FRIDAY).unwrap().exchanges()[0].amounts;
+    assert_eq!((amounts.fee, amounts.kept), (0, 0));
+    assert!(amounts.difference() < 0, "the lower price comes back");
 }

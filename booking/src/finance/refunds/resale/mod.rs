@@ -17,7 +17,7 @@ use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use super::{Fees, find, refund_amount};
-use crate::catalogue::prices::companions;
+use crate::catalogue::prices::companions::{self, Step};
 use crate::catalogue::{Showtime, blocks};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
@@ -206,9 +206,10 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, actor: Actor, c: &SetResa
     let is_by_buyer = c.organization.is_none() && actor != Actor::Node;
     if is_by_buyer && c.is_returned {
         check_returns_left(&order, tickets.iter().copied())?;
-        companions::check_giving_up(state, &order, tickets.iter().copied(), &[])?;
+        companions::check_step(state, &order, &tickets, Step::Return)?;
     } else if is_by_buyer {
-        companions::check_taking_back(state, &order, tickets.iter().copied())?;
+        let is_free = |ticket: &Ticket| is_place_free(state, &order, ticket);
+        companions::check_step(state, &order, &tickets, Step::TakeBack { is_free: &is_free })?;
     }
     for ticket in tickets {
         let Some(resale) = ticket.resale.as_deref().copied() else {
@@ -249,10 +250,14 @@ fn notify_once(state: &mut State, cx: &mut Context, order: OrderId, kind: Messag
     }
 }
 
+fn is_place_free(state: &State, order: &Order, ticket: &Ticket) -> bool {
+    let inventory = order.part_of(ticket).and_then(|part| state.inventory(part.showtime));
+    inventory.is_some_and(|inventory| free_count(inventory, ticket.place) > 0)
+}
+
 /// Returns false if the place is not free.
 fn take_back(state: &mut State, cx: &mut Context, actor: Actor, order: &Order, ticket: &Ticket) -> bool {
-    let inventory = order.part_of(ticket).and_then(|part| state.inventory(part.showtime));
-    if inventory.is_none_or(|inventory| free_count(inventory, ticket.place) == 0) {
+    if !is_place_free(state, order, ticket) {
         return false;
     }
     // This is no sale, so it must not repay another seller in the same area.

@@ -14,7 +14,7 @@ use booking::{Added, Rejection};
 use seeded::Rng;
 
 use super::reference::{ALLOWANCE, Fair, FairMember, MEMBERS_RATE, Perk};
-use super::story::Story;
+use super::story::{Story, charged};
 use crate::books::CLERK;
 use crate::books::memberships::FRIENDS;
 use crate::fixture::SHOP;
@@ -81,15 +81,16 @@ impl Story {
         let member = |perk: Option<Perk>| {
             Some(FairMember { membership, waives_fees: benefits.waives_fees, perk, is_used: perk.is_some() })
         };
+        let paid = fair.iter().filter(|one| one.price() > 0).count();
         for (perk, benefit, most) in [
-            (Perk::Companion, Benefit::Companion, usize::from(benefits.has_free_companion && fair.len() > 1)),
+            (Perk::Companion, Benefit::Companion, usize::from(benefits.has_free_companion && paid > 1)),
             (Perk::Discount, Benefit::Price, ALLOWANCE),
         ] {
             let saving = |one: &Fair| one.price() - Fair { member: member(Some(perk)), ..*one }.price();
             let left = most.saturating_sub(self.uses(customer, date, perk) + unpaid(benefit));
             let mut open: Vec<_> =
                 fair.iter_mut().zip(&order.tickets).filter(|(one, _)| one.member.is_none()).collect();
-            open.retain(|(one, _)| perk == Perk::Companion || saving(one) > 0);
+            open.retain(|(one, _)| saving(one) > 0);
             open.sort_by_key(|(one, ticket)| {
                 Reverse(saving(one) + 2 * i64::from(used(order, ticket) == Some(benefit)))
             });
@@ -124,7 +125,7 @@ impl Story {
         self.require(1, !is_used || new.member.is_some_and(|member| member.perk.is_some()), || {
             format!("{before:?} has gained a benefit")
         });
-        let Some(member) = &mut new.member else { return };
+        let Some(member) = &mut new.member else { return self.leave_benefit_out_of_promise(old, new) };
         member.is_used = is_used;
         let with = Fair { member: Some(FairMember { is_used: true, ..*member }), ..before };
         let saves = with.price() + 2 < Fair { member: None, ..before }.price();
@@ -132,6 +133,19 @@ impl Story {
             && old.date == before.date
             && order.exchanges().last().unwrap().tickets.len() == 1;
         self.require(2, is_used || !stays || !saves, || format!("{old:?} has lost its discount"));
+        if !is_used {
+            let promised = new.cap;
+            self.leave_benefit_out_of_promise(old, new);
+            // If a code saves as much, the benefit is unused although it may still apply.
+            let either = |(least, most)| charged(order, ticket.id).clamp(least, most);
+            new.cap = if saves { new.cap } else { promised.zip(new.cap).map(either) };
+        }
+    }
+
+    fn leave_benefit_out_of_promise(&self, old: &Fair, new: &mut Fair) {
+        let [with, without] =
+            [old.member, new.member].map(|member| self.tariff.cost(&Fair { member, cap: None, ..*old }));
+        new.cap = new.cap.map(|cap| cap + (without - with).max(0));
     }
 
     pub(super) fn refund_membership(&mut self, rng: &mut Rng) -> Result<Vec<OrderId>, Rejection> {

@@ -35,6 +35,7 @@ use super::exchanges::{FRIDAY, valid};
 use super::{BoxOffice, CLERK, PLAN, SHOW, TICKET_PRICE, euros};
 use crate::fixture::{self, EXCHANGE_RULE, MIDNIGHT_MS, SHOP, empty_hold, plain_order};
 
+mod conditions;
 mod presales;
 
 pub(super) const FRIENDS: SchemeId = SchemeId(1);
@@ -372,7 +373,7 @@ fn an_exchange_keeps_the_discount_until_the_membership_is_refunded() {
     assert_eq!(office.give_back(Actor::Buyer, &order, &[], Some(0)), Err(Violation::NotRefundable.into()));
     office.give_back(CLERK, &order, &[], Some(0)).unwrap();
     assert_eq!((office.latest(order.id).refunded_amount(), valid(&office.latest(order.id)).len()), (PRICE, 2));
-    assert_eq!([SHOW, FRIDAY].map(|to| office.difference(order.id, to)), [0, 1_800]);
+    assert_eq!([SHOW, FRIDAY].map(|to| office.difference(order.id, to)), [1_800, 1_800]);
     assert_eq!(office.hold_for(member(office.known("ada").unwrap()), FRIDAY, 1).unwrap().1, TICKET_PRICE);
 }
 
