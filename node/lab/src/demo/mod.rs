@@ -181,7 +181,7 @@ async fn set_up(
     args: &DemoArgs,
     output: Output,
 ) -> anyhow::Result<DemoState> {
-    output.print_line(format!("starting {} nodes in {} …", args.nodes, cluster.folder().display()));
+    output.print_line(format!("starting the cluster in {} …", cluster.folder().display()));
     provider.start(&node_urls(cluster), START_TIMEOUT).await?;
     let clock = LaggingClock::in_folder(cluster.folder());
     if saved.is_none() && !args.empty {
@@ -266,7 +266,10 @@ fn print_summary(
             format!("folder   {}\n", cluster.folder().display()),
             format!("Browse:  {first}/   {first}/manual/   {first}/docs"),
             format!("Try:     {usher} cluster status"),
-            "         kill -9 one of the pids: the other nodes keep selling".to_owned(),
+        ]);
+        let has_spare = cluster.nodes.len() > 2;
+        lines.extend(has_spare.then(|| "         kill -9 one of the pids: the other nodes keep selling".to_owned()));
+        lines.extend([
             format!("Watch:   {usher} top"),
             format!("         {}", monitoring.command()),
             format!("         for Grafana: GF_PATHS_PROVISIONING={}\n", shell_word(monitoring.folder.join("grafana"))),
