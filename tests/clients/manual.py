@@ -18,13 +18,35 @@ ROOT = Path(__file__).parents[2]
 BLESS = "USHER_BLESS=1 cargo xtask test clients manual"
 # These constants only divide work into steps, so nobody can run into them.
 INTERNAL = re.compile(r"_PER_(TICK|PROPOSAL)_|SCANNED|SEARCHE[DS]|EVICTED|SEGMENT_|RECALLED|SEALED|\bDAY_MS|\bTIME_MAX|`Tick`| one tick ")
+# The sections of the limits, each with words in the names of its constants. The first that fits takes a constant.
+TOPICS = {
+    "Signing in and API clients": "SESSION|USERS|ROLES|STAFF|^LINK_MS|LINKS_PER|INVITATION|TOTP|RECOVERY|PASS(KEY|WORD)|SIGNING"
+    "|(?<!PUSH_)TOKEN|CLIENT|GRANTS|AUTHORIZATION|NONCE|REFRESH|KEY_USAGE|AUDIT",
+    "Webhooks and the change feed": "WEBHOOK|CHANGE_EVENT|DELIVER|^ATTEMPTS|RESENT|IDEMPOTENCY|SITES|ORIGIN",
+    "Backups, certificates and time": "BACKUP|CERTIFICATE|RESTORED|LEAP|DEADLINES|SET_ASIDE_SENT",
+    "Imports": "IMPORT|COLUMN",
+    "Messages": "MESSAGE|MAIL_|ALERT|TEMPLATE|UNSUBSCRIBED|QUIET|LOOKUP|^REMINDER|NOTIFIED|THANKS|ANNOUNCE|TEXTS|PHONE|BROWSERS"
+    "|ENDPOINT",
+    "Customers": "CUSTOMER|MERGED|DUPLICATES|CONSENT|FILTERS|RETENTION|REWRITTEN|CAMPAIGN",
+    "Subscriptions and memberships": "PACKAGE|SEASON|RENEWAL|RIGHT|WISHES|SEAT_MOVES|OFFER_DAYS|EVENING|SCHEME|MEMBER|LAPSED|PRESALE",
+    "Waitlists and queues": "WAITING|^ENTR|OFFER|SET_ASIDE|UNCONFIRMED|RESEND|BEFORE_SALE|QUEUE|JOINERS|ADMISSION|GATHER",
+    "Extras, donations and gift vouchers": "EXTRA|^FUNDS|GIFT|ADDITIONS|WITHDRAWAL",
+    "Prices and promo codes": "VOUCHER|PRICE|TIERS|^AMOUNT|TICKET_TYPE|FEES|TAXES",
+    "Tills, invoices and the bank": "TENDER|CASH|INSTALMENT|TILLS|MOVEMENTS|CORRECTIONS|DENOMINATIONS|COUNTED|INVOICE|^ADDRESS"
+    "|EXEMPTION|DUE_|MERCHANT|DISPUTES|BALANCE|REPORT|DATEV|MONTH_|TRANSFER_|TRANSFERS_PER_BUYER|UNTRANSFERRED|GRACE|CREDIT"
+    "|_DELAY|PAYER",
+    "Holds, orders and tickets": "HOLD|EXTEN|ORDER|BUYER|PAYMENT|TICKET|UNPAID|REFUND|RETURN|RESERVATION|RESEATS|CHOICE_|SALE_MAX"
+    "|GROUP|PASS|PUSH|PROVIDER|ORPHAN",
+    "Seating plans": "^PLAN|BLOCK",
+    "Events, venues and texts": "",
+}
 UNITS_MS = {"day": 86_400_000, "hour": 3_600_000, "minute": 60_000, "second": 1_000}
 
 
 def prose(text: str, indent: str = "") -> str:
-    """Wraps a text, and keeps Markdown from reading `<` and `*` outside code as markup."""
-    parts = text.split("`")
-    parts[::2] = [re.sub(r"([<*])", r"\\\1", part) for part in parts[::2]]
+    """Wraps a text, and keeps Markdown from reading examples as links, or `<` and a single `*` as markup."""
+    parts = re.sub(r'"(https?://[^"]*)"', r"`\1`", text).split("`")
+    parts[::2] = [re.sub(r"(<|(?<!\*)\*(?!\*))", r"\\\1", part) for part in parts[::2]]
     return textwrap.fill("`".join(parts), 120, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
 
 
@@ -62,7 +84,7 @@ def limits() -> Iterator[str]:
     source = "".join(file.read_text() for file in sorted((ROOT / "booking/src/limits").glob("*.rs"), reverse=True))
     constants = re.findall(r"((?:^///.*\n)*)^pub const (\w+): \w+ = (.*);", source, re.MULTILINE)
     known = {name: int(value) for _, name, value in constants if re.fullmatch(r"[\d_]+", value)}
-    lines = []
+    by_topic: dict[str, list[str]] = {topic: [] for topic in reversed(TOPICS)}
     for comment, name, expression in constants:
         known[name] = evaluate(expression, known)
         comment = " ".join(comment.replace("///", "").split())
@@ -70,8 +92,10 @@ def limits() -> Iterator[str]:
         # The line already has the duration that many comments spell out.
         comment = re.sub(r": (\w+ ){1,2}(minutes|hour|day|week|year)s?\.", ".", comment)
         if not INTERNAL.search(f"{name} {comment}"):
-            lines.append(item(f"{limit_text(name, known[name])}. {comment}"))
-    yield "\n".join(sorted(lines))
+            topic = next(topic for topic, words in TOPICS.items() if re.search(words, name))
+            by_topic[topic].append(item(f"**{limit_text(name, known[name])}.** {comment}"))
+    for topic, lines in by_topic.items():
+        yield from (f"## {topic}", "\n".join(lines))
 
 
 def uncommented(comment: str) -> str:
