@@ -16,7 +16,7 @@ use booking::selling::holds::Hold;
 use booking::selling::inventory::Inventory;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::presales::Presale;
-use booking::{Added, Rejection, limits, rules_version};
+use booking::{Added, Rejection, Resource, limits, rules_version};
 use documents::showtime_view::ShowtimeView;
 use raft::CommandResult;
 use serde::de::value::MapAccessDeserializer;
@@ -393,7 +393,8 @@ pub(crate) async fn place(
             .await?;
         let organization = showtime_view.showtime.organization;
         // Requests from the organization's own staff have already been counted against its rate limit.
-        if request.caller.organization() != Some(organization) {
+        let is_own = request.caller.organization() == Some(organization);
+        if !is_own {
             app.http.rate_limiter.check_organization(organization)?;
         }
         let permission = gate::check(&app, &request, &showtime_view.showtime).await?;
@@ -406,6 +407,9 @@ pub(crate) async fn place(
             continue;
         }
         result.accepted_or(|rejection| {
+            if is_own && *rejection == Rejection::NotFound(Resource::Event) {
+                return Kind::NotFound.detail("the event is still a draft: publish it first");
+            }
             gate::problem_for_rejection(&app, showtime, rejection)
                 .unwrap_or_else(|| Problem::rejected(rejection, Some(&showtime_view.plan)))
         })?;

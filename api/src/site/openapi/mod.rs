@@ -42,7 +42,6 @@ const STYLE: &str = include_str!("../pages/style.css");
             Send an `Idempotency-Key` with every change: if you do not know whether a request succeeded, repeat it with the \
             same key, and it is carried out once. \
             Every response has an `X-Log-Index`. Send it as `X-Min-Log-Index` to read your own writes through any node. \
-            Any response may have the headers listed under `components`. \
             Lists have pages, oldest items first unless stated otherwise: send `next_cursor` as `cursor` to get the next page, \
             until it is null.",
     license(name = "MIT", identifier = "MIT")
@@ -104,12 +103,13 @@ fn generate() -> Value {
     document
 }
 
-/// Gives the main `POST` requests a body that can be sent. Viewers would otherwise show every optional field, empty.
+/// Gives the main requests a body that can be sent. Viewers would otherwise show every optional field, empty.
 fn add_examples(document: &mut Value) {
     let examples: Map<String, Value> = serde_json::from_str(include_str!("examples.json")).unwrap_or_default();
-    for (path, example) in examples {
-        let operations = document.get_mut("paths").and_then(|paths| paths.get_mut(&path));
-        let body = operations.and_then(|all| all.pointer_mut("/post/requestBody/content/application~1json"));
+    for (request, example) in examples {
+        let (method, path) = request.split_once(' ').unwrap_or_default();
+        let operation = document.get_mut("paths").and_then(|paths| paths.get_mut(path)?.get_mut(method));
+        let body = operation.and_then(|operation| operation.pointer_mut("/requestBody/content/application~1json"));
         if let Some(Value::Object(body)) = body {
             body.insert("example".to_owned(), example);
         }
