@@ -685,7 +685,7 @@ export interface paths {
         };
         /**
          * Read the change feed
-         * @description Everything that happens to the organization's orders, tickets, refunds, scans, events, showtimes and waitlists, in order and without gaps. You can go on at any node. Changes are kept for 31 days; if those you ask for are gone, the answer is 410 `changes-gone`, and you start over from `/changes/snapshot`.
+         * @description Everything that happens to the organization's orders, tickets, refunds, scans, events, showtimes, waitlists and customers, in order and without gaps. You can go on at any node. Changes are kept for 31 days; if those you ask for are gone, the answer is 410 `changes-gone`, and you start over from `/changes/snapshot`. Prefer `next` to a log index, because a page can end within a log entry, and only `next` notices a restore.
          */
         get: operations["get_changes"];
         put?: never;
@@ -1476,7 +1476,7 @@ export interface paths {
         };
         /**
          * Find customers
-         * @description Newest first; with `q`, best first. Case and accents are ignored.
+         * @description Newest first; with `q`, best first. Case and accents are ignored. The first search after a node has started takes longer, because it builds the index.
          */
         get: operations["get_customers"];
         put?: never;
@@ -1510,7 +1510,7 @@ export interface paths {
         head?: never;
         /**
          * Update a customer
-         * @description JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed.
+         * @description JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed. With it, a booking for somebody else keeps that person's name, and an institution's bookings keep their own phone number, and their own e-mail address unless the patch removes it.
          */
         patch: operations["patch_customers_customer"];
         trace?: never;
@@ -2307,7 +2307,7 @@ export interface paths {
         head?: never;
         /**
          * Change a hold
-         * @description With the hold's token as `Authorization: Bearer`. Send all places that the hold is to have, also to change only the code. All or nothing; places that stay are never released and keep their price, and the deadline stays. Without `voucher` the hold keeps its code; `""` removes it.
+         * @description With the hold's token as `Authorization: Bearer`. Send all places that the hold is to have, also to change only the code. All or nothing; places that stay are never released and keep their price, and the deadline stays. Without `voucher` the hold keeps its code; `""` removes it. If a place is added, new places, new ticket types and all fees are at today's prices, and the showtime must be on sale. A waitlist's offer cannot grow, and a hold cannot give up the code or membership that let it into a presale.
          */
         patch: operations["patch_holds_hold"];
         trace?: never;
@@ -2925,7 +2925,7 @@ export interface paths {
         put?: never;
         /**
          * Create an order from holds
-         * @description Takes all holds or none, and needs the token of each. Orders that cost nothing and sales at the box office (scope `sell`) are `paid` at once. Any other order is `pending`: it keeps its seats until `payments[0].pays_until`, and the buyer pays at `payments[0].page` or as `transfer` says. If the page is not there yet, get the order again.
+         * @description Takes all holds or none, and needs the token of each. Orders that cost nothing and sales at the box office (scope `sell`) are `paid` at once. Any other order is `pending`: it keeps its seats until `payments[0].pays_until`, and the buyer pays at `payments[0].page` or as `transfer` says. If the page is not there yet, get the order again. An amount below the provider's minimum is refused with the reason `amount-too-small`.
          */
         post: operations["post_orders"];
         delete?: never;
@@ -3003,7 +3003,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an order */
+        /**
+         * Get an order
+         * @description After a restore, a lost order gives 404 with the reason `lost-sale` if it is listed, `lost-sale-refunded` if only its payment could be booked, and otherwise `after-backup`.
+         */
         get: operations["get_orders_order"];
         put?: never;
         post?: never;
@@ -3085,7 +3088,7 @@ export interface paths {
         put?: never;
         /**
          * Exchange tickets
-         * @description Voids the tickets and adds new ones to the same order, in one step. For staff with the scope `sell`, and for buyers if the event allows it; they need the tokens of the order and of the holds. If the difference is paid through the provider, the old tickets stay valid until then: see `exchange_payment`.
+         * @description Voids the tickets and adds new ones to the same order, in one step. For staff with the scope `sell`, and for buyers if the event allows it; they need the tokens of the order and of the holds. If the difference is paid through the provider, the old tickets stay valid until then: see `exchange_payment`. It cannot be paid by bank transfer. A new exchange replaces one that has not been paid. Used tickets cannot be exchanged, and transferred ones only by staff.
          */
         post: operations["post_orders_order_exchanges"];
         delete?: never;
@@ -3251,7 +3254,7 @@ export interface paths {
         put?: never;
         /**
          * Take payment for an order on invoice
-         * @description Pays `unpaid`, in whole or in part. Without it, this repays a chargeback: `balance.owed_by_buyer`.
+         * @description Pays `unpaid`, in whole or in part. Without it, this repays a chargeback: `balance.owed_by_buyer`. A `transfer` gets the reason `transfer-already-counted` if the order got a bank credit of that amount in the last 14 days. If it really is another transfer, record it with `POST /api/v1/bank-credits`.
          */
         post: operations["post_orders_order_payments"];
         delete?: never;
@@ -3409,7 +3412,7 @@ export interface paths {
         };
         /**
          * List an order's tickets
-         * @description As JSON, or with `Accept: application/pdf` as a PDF of the valid tickets, one on each page; 409 `conflict` if there are none. Valid tickets have their `code` for their holder and for staff with the scope `sell`.
+         * @description As JSON, or with `Accept: application/pdf` as a PDF of the valid tickets, one on each page; 409 `conflict` if there are none. Valid tickets have their `code` for their holder and for staff with the scope `sell`. A node renders two PDFs at a time, and answers 429 if 200 orders are waiting.
          */
         get: operations["get_orders_order_tickets"];
         put?: never;
@@ -4126,7 +4129,7 @@ export interface paths {
         put?: never;
         /**
          * Hold seats for all dates
-         * @description All dates or none, on the plan of the package's `home`. The result is one hold, which is read, extended, released and ordered like any other, but cannot be changed or reserved. Its `package` shows any substitute seats. If one date is in the way, the 409 has its `showtime`.
+         * @description All dates or none, on the plan of the package's `home`. The result is one hold, which is read, extended, released and ordered like any other, but cannot be changed or reserved. Its `package` shows any substitute seats. If one date is in the way, the 409 has its `showtime`. Except at the desk, it gets the reason `package-queued` while one of the showtimes has an active queue. A voucher gets `package-with-voucher`, unless it only opens a presale.
          */
         post: operations["post_packages_package_holds"];
         delete?: never;
@@ -5033,7 +5036,7 @@ export interface paths {
         put?: never;
         /**
          * Apply a previewed change
-         * @description Send the showtimes that the preview has included, and its `fingerprint`. All of them change or none: 409 with the reason `preview-outdated` if any has been edited since, or has other warnings now. A cancellation, a postponement, or a new date for a showtime with customers stops its sales at once, and takes effect after ten minutes unless it is undone. A cancelled showtime can be put on sale again.
+         * @description Send the showtimes that the preview has included, and its `fingerprint`. All of them change or none: 409 with the reason `preview-outdated` if any has been edited since, or has other warnings now. A cancellation, a postponement, or a new date for a showtime with customers stops its sales at once, and takes effect after ten minutes unless it is undone. A cancelled showtime can be put on sale again once all its refunds have been started. A change that waits can patch only the state, the times and the reason. Sales since the preview do not outdate a cancellation, and are refunded too.
          */
         post: operations["post_showtime-changes"];
         delete?: never;
@@ -5363,7 +5366,7 @@ export interface paths {
         };
         /**
          * Download the valid tickets for offline doors
-         * @description A door uses this list to scan without a network, and uploads its scans later. With `Accept: application/jose`, the list is signed (JWS with `typ` `door-list+jose`) by the organization's newest ticket key, and also has `organization`, `showtime`, the log `index` and time `at` of the list, and the `cursor` of the page.
+         * @description A door uses this list to scan without a network, and uploads its scans later. With `Accept: application/jose`, the list is signed (JWS with `typ` `door-list+jose`) by the organization's newest ticket key, and also has `organization`, `showtime`, the log `index` and time `at` of the list, and the `cursor` of the page. Check that it is tonight's list, that it is recent enough, and that each `cursor` is the previous page's `next_cursor`. Of two lists, use the one with the greater `index`.
          */
         get: operations["get_showtimes_showtime_door-list"];
         put?: never;
@@ -6028,7 +6031,7 @@ export interface paths {
         };
         /**
          * Export tickets as CSV
-         * @description Like the export of orders, with one line for each ticket, void ones included. `showtime`, `event` and `place` leave out an order's other tickets; `state` is the order's. `price_minor` includes the ticket's own fees and taxes. `code` needs the scope `sell`.
+         * @description Like the export of orders, with one line for each ticket, void ones included. `showtime`, `event` and `place` leave out an order's other tickets; `state` is the order's. `price_minor` includes the ticket's own fees and taxes. `code` needs the scope `sell`. Anybody who has a file with codes can get in at the door.
          */
         get: operations["get_tickets_csv"];
         put?: never;
@@ -7979,7 +7982,7 @@ export interface components {
             /** @description Whether a fund is open. Read only. */
             takes_donations?: boolean | null;
             texts?: components["schemas"]["Texts"];
-            /** @description For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of ticket types, the names of price tiers and fees, and the labels of links. */
+            /** @description For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of ticket types, the names of price tiers and fees, and the labels of links. Only buyers see them: the API, invoices and reports have the original names. */
             translations?: {
                 [key: string]: {
                     [key: string]: string;
@@ -8003,7 +8006,7 @@ export interface components {
             poster?: components["schemas"]["EventImage"] | null;
             seller?: components["schemas"]["Seller"] | null;
             texts?: components["schemas"]["Texts"];
-            /** @description For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of ticket types, the names of price tiers and fees, and the labels of links. */
+            /** @description For up to five languages, such as `de`, up to 300 texts with their translations: the names and descriptions of ticket types, the names of price tiers and fees, and the labels of links. Only buyers see them: the API, invoices and reports have the original names. */
             translations?: {
                 [key: string]: {
                     [key: string]: string;
@@ -8067,11 +8070,11 @@ export interface components {
             voucher: components["schemas"]["VoucherBody"];
         };
         Buyer: {
-            /** @description Required unless sold at the box office. */
+            /** @description Required unless sold at the box office. An international domain is stored as `xn--…`. */
             email?: string;
             /** @description BCP 47 language tag. */
             language?: string | null;
-            /** @description Required unless sold at the box office. */
+            /** @description Required unless sold at the box office. A name that contains a web address is refused, because it could be used for spam. */
             name?: string;
             phone?: string | null;
         };
@@ -8240,7 +8243,7 @@ export interface components {
             /** @description Orders and reservations without an e-mail address. */
             without_email: number;
         };
-        /** @description The object as it was after the change, but with its current personal data. A scan comes with its ticket. Empty for a deletion, or if something that the object refers to has since been deleted. */
+        /** @description The object as it was after the change, but with its current personal data. A scan comes with its ticket. Empty for a deletion, or if something that the object refers to has since been deleted. Values from other records are current too, such as the title of an order's event. A customer is always the current record, without notes and access needs. */
         ChangeData: {
             customer?: components["schemas"]["CustomerRecord"] | null;
             event?: components["schemas"]["Event"] | null;
@@ -8940,7 +8943,7 @@ export interface components {
             status?: number | null;
         };
         DescriptionBody: {
-            /** @description In Markdown. */
+            /** @description In Markdown. Numbered lines are a list only if they count 1, 2, 3, and a star inside a word stays a star. Links can lead to web and e-mail addresses and to `tel:`. */
             text: string;
         };
         DescriptionPreview: {
@@ -9175,7 +9178,7 @@ export interface components {
             /** @description The kind of event, such as `theatre`; converted to lower case. */
             category?: string;
             created_at: components["schemas"]["Time"];
-            /** @description The full description, in Markdown. */
+            /** @description The full description, in Markdown. It can have paragraphs, line breaks, emphasis, lists and links. */
             description?: string;
             /** @description With `html=true`: the description as HTML. */
             description_html?: string | null;
@@ -9231,7 +9234,7 @@ export interface components {
             age_limit?: number | null;
             /** @description The kind of event, such as `theatre`; converted to lower case. */
             category?: string;
-            /** @description The full description, in Markdown. */
+            /** @description The full description, in Markdown. It can have paragraphs, line breaks, emphasis, lists and links. */
             description?: string;
             /** @description Up to five translations of the description, by language, such as `de`. */
             descriptions?: {
@@ -10234,9 +10237,9 @@ export interface components {
             best_available?: components["schemas"]["BestBody"] | null;
             /** @description Staff only: whose memberships and presales the hold gets. It is kept and removed like `joining`. */
             customer?: string | null;
-            /** @description Held together with the places. When a hold is changed, it keeps its extras unless this is given. */
+            /** @description Held together with the places. When a hold is changed, it keeps its extras unless this is given. Not for a reservation, an exchange or a package. */
             extras?: components["schemas"]["WantedExtra"][] | null;
-            /** @description A membership scheme whose benefits and presales the hold gets. It can then only be ordered together with that membership. When a hold is changed, it keeps this unless it is given; `""` removes it. */
+            /** @description A membership scheme whose benefits and presales the hold gets. It can then only be ordered together with that membership. When a hold is changed, it keeps this unless it is given; `""` removes it. Such a hold cannot be reserved or used for an exchange. */
             joining?: string | null;
             /** @description Staff with the scope `sell` only; recorded in the audit log. */
             overrides?: components["schemas"]["Override"][];
@@ -10244,7 +10247,7 @@ export interface components {
             places?: components["schemas"]["WantedPlace"][];
             replaces?: components["schemas"]["ReplacedTickets"] | null;
             /**
-             * @description Code of a voucher. It counts as used unless the hold ends without an order.
+             * @description Code of a voucher. It counts as used unless the hold ends without an order. To hinder guessing, an unknown, expired or unsuitable code gets the same refusal, `voucher-invalid`.
              * @example SUMMER-26
              */
             voucher?: string | null;
@@ -11403,6 +11406,7 @@ export interface components {
             name: string;
             /** @description False takes it off sale. An extra cannot be deleted. */
             offered?: boolean;
+            /** @description Allows no more of it than tickets. This is checked only when the extra is bought, and when its hold shrinks. */
             one_per_ticket?: boolean;
             /** @description Including VAT. The extra is only offered with showtimes in this currency. */
             price: components["schemas"]["Money"];
@@ -11496,7 +11500,7 @@ export interface components {
             price: components["schemas"]["Money"];
             /** @description By default the tier's default type. */
             ticket_type?: string | null;
-            /** @description The ID of a price tier of the showtimes. */
+            /** @description The ID of a price tier of the showtimes. At a showtime that lacks it, the tier with the same name or categories stands in, or else its only tier. */
             tier: string;
         };
         NewPackageWaitlistEntry: {
@@ -11809,7 +11813,7 @@ export interface components {
             disputed: components["schemas"]["Money"];
             /** @description The unpaid invoice, and chargebacks that no refund has been set off against. */
             owed_by_buyer: components["schemas"]["Money"];
-            /** @description Refunds that have not reached the buyer yet. */
+            /** @description Refunds that have not reached the buyer yet. It also has a chargeback that the buyer repaid before it was won on appeal: reverse that payment to give it back. */
             owed_to_buyer: components["schemas"]["Money"];
             /** @description An invoice counts once it is paid, with the method of that payment. */
             paid: components["schemas"]["OrderPaid"][];
@@ -11822,17 +11826,18 @@ export interface components {
             written_off: boolean;
         };
         OrderBody: {
-            /** @description The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used. */
+            /** @description The paid order whose tickets the `extras` are for. It needs that order's token, and its buyer is used. The new order has its own payment and token. It takes no holds, and cannot be paid by bank transfer. */
             adds_to?: string | null;
             /** @description Answers to the events' `questions`. Optional at the box office. */
             answers?: components["schemas"]["GivenAnswer"][];
             /** @description Staff only: ignore the showtime's limits for each buyer and each order. */
             beyond_limit?: boolean;
             buyer?: components["schemas"]["Buyer"];
-            /** @description Staff only. By default, the customer is found or created by the buyer's e-mail address. */
+            /** @description Staff only. By default, the customer is found or created by the buyer's e-mail address. Without an address, a name together with a phone number does the same. */
             customer?: string | null;
+            /** @description Each fund can be listed once. Not on invoice, and not in a complimentary order. */
             donations?: components["schemas"]["NewDonation"][];
-            /** @description Beside those of the holds. They are sold with the places, or the order is refused. */
+            /** @description Beside those of the holds. They are sold with the places, or the order is refused. Each needs a valid ticket for its showtime, and can be listed once for each variant. */
             extras?: components["schemas"]["WantedExtra"][];
             gift?: components["schemas"]["WantedGift"] | null;
             /** @description Holds for one or more showtimes of an organization. Empty for a donation or a membership alone, or with `adds_to`. */
@@ -11843,8 +11848,9 @@ export interface components {
             payment: components["schemas"]["PaymentBody"];
             /** @description Also send text messages to the buyer's `phone`. If the number has no country code, the venue's country is assumed. */
             text_messages?: boolean;
+            /** @description Like `utm_source`. */
             utm_campaign?: string | null;
-            /** @description Of the link that the buyer followed, for the report by campaign. It is stored in lower case. */
+            /** @description Of the link that the buyer followed, for the report by campaign. It is stored in lower case. It stays after an erasure, so it must not identify a person. */
             utm_source?: string | null;
             /** @description A voucher's code, for holds without one. The order never costs more than its holds showed. */
             voucher?: string | null;
@@ -12458,11 +12464,11 @@ export interface components {
              * @example box_office
              */
             method: string;
-            /** @description For the provider: where to send the buyer afterwards; a page of this cluster. `{PAYMENT_STATUS_TOKEN}` in it is replaced with a token for `GET /api/v1/payment-status`. */
+            /** @description For the provider: where to send the buyer afterwards; a page of this cluster. `{PAYMENT_STATUS_TOKEN}` in it is replaced with a token for `GET /api/v1/payment-status`. By default it is the cluster's first public URL. */
             return_url?: string | null;
             /** @description At the box office, instead of `kind`. */
             tenders?: components["schemas"]["TenderBody"][] | null;
-            /** @description For the provider: the payment token that the buyer's browser received, if any; otherwise the buyer pays on the provider's page. */
+            /** @description For the provider: the payment token that the buyer's browser received, if any; otherwise the buyer pays on the provider's page. With Stripe, it is the ID of a payment method (`pm_…`). If the bank asks the buyer to confirm, `payments[0].page` leads there. After a decline, cancel the order and place a new one. */
             token?: string | null;
         };
         /** @description Open tasks for the payment provider, and what stops payments and refunds. */
@@ -12756,7 +12762,7 @@ export interface components {
             package?: string | null;
             /** @description For the members of this scheme, and for those who join it in the same order. */
             scheme?: string | null;
-            /** @description For those who enter this voucher's code. */
+            /** @description For those who enter this voucher's code. A voucher that only opens a presale needs `unlocks_hidden`. */
             voucher?: string | null;
         };
         PriceDefaults: {
@@ -13728,7 +13734,10 @@ export interface components {
         };
         /** @enum {string} */
         SeatRightOrigin: "season" | "pause" | "import" | "waitlist";
-        /** @enum {string} */
+        /**
+         * @description The seats are kept, and count as blocked, while a right is `draft` (not invited yet), `open` (waits for an answer), `moving` (in the swap round) or `ordered` (unpaid). `kept` means paid. `paused` sits this season out, and keeps the seats only from new subscribers. `ended` was given up, `lapsed` got no answer, and `cancelled` was cancelled after it was kept. `impossible` has no seats, and `obstacle` says why. `waiting` is on the waitlist.
+         * @enum {string}
+         */
         SeatRightState: "draft" | "open" | "moving" | "ordered" | "kept" | "paused" | "ended" | "lapsed" | "cancelled" | "impossible" | "waiting";
         Seats: {
             /**
@@ -13920,7 +13929,7 @@ export interface components {
             plan?: string | null;
             /** @description Who can buy before `on_sale_from`, and from when. */
             presales?: components["schemas"]["Presale"][];
-            /** @description At least one, all in the same currency. */
+            /** @description At least one, all in the same currency. A tier with held or sold seats must keep its ID and its position. */
             price_tiers: components["schemas"]["PriceTier"][];
             /** @description Current ticket prices by tier, including fees and taxes. */
             prices: components["schemas"]["TierPrices"][];
@@ -13964,7 +13973,7 @@ export interface components {
             plan?: string | null;
             /** @description Who can buy before `on_sale_from`, and from when. */
             presales?: components["schemas"]["Presale"][];
-            /** @description At least one, all in the same currency. */
+            /** @description At least one, all in the same currency. A tier with held or sold seats must keep its ID and its position. */
             price_tiers: components["schemas"]["PriceTier"][];
             /** @description Why the showtime was cancelled, postponed or moved; shown to buyers. */
             reason?: string;
@@ -14611,7 +14620,7 @@ export interface components {
              * @example child
              */
             id: string;
-            /** @description Maximum number of these tickets in a hold and in an order. */
+            /** @description Maximum number of these tickets in a hold and in an order. Types with the same `id` in several tiers count together, against the highest of their limits. */
             max_per_order?: number;
             /** @description Minimum number of these tickets, if any are bought. */
             min_per_order?: number;
@@ -14620,7 +14629,7 @@ export interface components {
             price: components["schemas"]["Money"];
             /**
              * Format: int32
-             * @description The most tickets with this `id` at the showtime, in all tiers together. Give it the same in each tier.
+             * @description The most tickets with this `id` at the showtime, in all tiers together. Give it the same in each tier. It counts holds, unpaid orders and valid tickets, and a hold beyond it gets the reason `quota-exceeded`. Lowering it takes no tickets away.
              */
             quota?: number | null;
         };
@@ -16272,7 +16281,10 @@ export interface components {
         "X-Altcha": string;
         /** @description The cluster's secret */
         "X-Cluster-Secret": string;
-        /** @description The token from the link in a member's e-mail */
+        /**
+         * @description The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+         *     Signing in proves the same, but an address in `buyer` proves nothing
+         */
         "X-Member-Token": string;
         /** @description Accepted by every operation under `/api/`: answer only once this node has applied that log index. 503 `node-behind` after 2 s. */
         "X-Min-Log-Index": number;
@@ -18700,6 +18712,14 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "emails": [
+                 *         "ada@example.org"
+                 *       ],
+                 *       "name": "Ada Lovelace"
+                 *     }
+                 */
                 "application/json": components["schemas"]["CustomerDetails"];
             };
         };
@@ -19165,6 +19185,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "title": "Twelfth Night"
+                 *     }
+                 */
                 "application/json": components["schemas"]["EventBody"];
             };
         };
@@ -19230,6 +19255,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "state": "published"
+                 *     }
+                 */
                 "application/json": components["schemas"]["EventPatch"];
             };
         };
@@ -19489,6 +19519,26 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "plan": "pln_…",
+                 *       "price_tiers": [
+                 *         {
+                 *           "categories": [
+                 *             "Stalls"
+                 *           ],
+                 *           "id": "stalls",
+                 *           "name": "Stalls",
+                 *           "price": {
+                 *             "amount": 2500,
+                 *             "currency": "GBP"
+                 *           }
+                 *         }
+                 *       ],
+                 *       "starts_at": "2040-06-01T18:30:00Z",
+                 *       "state": "on_sale"
+                 *     }
+                 */
                 "application/json": components["schemas"]["ShowtimeBody"];
             };
         };
@@ -20699,7 +20749,10 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The token from the link in a member's e-mail */
+                /**
+                 * @description The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+                 *     Signing in proves the same, but an address in `buyer` proves nothing
+                 */
                 "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description The `ETag`s that you have */
                 "If-None-Match"?: components["parameters"]["If-None-Match"];
@@ -21188,6 +21241,17 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "holds": [
+                 *         "hld_…"
+                 *       ],
+                 *       "payment": {
+                 *         "kind": "cash",
+                 *         "method": "box_office"
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["OrderBody"];
             };
         };
@@ -21815,6 +21879,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "reason": "Cannot come"
+                 *     }
+                 */
                 "application/json": components["schemas"]["RefundBody"];
             };
         };
@@ -24986,7 +25055,10 @@ export interface operations {
                 consistency?: components["parameters"]["consistency"];
             };
             header?: {
-                /** @description The token from the link in a member's e-mail */
+                /**
+                 * @description The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+                 *     Signing in proves the same, but an address in `buyer` proves nothing
+                 */
                 "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description The `ETag`s that you have */
                 "If-None-Match"?: components["parameters"]["If-None-Match"];
@@ -25418,7 +25490,10 @@ export interface operations {
                 "X-Queue-Ticket"?: components["parameters"]["X-Queue-Ticket"];
                 /** @description The solved challenge from a `proof-required` problem */
                 "X-Altcha"?: components["parameters"]["X-Altcha"];
-                /** @description The token from the link in a member's e-mail */
+                /**
+                 * @description The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+                 *     Signing in proves the same, but an address in `buyer` proves nothing
+                 */
                 "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
@@ -25431,6 +25506,13 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "best_available": {
+                 *         "quantity": 2
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["HoldBody"];
             };
         };
@@ -25704,7 +25786,10 @@ export interface operations {
                 "X-Queue-Ticket"?: components["parameters"]["X-Queue-Ticket"];
                 /** @description The solved challenge from a `proof-required` problem */
                 "X-Altcha"?: components["parameters"]["X-Altcha"];
-                /** @description The token from the link in a member's e-mail */
+                /**
+                 * @description The token from the link in a member's or subscriber's e-mail, which lasts as long as they have that address.
+                 *     Signing in proves the same, but an address in `buyer` proves nothing
+                 */
                 "X-Member-Token"?: components["parameters"]["X-Member-Token"];
                 /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
                 "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
@@ -26886,6 +26971,12 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "City Theatre",
+                 *       "zone": "Europe/London"
+                 *     }
+                 */
                 "application/json": components["schemas"]["VenueBody"];
             };
         };
@@ -27082,6 +27173,23 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "name": "Main house",
+                 *       "sections": [
+                 *         {
+                 *           "categories": [
+                 *             {
+                 *               "category": "Stalls"
+                 *             }
+                 *           ],
+                 *           "name": "Stalls",
+                 *           "rows": 10,
+                 *           "seats": 12
+                 *         }
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["GeneratedPlan"];
             };
         };
@@ -27179,6 +27287,14 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "code": "HALF",
+                 *       "discount": {
+                 *         "basis_points": 5000
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["VoucherBody"];
             };
         };
