@@ -22,11 +22,12 @@ const TORTURE_SECONDS: &str = "90";
 
 type Step = (&'static str, fn(&Lane<'_>) -> Result<()>);
 
-const STEPS: [Step; 13] = [
+const STEPS: [Step; 14] = [
     ("seeds", seeds),
     ("defects", |lane| lane.run("defects", &mut named_test_command(lane, suite::DEFECTS)?, 60 * MINUTE)),
     ("browser", |lane| ui::run_scenarios(lane, &["--nightly"])),
     ("commands", |lane| random_commands(lane, 200)),
+    ("loopholes", loopholes),
     ("schema", schema::check_nightly),
     ("stripe", clients::stripe),
     ("torture", torture),
@@ -66,6 +67,12 @@ fn random_commands(lane: &Lane<'_>, seeds: u32) -> Result<()> {
     let mut random = named_test_command(lane, "rules")?;
     random.arg("random").env("BOOKING_SEEDS", seeds.to_string());
     lane.run(&format!("{seeds} seeds of random commands"), &mut random, 30 * MINUTE)
+}
+
+/// Searches one step deeper than the checks do.
+fn loopholes(lane: &Lane<'_>) -> Result<()> {
+    let mut search = named_test_command(lane, "loopholes")?;
+    lane.run("loopholes", search.arg("--nocapture").env("LOOPHOLE_STEPS", "1"), 60 * MINUTE)
 }
 
 /// Simulates random seeds.

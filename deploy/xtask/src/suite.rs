@@ -68,7 +68,7 @@ const ROUNDS: [[&[Step]; 2]; 3] = [
 const CPU_BOUND: &[Step] = &[
     ("clippy", Sources(lints::clippy)),
     ("types", Sources(ui::check_types)),
-    ("rules", Tests(&["rules"])),
+    ("rules", Tests(&["rules", "loopholes"])),
     ("corpus", Tests(&["replay"])),
     ("simulation", Tests(&["seeds"])),
     ("defects", Tests(&[DEFECTS])),

@@ -1,0 +1,279 @@
+//! The houses that are searched. Each is as small as its features allow, because every further kind of ticket multiplies
+//! the moves. They charge no fees, and every date has the same prices, in cents.
+
+use std::sync::Arc;
+
+use booking::catalogue::plans::attribute::WHEELCHAIR;
+use booking::catalogue::prices::TicketType;
+use booking::catalogue::prices::calculation::Discount;
+use booking::command::{CreatePackage, CreateShowtime, CreateVouchers, SetInvoicing, SetScheme, UpdateEvent};
+use booking::finance::books::invoices::{InvoiceSettings, Party, TaxRounding};
+use booking::finance::money::Money;
+use booking::ids::{EventId, PackageId, PlanId, SchemeId, ShowtimeId, VenueId, VoucherId};
+use booking::limits::DAY_MS;
+use booking::selling::exchanges::ExchangeRule;
+use booking::selling::memberships::schemes::{Benefits, SchemeDetails};
+use booking::selling::packages::{PackageDetails, PackagePrice};
+use booking::selling::presales::{Presale, PresaleGroup};
+use booking::selling::promo_codes::{VoucherDetails, VoucherScope};
+use booking::{Added, Command, Payload as _};
+
+use crate::fixture::{self, EXCHANGE_RULE, Fixture, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS};
+use Kind::{Back, Club, Companion, Front, Infant, Space};
+
+pub(crate) const PLAN: PlanId = PlanId(1);
+pub(crate) const SCHEME: SchemeId = SchemeId(1);
+pub(crate) const PACKAGE: PackageId = PackageId(1);
+pub(crate) const PRESALE_CODE: &str = "EARLY";
+pub(crate) const MEMBERSHIP_PRICE: i64 = 1_000;
+/// For a seat at the back on every date.
+pub(crate) const PACKAGE_PRICE: i64 = 9_000;
+const FRONT_SEATS: u32 = 6;
+const SPACES: u32 = 4;
+
+/// A place with a ticket type. All but the first are at the back.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    Front,
+    Back,
+    /// A wheelchair space.
+    Space,
+    Infant,
+    /// The ticket type for a wheelchair user's companion.
+    Companion,
+    /// A hidden ticket type, which members can have.
+    Club,
+}
+
+/// The ticket types, in the order of the price list.
+const TYPES: [Kind; 4] = [Back, Infant, Companion, Club];
+
+impl Kind {
+    pub(crate) const fn price(self) -> i64 {
+        match self {
+            Front => 8_000,
+            Back | Space => 4_000,
+            Infant => 0,
+            Companion => 1_000,
+            Club => 1_500,
+        }
+    }
+
+    pub(crate) fn ticket_type(self) -> Box<str> {
+        format!("{:?}", if TYPES.contains(&self) { self } else { Back }).to_lowercase().into()
+    }
+
+    pub(crate) fn of(seat: u32, ticket_type: u16) -> Self {
+        match (seat, TYPES[usize::from(ticket_type)]) {
+            (..FRONT_SEATS, _) => Front,
+            (_, Back) if seat < FRONT_SEATS + SPACES => Space,
+            (_, kind) => kind,
+        }
+    }
+
+    /// The first of its seats.
+    pub(crate) const fn first_seat(self) -> u32 {
+        match self {
+            Front => 0,
+            Space => FRONT_SEATS,
+            Back | Infant | Companion | Club => FRONT_SEATS + SPACES,
+        }
+    }
+}
+
+/// What members get. Their allowance is one ticket for each date.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Perk {
+    FreeCompanion,
+    HalfPrice,
+    ClubTickets,
+}
+
+/// What a house has beside single tickets, which can always be refunded and exchanged.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Feature {
+    Membership(Perk),
+    /// A continuing subscription of all dates.
+    Season,
+    /// The first date is sold only with a code, for one ticket and once for each customer.
+    Presale,
+    /// The house may cancel the first date, and offer a choice.
+    Choice,
+}
+
+pub(crate) struct House {
+    pub(crate) name: &'static str,
+    pub(crate) dates: usize,
+    pub(crate) kinds: &'static [Kind],
+    pub(crate) features: &'static [Feature],
+    /// Tickets can be returned for resale once these are sold.
+    pub(crate) back_seats: u32,
+    /// The most single tickets that the customer has at a time.
+    pub(crate) tickets_max: usize,
+    pub(crate) orders_max: usize,
+    /// The most tickets that one exchange turns into anything. More only move to the next date as they are.
+    pub(crate) exchanged_max: usize,
+}
+
+const USUAL: House = House {
+    name: "",
+    dates: 2,
+    kinds: &[Front, Back],
+    features: &[],
+    back_seats: 8,
+    tickets_max: 2,
+    orders_max: 2,
+    exchanged_max: 2,
+};
+const COMPANIONS: Feature = Feature::Membership(Perk::FreeCompanion);
+
+pub(crate) const FREE_COMPANION: House =
+    House { name: "free companion", kinds: &[Front, Back, Infant], features: &[COMPANIONS, Feature::Choice], ..USUAL };
+pub(crate) const SOLD_OUT: House = House {
+    name: "sold out",
+    features: &[COMPANIONS],
+    back_seats: 3,
+    tickets_max: 3,
+    orders_max: 1,
+    exchanged_max: 1,
+    ..USUAL
+};
+pub(crate) const ACCESS: House =
+    House { name: "access", kinds: &[Back, Space, Companion], features: &[COMPANIONS], tickets_max: 3, ..USUAL };
+pub(crate) const DISCOUNT: House =
+    House { name: "discount", features: &[Feature::Membership(Perk::HalfPrice), Feature::Choice], ..USUAL };
+pub(crate) const CLUB: House = House {
+    name: "club",
+    kinds: &[Back, Club],
+    features: &[Feature::Membership(Perk::ClubTickets), Feature::Choice],
+    ..USUAL
+};
+pub(crate) const SEASON: House =
+    House { name: "season", dates: 3, kinds: &[Back], features: &[Feature::Season], tickets_max: 1, ..USUAL };
+pub(crate) const PRESALE: House = House { name: "presale", kinds: &[Back], features: &[Feature::Presale], ..USUAL };
+
+pub(crate) fn showtime(date: usize) -> ShowtimeId {
+    ShowtimeId(date as u128 + 1)
+}
+
+fn euros(amount: i64) -> Money {
+    Money { amount, currency: "EUR".parse().unwrap() }
+}
+
+fn scheme(perk: Perk) -> SetScheme {
+    let benefits = Benefits {
+        discount: (perk == Perk::HalfPrice).then_some(Discount::Share(5_000)),
+        ticket_types: Vec::from_iter((perk == Perk::ClubTickets).then(|| Club.ticket_type())),
+        has_free_companion: perk == Perk::FreeCompanion,
+        tickets_per_showtime: 1,
+        ..Benefits::default()
+    };
+    let details = SchemeDetails {
+        name: "Friends".into(),
+        description: "".into(),
+        price: Some(euros(MEMBERSHIP_PRICE)),
+        vat_rate: 1_900,
+        zero_vat_chosen: Added(None),
+        months: 12,
+        benefits,
+        is_offered: true,
+    };
+    SetScheme { id: SCHEME, organization: SHOP, expected: None, details }
+}
+
+/// A continuing subscription is renewed on invoice.
+fn invoicing() -> SetInvoicing {
+    let seller =
+        Party { name: "Shop".into(), address: "Ring 1".into(), tax_id: "DE123456789".into(), ..Party::default() };
+    let settings = InvoiceSettings {
+        seller,
+        prefix: "R-".into(),
+        footer: "".into(),
+        due_days: 14,
+        tax_rounding: TaxRounding::PerTicket,
+        exemption_reason: Added(None),
+    };
+    SetInvoicing { organization: SHOP, settings }
+}
+
+fn presale_code(first: VoucherId) -> CreateVouchers {
+    let details = VoucherDetails {
+        note: "".into(),
+        discount: None,
+        scope: VoucherScope::default(),
+        unlocks: true,
+        block: None,
+        max_uses: None,
+        max_uses_per_buyer: Some(1),
+        max_tickets: Some(1),
+        from_ms: None,
+        until_ms: None,
+    };
+    CreateVouchers { first, organization: SHOP, codes: vec![PRESALE_CODE.into()], details: details.into() }
+}
+
+impl House {
+    pub(crate) fn has(&self, feature: Feature) -> bool {
+        self.features.contains(&feature)
+    }
+
+    pub(crate) fn perk(&self) -> Option<Perk> {
+        self.features.iter().find_map(|one| if let Feature::Membership(perk) = one { Some(*perk) } else { None })
+    }
+
+    pub(crate) fn open(&self, rules: u32) -> Fixture {
+        let mut fixture = Fixture::with_rules(rules);
+        let event = fixture.state.event(EventId(1)).unwrap();
+        let (id, expected, mut details) = (event.id, event.version, event.details.clone());
+        *details.exchanges = Some(ExchangeRule { max: 20, fee: 0, ..EXCHANGE_RULE });
+        *details.resale = Some(());
+        fixture.must(UpdateEvent { organization: SHOP, id, expected, details, intervals: Added(None) }.into_command());
+        fixture.must(presale_code(VoucherId(1)).into_command());
+        self.add_dates(&mut fixture);
+        if let Some(perk) = self.perk() {
+            fixture.must(scheme(perk).into_command());
+        }
+        if self.has(Feature::Season) {
+            fixture.must(invoicing().into_command());
+            let ticket_type = Some(Back.ticket_type());
+            let details = PackageDetails {
+                prices: vec![PackagePrice { tier: "back".into(), ticket_type, name: "".into(), price: PACKAGE_PRICE }],
+                is_continuing: true,
+                ..fixture::package_details((0..self.dates).map(showtime).collect())
+            };
+            fixture.must(CreatePackage { id: PACKAGE, organization: SHOP, details }.into_command());
+        }
+        fixture
+    }
+
+    fn add_dates(&self, fixture: &mut Fixture) {
+        let spaces = [(WHEELCHAIR, (1..=SPACES).collect())];
+        let front =
+            RowSpec { section: "s", label: "A", seats: FRONT_SEATS, category: "front", gap: None, special: &[] };
+        let back = RowSpec { label: "B", seats: SPACES + self.back_seats, category: "back", special: &spaces, ..front };
+        let plan = fixture::plan(PLAN, SHOP, VenueId(1), &[front, back], &[]);
+        fixture.must(Command::ImportPlan(plan.clone().into()));
+        let ticket_type = |kind: Kind| TicketType {
+            id: kind.ticket_type(),
+            name: kind.ticket_type(),
+            hidden: kind == Club,
+            companion: Added((kind == Companion).then_some(())),
+            ..TicketType::unnamed(kind.price())
+        };
+        for date in 0..self.dates {
+            let mut details = fixture::showtime_details(&plan);
+            details.starts_at_ms = SHOW_START_MS + date as u64 * DAY_MS;
+            for (tier, kinds) in Arc::make_mut(&mut details.prices).tiers.iter_mut().zip([&[Front][..], &TYPES]) {
+                tier.fees = 0;
+                tier.types = kinds.iter().copied().map(ticket_type).collect();
+            }
+            if date == 0 && self.has(Feature::Presale) {
+                details.on_sale_from_ms = Some(MIDNIGHT_MS + DAY_MS);
+                *details.presales = Some([Presale { group: PresaleGroup::Voucher(VoucherId(1)), from_ms: 0 }].into());
+            }
+            let create =
+                CreateShowtime { id: showtime(date), organization: SHOP, event: EventId(1), details, plan: None };
+            fixture.must(create.into_command());
+        }
+    }
+}
