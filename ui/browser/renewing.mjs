@@ -209,6 +209,14 @@ export const renewing = (demo) => ({
     await page.goto(bensOrder);
     await button(page, 'Cancel subscription').click();
     await page.getByRole('radio', { name: /^Today.*You get €20.00 back/ }).waitFor();
+    await button(page, /^Pass on: Moth/).click();
+    await page.getByLabel('Their name').fill('Sam');
+    await button(page, 'Transfer ticket').click();
+    await page.getByText('Sam has the ticket').waitFor();
+    await page.reload();
+    await button(page, 'Cancel subscription').click();
+    // Each date's share is €10, and a single ticket costs €15.
+    await page.getByRole('radio', { name: /^Today.*You get €5.00 back.*single-ticket price.*€5.00 smaller/ }).waitFor();
     await button(page, 'Confirm cancellation').click();
     await page.locator('[data-cancelled]', { hasText: 'It ends with this season' }).waitFor();
     await page.reload();

@@ -14214,6 +14214,7 @@ export interface components {
             subscribed: boolean;
         };
         SubscriptionCancellation: {
+            ended_saving?: components["schemas"]["Money"] | null;
             /** @description The number of dates that are given up. */
             evenings: number;
             /** @description The part of `refund` that was really paid, and so comes back. The rest is taken off the invoice. */

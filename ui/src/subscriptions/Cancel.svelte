@@ -3,6 +3,7 @@
   import { tick } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
   import { now } from '../api/now.svelte';
+  import { type Problem, problemOf } from '../api/problem';
   import { money } from '../i18n/format';
   import { receivedAt } from '../legal/dates';
   import type { OpenOrder } from '../pages/order/open-order.svelte';
@@ -25,8 +26,9 @@
   const renewed = $derived(
     tickets.find(({ renewal }) => renewal?.state === 'kept' || renewal?.state === 'ordered')?.renewal,
   );
-  /** What cancelling today would come to. */
+  /** What cancelling today would come to, or at the end of the season if today is `refused`. */
   let preview: Figures | undefined = $state.raw();
+  let refused: Problem | undefined = $state.raw();
   let done: { figures: Figures | undefined; at: At; received: string } | undefined = $state.raw();
   let at: At = $state('season_end');
   let focused: HTMLElement | undefined = $state();
@@ -44,7 +46,17 @@
     await tick();
     if (!work.problem) focused?.focus();
   }
-  const ask = (of: string) => step(async () => (preview = await request(of, { at: 'now', preview: true })));
+  async function ask(of: string): Promise<void> {
+    refused = undefined;
+    preview = await request(of, { at: 'now', preview: true }).catch((error: unknown) => {
+      [refused, at] = [problemOf(error), 'season_end'];
+      return request(of, { at, preview: true });
+    });
+  }
+  function whyNotToday({ reason }: Problem): string | undefined {
+    if (reason === 'presale-tickets-kept') return tell('season.cancel.refused.presale');
+    return reason?.startsWith('companion-') ? tell('season.cancel.refused.companion') : undefined;
+  }
   function cancel(event: SubmitEvent, of: string): void {
     event.preventDefault();
     const [chosen, expected] = [at, at === 'now' ? preview : undefined];
@@ -57,11 +69,12 @@
   }
 </script>
 
-{#snippet figures({ refund, owed_back }: Figures)}
+{#snippet figures({ refund, owed_back, ended_saving }: Figures)}
   {#if owed_back.amount}<Filled text={tell('season.cancel.back')} sum={money(owed_back)} />{/if}
   {#if refund.amount > owed_back.amount}
     <Filled text={tell('season.cancel.unpaid')} sum={money({ ...refund, amount: refund.amount - owed_back.amount })} />
   {/if}
+  {#if ended_saving}<Filled text={tell('season.cancel.saving')} sum={money(ended_saving)} />{/if}
 {/snippet}
 
 {#snippet nextSeason({ package_name: name, code }: Schemas['NextSeatRight'])}
@@ -92,12 +105,15 @@
           <strong>{tell('season.cancel.season_end')}</strong> <small>{tell('season.cancel.season_end.more')}</small>
         </span>
       </label>
-      {#if preview.evenings}
+      {#if refused ?? preview.evenings}
         <label class="check">
-          <input type="radio" bind:group={at} name={id} value="now" />
+          <input type="radio" bind:group={at} name={id} value="now" disabled={!!refused} />
           <span>
             <strong>{tell('season.cancel.now')}</strong>
-            <small>{tell('season.cancel.now.more', { n: preview.evenings })} {@render figures(preview)}</small>
+            <small>
+              {#if refused}{whyNotToday(refused) ?? tell('season.cancel.refused')}
+              {:else}{tell('season.cancel.now.more', { n: preview.evenings })} {@render figures(preview)}{/if}
+            </small>
           </span>
         </label>
       {/if}
@@ -116,12 +132,15 @@
 {:else if ticket && !open.keptAt}
   <div class="row no-print">
     {#if !ticket.renewal || ticket.renewal.state === 'open'}<p class="small dim">{tell('season.continues')}</p>{/if}
-    <button class="button small" type="button" bind:this={focused} onclick={() => ask(ticket.id)}>
+    <button class="button small" type="button" bind:this={focused} onclick={() => step(() => ask(ticket.id))}>
       {tell('season.cancel')}
     </button>
   </div>
 {/if}
-{#if work.problem}<ProblemBox problem={work.problem} />{/if}
+{#if work.problem}
+  {@const why = whyNotToday(work.problem)}
+  {#if why}<p class="note bad" role="alert">{why}</p>{:else}<ProblemBox problem={work.problem} />{/if}
+{/if}
 
 <style>
   form {
