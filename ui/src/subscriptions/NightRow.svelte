@@ -65,7 +65,7 @@
     );
     if (status === 'passed_on') return tell('season.note.passed_on', { name: holder?.name ?? '', n: group.length });
     if (status === 'returned' && ticketsOf(group).some(({ resale }) => resale === 'wanted_back'))
-      return changes?.tell('resale.wanted_back') ?? '';
+      return tell('season.note.wanted_back');
     if (status === 'returned') return tell('season.note.returned', { sum: share, n: group.length });
     if (status === 'resold' || status === 'refunded' || status === 'postponed') return tell(`season.note.${status}`);
     if (status !== 'upcoming') return '';

@@ -44,5 +44,6 @@
     onno={task.close}
   >
     <p><Filled text={word('swap.resale.more', { n })} amount={money(sum(amounts, order.total.currency))} /></p>
+    {#if task.tickets.some(({ season_ticket }) => season_ticket)}<p>{word('swap.resale.season')}</p>{/if}
   </Confirm>
 {/if}
