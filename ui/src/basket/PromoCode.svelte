@@ -35,6 +35,7 @@
     if (holder) return tell('promo.already', { title: holder.show.event.title });
     const refusal = await quote.use({ promo: code });
     if (!refusal) return '';
+    if (refusal.reason?.startsWith('companion-')) return tell('promo.companion');
     // A code with characters that no promo code has is refused as malformed.
     if (refusal.code !== 'voucher-invalid' && refusal.status !== 400) return told(refusal);
     if (await redeemGift(code)) return '';

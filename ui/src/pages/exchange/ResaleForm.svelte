@@ -29,6 +29,11 @@
   const chosen = $derived(tickets.filter(({ id }) => chosenIds.includes(id)));
   const refunds = $derived(tickets.flatMap(({ id }) => (options[id]?.resale && options[id].refund) ?? []));
   const work = new Work();
+  const problem = $derived(
+    work.problem?.reason?.startsWith('companion-')
+      ? { code: 'resale.companion', status: work.problem.status }
+      : work.problem && explained(work.problem),
+  );
   onMount(() => heading?.focus());
 
   async function offer(): Promise<void> {
@@ -63,7 +68,7 @@
       </label>
     {/if}
   {/each}
-  {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+  {#if problem}<ProblemBox {problem} />{/if}
   <p class="row">
     <button class="button main" type="button" disabled={!chosen.length || work.busy} onclick={() => work.do(offer)}>
       {chosen.length ? tell('resale.do', { n: chosen.length }) : tell('resale.do.none')}

@@ -56,7 +56,7 @@
     const refused = work.problem ?? preview.problem;
     if (refused?.reason === 'nothing-to-donate' || refused?.reason === 'fund-closed')
       return { code: 'return.donation', status: refused.status };
-    if (refused?.reason !== 'companion-without-space') return refused;
+    if (!refused?.reason?.startsWith('companion-')) return refused;
     return { code: invoiced || asGift ? 'return.companion' : 'refund.companion', status: refused.status };
   });
   onMount(() => {
@@ -110,7 +110,7 @@
         {losesFees ? invoiced.tell('deducting.fees') : ''}
         {#if preview.amount}<invoiced.InvoiceEffect amount={preview.amount} unpaid={order.unpaid} />{/if}
       {:else}
-        {#if !isDonation}{tell(losesFees ? 'return.fees' : 'return.all')}{/if}
+        {#if !isDonation && !problem}{tell(losesFees ? 'return.fees' : 'return.all')}{/if}
         {#if preview.amount}<strong data-preview>
             <Filled
               text={tell(isDonation ? 'return.donation.sum' : asGift ? 'return.credit.sum' : 'return.sum')}

@@ -138,6 +138,8 @@
       <div class="note warn" role="alert">
         <h2>{n < most && selection.types.length > 1 ? tell('pick.type.limit', { n }) : say('max.reached', { n })}</h2>
       </div>
+    {:else if refusal.reason === 'too-many-for-voucher'}
+      <div class="note warn" role="alert"><h2>{tell('voucher.limit')}</h2></div>
     {:else if refusal.code === 'not-on-sale' && refusal.from}
       <div class="note warn" role="alert">
         <h2><Filled text={say('state.soon')} when="{day(refusal.from, zone)}, {time(refusal.from, zone)}" /></h2>
