@@ -198,7 +198,7 @@
       </div>
     {:else if form === 'give' && changes && options}
       <changes.ResaleForm
-        order={order.id}
+        {order}
         tickets={own}
         {options}
         {headers}

@@ -8,10 +8,11 @@
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { losesSpace } from '../order/refunds';
   import { explained, tell } from './words';
 
   type Props = {
-    order: string;
+    order: Schemas['Order'];
     tickets: Schemas['Ticket'][];
     options: Record<string, Schemas['TicketOptions']>;
     headers: Record<string, string>;
@@ -37,7 +38,7 @@
   onMount(() => heading?.focus());
 
   async function offer(): Promise<void> {
-    const request = { params: { path: { order } }, headers, body: { tickets: chosen.map(({ id }) => id) } };
+    const request = { params: { path: { order: order.id } }, headers, body: { tickets: chosen.map(({ id }) => id) } };
     // A refusal may mean that the page is out of date, so the order is read again either way.
     await given(client.POST('/api/v1/orders/{order}/returns', request)).finally(onchanged);
     onclose();
@@ -68,6 +69,9 @@
       </label>
     {/if}
   {/each}
+  <div role="status">
+    {#if losesSpace(order, chosen)}<p class="note warn small">{tell('resale.space')}</p>{/if}
+  </div>
   {#if problem}<ProblemBox {problem} />{/if}
   <p class="row">
     <button class="button main" type="button" disabled={!chosen.length || work.busy} onclick={() => work.do(offer)}>

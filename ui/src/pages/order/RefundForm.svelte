@@ -13,7 +13,7 @@
   import { Work } from '../../parts/work.svelte';
   import { seatNotes } from '../../show/rows';
   import { pricesOf } from './items';
-  import { mayDonate } from './refunds';
+  import { losesSpace, mayDonate } from './refunds';
   import { tell } from './words';
 
   type Ticket = Schemas['Ticket'];
@@ -105,6 +105,7 @@
     {#each chosen as { id, holder } (id)}
       {#if holder}<p class="note warn small">{tell('return.transferred', { name: holder.name })}</p>{/if}
     {/each}
+    {#if !problem && losesSpace(order, chosen)}<p class="note warn small">{tell('return.space')}</p>{/if}
     <p class="small">
       {#if invoiced && order.unpaid}
         {losesFees ? invoiced.tell('deducting.fees') : ''}

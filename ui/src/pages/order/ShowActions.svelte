@@ -93,7 +93,7 @@
 {#if changes && hasUsedUpExchanges}<p class="small no-print">{changes.tell('change.used_up')}</p>{/if}
 {#if form === 'resale' && changes && options}
   <changes.ResaleForm
-    order={order.id}
+    {order}
     tickets={valid}
     {options}
     {headers}

@@ -27,6 +27,15 @@ export function groupRefunds(
     });
 }
 
+/** Whether the buyer gives up a wheelchair space, and keeps an ordinary seat for the same performance. */
+export function losesSpace({ tickets }: Pick<Schemas['Order'], 'tickets'>, givenUp: Schemas['Ticket'][]): boolean {
+  const isSpace = ({ seat }: Schemas['Ticket']) => seat?.attributes?.includes('wheelchair');
+  const kept = tickets.filter((one) => one.state === 'valid' && !givenUp.some(({ id }) => id === one.id));
+  return givenUp.some(
+    (one) => isSpace(one) && kept.some((other) => other.showtime === one.showtime && !isSpace(other)),
+  );
+}
+
 /** Only money can be donated, so not what is still owed or was paid by gift voucher alone. */
 export const mayDonate = ({ total, unpaid, payments }: Schemas['Order']): boolean =>
   total.amount > 0 && !unpaid && payments.some(({ kind }) => kind !== 'gift');
