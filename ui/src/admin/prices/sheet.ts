@@ -150,6 +150,11 @@ export function totals(sheet: Sheet, group: Group, column: string, phase = 0): {
   const price = amountOf(group.cells[column]?.[phase] ?? '', sheet.currency);
   if (price === undefined) return undefined;
   const [own, fees, taxes] = [amountOf(group.fee, sheet.currency) ?? 0, feesOf(sheet), taxesOf(sheet)];
+  if (sheet.columns.some(({ id, companion }) => id === column && companion)) {
+    // A companion pays no fee per ticket, and never orders alone.
+    const total = further(price, 0, fees.filter(({ per }) => per === 'order'), taxes);
+    return { alone: total, further: total };
+  }
   return { alone: alone(price, own, fees, taxes), further: further(price, own, fees, taxes) };
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { withDefaults } from './defaults';
-import { faults, fitted, pricesOf, type Sheet, sheetOf, takenOver, type Tier } from './sheet';
+import { faults, fitted, pricesOf, type Sheet, sheetOf, takenOver, type Tier, totals } from './sheet';
 
 const price = { amount: 900, currency: 'EUR' };
 const band = (id: string, hidden: boolean): Tier => ({
@@ -51,4 +51,16 @@ test('a type for companions stays one when prices are edited or taken over, and 
   expect(flags(copy)).toEqual([true, true]);
   Object.assign(copy.columns[1] ?? {}, { companion: false });
   expect(flags(copy)).toEqual([undefined, undefined]);
+});
+
+test('a companion pays no fees', () => {
+  const fees = [
+    { name: 'Ticket', per: 'ticket' as const, amount: { ...price, amount: 100 } },
+    { name: 'Order', per: 'order' as const, amount: { ...price, amount: 200 } },
+  ];
+  const sheet = sheetOf({ price_tiers: tiers, fees }, ['A', 'B']);
+  const shown = () => sheet.groups.map((group) => totals(sheet, group, 'full'))[0];
+  expect(shown()).toEqual({ alone: 1200, further: 1000 });
+  Object.assign(sheet.columns[1] ?? {}, { companion: true });
+  expect(shown()).toEqual({ alone: 900, further: 900 });
 });

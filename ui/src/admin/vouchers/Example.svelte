@@ -22,8 +22,10 @@
         const type = open.find((one) => one.hidden) ?? open[0];
         const price = now?.find((one) => (one.ticket_type ?? '') === type?.id)?.price ?? type?.price;
         if (!type || !price) return [];
-        const units = Array.from({ length: TICKETS }, () => ({ price: price.amount, fees: tier.fees?.amount ?? 0 }));
-        const sum = (discount?: Schemas['Discount'] | null) => money({ amount: total(units, date, discount, body.max_tickets ?? TICKETS), currency: price.currency });
+        const isCompanion = 'companion' in type && type.companion;
+        const charges = isCompanion ? { ...date, fees: [] } : date;
+        const units = Array.from({ length: TICKETS }, () => ({ price: price.amount, fees: isCompanion ? 0 : (tier.fees?.amount ?? 0) }));
+        const sum = (discount?: Schemas['Discount'] | null) => money({ amount: total(units, charges, discount, body.max_tickets ?? TICKETS), currency: price.currency });
         return [{ key: tier.id, name: [tier.name, type.name].filter(Boolean).join(', '), currency: price.currency, without: sum(), with: sum(body.discount) }];
       });
       if (lines.length) return { date, lines: lines.slice(0, LINES) };
