@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
-import { groupRefunds } from './refunds';
+import { groupRefunds, losesSpace } from './refunds';
 
 const refund = (id: string, amount: number, more: object) => ({
   id,
@@ -37,5 +37,16 @@ test('the parts of a refund are added up, under the show of its own tickets', ()
     ['a', 7_000, 'Moon'],
     ['bd', 2_520, 'Boat'],
     ['c', 500],
+  ]);
+});
+
+test('a wheelchair space is only missed if an ordinary seat stays for its performance', () => {
+  const ticket = (id: string, more = {}) => ({ id, showtime: 'a', state: 'valid', ...more }) as Schemas['Ticket'];
+  const [space, seat] = [ticket('space', { seat: { attributes: ['wheelchair'] } }), ticket('seat')];
+  const tickets = [space, seat, ticket('void', { state: 'void' }), ticket('later', { showtime: 'b' })];
+  expect([[space], [seat], [space, seat]].map((chosen) => losesSpace({ tickets }, chosen))).toEqual([
+    true,
+    false,
+    false,
   ]);
 });
