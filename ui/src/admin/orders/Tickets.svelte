@@ -17,6 +17,7 @@
     currentTickets,
     type Group,
     groupBy,
+    isFree,
     isOnResale,
     isSelectable,
     namesOf,
@@ -96,11 +97,15 @@
   {@const { band, type } = namesOf(bands, first)}
   {@const valid = onlyValid(group)}
   {@const amount = group.reduce((total, ticket) => total + priceOf(order, ticket), 0)}
+  {@const free = group.filter((ticket) => isFree(order, ticket)).length}
   <td>
     {band}{#if group.length === 1 && first.place_tier}&nbsp;→ {namesOf(bands, { ...first, tier: first.place_tier })
         .band}{/if}
   </td>
-  <td>{group.length > 1 ? `${group.length} × ` : ''}{type || (band && word('order.type.only'))}</td>
+  <td>
+    {group.length > 1 ? `${group.length} × ` : ''}{type || (band && word('order.type.only'))}
+    {#if free}<span class="tag">{word(group.length > 1 ? 'order.free.count' : 'order.free', { n: free })}</span>{/if}
+  </td>
   <td data-admission>
     {#if first.exchanged}<span class="tag">{word('order.exchanged')}</span>
     {:else if first.resale}<span class="tag" class:warn={isOnResale(first)}>

@@ -100,8 +100,10 @@ export function lineOf({ items, tickets }: Schemas['Order'], ticket: Ticket): Sc
   let earlier = tickets.filter((one) => isThen(one) && isAlike(one)).findIndex(({ id }) => id === ticket.id);
   for (const { places, areas = [] } of items.filter(isThen)) {
     const alike = [...places, ...areas].filter(isAlike);
-    earlier -= alike.reduce((count, line) => count + ('quantity' in line ? line.quantity : 1), 0);
-    if (earlier < 0) return alike.find(({ label }) => label === ticket.label) ?? alike[0];
+    for (const line of alike) {
+      earlier -= 'quantity' in line ? line.quantity : 1;
+      if (earlier < 0) return [line, ...alike].find(({ label }) => label === ticket.label) ?? line;
+    }
   }
   return undefined;
 }
@@ -111,4 +113,11 @@ export function priceOf(order: Schemas['Order'], ticket: Ticket): number {
   const line = lineOf(order, ticket);
   if (!line) return 0;
   return line.price.amount - (ticket.season_ticket ? (line.discount?.amount ?? 0) - line.fees.amount : 0);
+}
+
+/** Whether a ticket that has a price was given away. */
+export function isFree(order: Schemas['Order'], ticket: Ticket): boolean {
+  const line = lineOf(order, ticket);
+  const isComplimentary = order.payments[0]?.kind === 'comp' && !order.exchanges?.length;
+  return !!line?.price.amount && (isComplimentary || line.discount?.amount === line.price.amount);
 }
