@@ -3,6 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import { receiptLines } from '../../lines/lines';
+  import AfterReturns from '../../pages/order/AfterReturns.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Receipt from '../../parts/Receipt.svelte';
   import { openAmounts } from './balance';
@@ -12,6 +13,7 @@
 
   let { order, bands }: { order: Schemas['Order']; bands: Bands } = $props();
   const hasExchanges = $derived(!!order.exchanges?.length);
+  const total = $derived(hasExchanges ? order.receipt.total : order.total);
   const priced = $derived(
     hasExchanges
       ? currentTickets(order).flatMap((ticket) => {
@@ -48,8 +50,9 @@
       lines={receiptLines(order)}
       areas={lines}
       receipt={order.receipt}
-      total={hasExchanges ? order.receipt.total : order.total}
+      {total}
     />{/if}
+  <AfterReturns refunds={order.refunds} {total} />
   <Breakdown {order} />
 </section>
 

@@ -51,6 +51,7 @@
   {#each order.payments.filter((payment) => !hasPosting(payment)) as payment, n (n)}
     <li><span>{nameOf(payment)} {@render reference(payment.method === 'transfer' ? payment.method : payment.kind, payment.reference)}{#if payment.exchange}<br /><span class="dim small">{word('order.exchange')}</span>{/if}{#if payment.state !== 'captured'}<br /><span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' || WAITING.includes(payment.state) ? payment.amount : payment.captured)} /></span></li>
   {/each}
+  {#if order.history.some(({ step }) => step === 'credit_restored')}<li><span><span class="tag warn">{word('step.credit_restored')}</span></span></li>{/if}
   {#if reversedTransfer(order) > 0}<li data-reversed><span>{way('transfer')} <span class="tag warn">{word('owed.reversed')}</span></span><span class="num"><Exact text={show(-reversedTransfer(order))} /></span></li>{/if}
 </ul>
 <Postings {postings} balance={(order.unpaid?.amount ?? 0) - toPayOut(order).amount - overpaid(order).amount} {oncorrected} />
