@@ -34,6 +34,8 @@
   const orderFees = $derived(
     season ? 0 : tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, ticketsTotal(hold).amount),
   );
+  /** A code or a membership may change what another type costs, which is only known once that type is chosen. */
+  const hasOwnPrices = $derived(!!hold.voucher || tickets.some(({ member_benefit }) => member_benefit));
   const kind = $derived(hold.places.length ? '' : '.tickets');
   let asking: { ticket: HeldTicket | undefined } | undefined = $state.raw();
   let element: HTMLElement | undefined = $state();
@@ -160,8 +162,9 @@
                     >
                       {#each ticket.ticket_types as type (type.id)}
                         {@const left = type.id === ticket.ticket_type ? undefined : quotas?.get(type.id)}
+                        {@const cost = type.id === ticket.ticket_type ? price : !hasOwnPrices && type.price}
                         <option value={type.id} disabled={left === 0}>
-                          {money(type.id === ticket.ticket_type ? price : type.price, true)} · {left === undefined
+                          {cost ? `${money(cost, true)} · ` : ''}{left === undefined
                             ? inLanguage(type.name)
                             : `${inLanguage(type.name)} (${leftText(left)})`}
                         </option>
