@@ -15,6 +15,8 @@ export class Preview {
   amount: Schemas['Money'] | undefined = $state.raw();
   /** The order lines that are in `amount`. */
   lines: Schemas['RefundedLine'][] | undefined = $state.raw();
+  /** The part of `amount` that is set off against an unpaid invoice or a chargeback. */
+  deducted = $state(0);
   problem: Problem | undefined = $state.raw();
 
   constructor(chosen: () => Asked | undefined) {
@@ -22,7 +24,8 @@ export class Preview {
       const asked = chosen();
       let over = false;
       this.amount = this.lines = this.problem = undefined;
-      if (asked) previewOf(asked).then(({ amount, lines }) => over || ([this.amount, this.lines] = [amount, lines]), (error: unknown) => over || (this.problem = problemOf(error)));
+      this.deducted = 0;
+      if (asked) previewOf(asked).then(({ amount, lines, returned }) => over || ([this.amount, this.lines, this.deducted] = [amount, lines, returned.deducted.amount]), (error: unknown) => over || (this.problem = problemOf(error)));
       return () => void (over = true);
     });
   }

@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import type { Schemas } from '../../api/client';
-  import { dayAndTime } from '../../i18n/format';
+  import { Preview } from '../../api/refunds.svelte';
+  import { dayAndTime, money } from '../../i18n/format';
   import { brand } from '../../parts/brand.svelte';
   import Filled from '../../parts/Filled.svelte';
   import RefundForm from '../order/RefundForm.svelte';
@@ -19,6 +20,13 @@
     order.tickets.filter((one) => one.showtime === showtime.id && one.state === 'valid' && options[one.id]?.choice),
   );
   const choice = $derived(options[tickets[0]?.id ?? '']?.choice);
+  const isPaid = $derived(!!order.total.amount && !order.unpaid);
+  /** Only a preview tells the buyer of a chargeback. */
+  const preview = new Preview(() =>
+    isPaid && tickets.length
+      ? { order: order.id, body: { tickets: tickets.map(({ id }) => id) }, headers: form.headers }
+      : undefined,
+  );
   type Kind = 'credit' | 'refund' | 'donation';
   let wanted: Kind | undefined = $state();
   let opener: HTMLElement | undefined;
@@ -40,12 +48,15 @@
     <p>
       <strong><Filled text={tell('choice.until')} when={dayAndTime(choice.until, showtime.zone ?? 'UTC')} /></strong>
       {tell(`choice.default.${choice.default}`)}
+      {#if preview.deducted}
+        <Filled text={tell('choice.charged_back')} sum={money({ ...order.total, amount: preview.deducted })} />
+      {/if}
     </p>
     <p class="row">
       {#if tickets.some(({ id }) => options[id]?.exchange)}
         <a class="button main" href={stepLink({ change: showtime.id })}>{tell('choice.date')}</a>
       {/if}
-      {#if order.total.amount && !order.unpaid}{@render button('credit')}{/if}
+      {#if isPaid && preview.deducted !== preview.amount?.amount}{@render button('credit')}{/if}
       {@render button('refund')}
       {#if brand()?.takes_donations && mayDonate(order)}{@render button('donation')}{/if}
     </p>

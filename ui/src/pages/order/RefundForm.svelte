@@ -111,11 +111,13 @@
         {losesFees ? invoiced.tell('deducting.fees') : ''}
         {#if preview.amount}<invoiced.InvoiceEffect amount={preview.amount} unpaid={order.unpaid} />{/if}
       {:else}
-        {#if !isDonation && !problem}{tell(losesFees ? 'return.fees' : 'return.all')}{/if}
+        {#if preview.amount && preview.deducted}
+          <Filled text={tell('return.charged_back')} sum={money({ ...preview.amount, amount: preview.deducted })} />
+        {:else if !isDonation && !problem}{tell(losesFees ? 'return.fees' : 'return.all')}{/if}
         {#if preview.amount}<strong data-preview>
             <Filled
               text={tell(isDonation ? 'return.donation.sum' : asGift ? 'return.credit.sum' : 'return.sum')}
-              sum={money(preview.amount)}
+              sum={money({ ...preview.amount, amount: preview.amount.amount - preview.deducted })}
             />
           </strong>{/if}
       {/if}
@@ -140,7 +142,7 @@
       </label>
     {/each}
     {#if fund}<p class="small">{tell('return.donate.more')}</p>
-    {:else if asGift}<p class="small">{tell('return.gift.more')}</p>
+    {:else if asGift && preview.deducted !== preview.amount?.amount}<p class="small">{tell('return.gift.more')}</p>
     {:else if paying && order.payments.some(({ kind }) => kind === 'gift')}<p class="small">
         {paying.tell('return.first')}
       </p>{/if}
