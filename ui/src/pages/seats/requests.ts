@@ -115,7 +115,11 @@ export async function addToBasket(
     problem = problemOf(error);
   }
   if (problem.status >= 400 && problem.status < 500) selection.unanswered = undefined;
-  if (await keptAsGift(selection, problem)) return addToBasket(selection, title, replaced, best);
+  try {
+    if (await keptAsGift(selection, problem)) return addToBasket(selection, title, replaced, best);
+  } catch (error) {
+    problem = problemOf(error);
+  }
   if (problem.reason === 'quota-exceeded') selection.countQuotas(await readQuotas(showtime.id));
   if (problem.code === 'queue-required') return go(`/q/${showtime.id}`);
   const taken = problem.code === 'seats-taken' ? (problem.seats ?? []).map(({ id }) => house.ids.indexOf(id)) : [];
