@@ -155,6 +155,6 @@ mod tests {
         for file in [provider_key_file, webhook_secret_file] {
             assert_eq!(fs::metadata(file).unwrap().permissions().mode() & 0o777, 0o600);
         }
-        assert!(!first.command().contains(&first.key));
+        assert!(!first.command(&[]).contains(&first.key));
     }
 }
