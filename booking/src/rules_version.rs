@@ -162,5 +162,13 @@ pub const CHOSEN_VAT: u32 = 12;
 pub const BENEFIT_CONDITIONS: u32 = 12;
 /// A ticket for a postponed showtime is exchanged without charges, also if there is no choice.
 pub const POSTPONED_EXCHANGES: u32 = 12;
-/// Cancelling a subscription also refunds the evenings that wait to be sold again.
-pub const CANCELLED_RETURNS: u32 = 12;
+/// A subscription's savings and presales end when it is cancelled, and it is not sold for a single date.
+pub const SEASON_CONDITIONS: u32 = 12;
+/// Nobody gains by buying their own return, and an evening is repaid only when its tier has no other free place.
+pub const REAL_RESALES: u32 = 12;
+/// A promo code's limit holds for all the places that it opens a presale for.
+pub const PRESALE_LIMITS: u32 = 12;
+/// The price of a gift voucher is never refunded to a gift voucher.
+pub const GIFT_REFUNDS_AS_MONEY: u32 = 12;
+/// The refunds that the provider has refused during a dispute are sent again when it is won.
+pub const REFUNDS_AFTER_DISPUTES: u32 = 12;

@@ -153,6 +153,13 @@ pub(super) fn attended<'a>(visits: &[Visit<'a>]) -> (usize, Option<&'a Showtime>
     (showtimes.len(), showtimes.pop())
 }
 
+/// What is unpaid on invoice, and what a chargeback has taken unless staff have written that off.
+pub(crate) fn debt(state: &State, order: &Order) -> i64 {
+    let disputed = state.disputes_of_order(order).next().map(|_| state.balance(order));
+    let charged_back = disputed.filter(|balance| !balance.is_written_off).map_or(0, |balance| balance.open_chargeback);
+    state.unpaid(order.organization, order.id) + charged_back
+}
+
 /// Amounts are listed for each currency, unless they are zero.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = CustomerTotals)]
@@ -161,12 +168,12 @@ pub(super) struct TotalsJson {
     /// The showtimes that the customer came to.
     visits: usize,
     last_visit_at: Option<Time>,
-    /// On orders of the last twelve months, less refunds and without donations.
+    /// On orders of the last twelve months, less refunds and without donations. A gift voucher counts when it is spent.
     spent: Vec<MoneyJson>,
     /// Ever, less refunds; absent if nothing.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     donated: Vec<MoneyJson>,
-    /// Unpaid invoices, awaited bank transfers, and money that went back twice and has not been written off.
+    /// Unpaid invoices, awaited bank transfers, and chargebacks that have not been written off.
     pub(super) unpaid: Vec<MoneyJson>,
     /// Refunds that have not reached the customer yet.
     pub(super) owed: Vec<MoneyJson>,
@@ -192,22 +199,10 @@ impl TotalsJson {
             visits,
             last_visit_at: last.map(|showtime| Time(showtime.details.starts_at_ms)),
             spent: sum(&|order| {
-                if now_ms < order.placed_at_ms + YEAR_MS {
-                    order.received() - order.refunded_amount() - order.kept_for(ItemKind::Donation)
-                } else {
-                    0
-                }
+                if now_ms < order.placed_at_ms + YEAR_MS { order.kept_takings() } else { 0 }
             }),
             donated: sum(&|order| order.kept_for(ItemKind::Donation)),
-            unpaid: sum(&|order| {
-                if order.awaits_transfer() {
-                    state.still_to_pay(order)
-                } else {
-                    let disputed = state.disputes_of_order(order).next().map(|_| state.balance(order));
-                    let twice = disputed.filter(|balance| !balance.is_written_off).map_or(0, |one| one.repaid_twice());
-                    state.unpaid(order.organization, order.id) + twice
-                }
-            }),
+            unpaid: sum(&|order| if order.awaits_transfer() { state.still_to_pay(order) } else { debt(state, order) }),
             owed: sum(&|order| state.owed_to_buyer(order)),
             credit: sums(CreditJson::of_customer(state, id).into_iter().map(|credit| credit.balance)),
             credit_withheld: sums(credit::withheld_of_customer(state, id)),

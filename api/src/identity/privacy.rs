@@ -48,7 +48,7 @@ pub(crate) struct ErasureJson {
     tickets_to_come: usize,
     /// Refunds that have not reached the buyer yet, for each currency. Nobody can tell whose they are afterwards.
     owed: Vec<MoneyJson>,
-    /// What the buyer has still to pay on invoice, for each currency.
+    /// What the buyer has still to pay on invoice or after a chargeback, for each currency.
     unpaid: Vec<MoneyJson>,
     /// The customer's credit. Its codes stay valid.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -113,7 +113,7 @@ impl ErasureJson {
             credit: activity::sums(credit.map(|credit| credit.balance)),
             customer,
             emails: emails.to_vec(),
-            unpaid: sums(&|order| state.unpaid(organization, order.id)),
+            unpaid: sums(&|order| activity::debt(state, order)),
             erased: false,
         }
     }

@@ -1,15 +1,19 @@
 //! Presales: a showtime or a package opens earlier for a promo code, for members or for subscribers.
 
+use std::sync::Arc;
+
 use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 
-use crate::command::rejection::{Rejection, Resource, Violation};
+use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::text;
-use crate::ids::{OrganizationId, PackageId, SchemeId, VoucherId};
-use crate::limits;
+use crate::ids::{OrderId, OrganizationId, PackageId, SchemeId, ShowtimeId, VoucherId};
+use crate::selling::holds::Hold;
 use crate::selling::memberships::benefits::Beneficiary;
-use crate::selling::packages::SeasonTicketState;
-use crate::state::State;
+use crate::selling::orders::{Order, Ticket};
+use crate::selling::packages::{SeasonTicket, SeasonTicketState, season_tickets};
+use crate::state::{Context, State};
+use crate::{limits, rules_version};
 
 /// Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -97,4 +101,89 @@ pub(crate) fn admit(
     let open = own.into_iter().find(|(from_ms, _)| from_ms.is_some_and(|from_ms| from_ms <= now_ms));
     let from_ms = own.into_iter().filter_map(|(from_ms, _)| from_ms).fold(general_ms, u64::min);
     open.map(|(_, basis)| basis).ok_or(Rejection::NotOnSale { from_ms: Some(from_ms) })
+}
+
+/// A hold whose places are not on general sale yet.
+pub(crate) struct EarlyHold<'a> {
+    state: &'a State,
+    hold: &'a Hold,
+    presales: &'a [Presale],
+    general_ms: u64,
+}
+
+impl<'a> EarlyHold<'a> {
+    pub(crate) fn of(state: &'a State, hold: &'a Hold) -> Option<Self> {
+        let (presales, general_ms) = if let Some(link) = hold.package.as_deref() {
+            let details = &state.package(link.package)?.details;
+            (&details.presales[..], details.on_sale_from_ms?)
+        } else {
+            let details = &state.showtime(hold.showtime)?.details;
+            (details.presales(), details.on_sale_from_ms?)
+        };
+        (state.now_ms() < general_ms).then_some(Self { state, hold, presales, general_ms })
+    }
+
+    fn admit(&self, presales: &[Presale], who: Beneficiary) -> Result<Basis, Rejection> {
+        admit(self.state, (presales, self.general_ms), (self.hold.places.voucher(), who), self.state.now_ms())
+    }
+
+    /// Whether only its promo code lets the buyer have it.
+    pub(crate) fn needs_code(&self) -> bool {
+        self.admit(self.presales, self.hold.beneficiary()) == Ok(Basis::Code)
+    }
+
+    /// Whether only the membership that is bought with it does.
+    pub(crate) fn needs_joining(&self) -> bool {
+        let who = self.hold.beneficiary();
+        self.admit(self.presales, who).is_ok()
+            && self.admit(self.presales, Beneficiary { joining: None, ..who }).is_err()
+    }
+
+    /// The buyer's season tickets that have an open presale, if nothing else lets the buyer have it.
+    fn needed_season_tickets(&self) -> impl Iterator<Item = &'a Arc<SeasonTicket>> {
+        let (state, who) = (self.state, self.hold.beneficiary());
+        let (own, others): (Vec<Presale>, Vec<Presale>) =
+            self.presales.iter().partition(|presale| matches!(presale.group, PresaleGroup::Package(_)));
+        let customer = who.customer.filter(|_| self.admit(&others, who).is_err());
+        customer.into_iter().flat_map(move |id| state.season_tickets_of_customer(id)).filter(move |record| {
+            let group = PresaleGroup::Package(record.seat.package);
+            own.iter().any(|presale| presale.group == group && presale.from_ms <= state.now_ms())
+        })
+    }
+}
+
+/// Refuses a buyer's hold from a subscribers' presale if they have cancelled the subscription since.
+pub(crate) fn check_still_subscribed(state: &State, hold: &Hold) -> Result<(), Rejection> {
+    let is_checked = hold.beneficiary.is_some() && state.follows(rules_version::SEASON_CONDITIONS);
+    let early = is_checked.then(|| EarlyHold::of(state, hold)).flatten();
+    let early =
+        early.filter(|early| early.needed_season_tickets().next().is_some() && state.reservation(hold.id).is_none());
+    early.map_or(Ok(()), |early| early.admit(early.presales, hold.beneficiary()).map(drop))
+}
+
+/// Runs when an order takes a hold. A subscription that could be cancelled remembers the use of its presale.
+pub(crate) fn hold_ordered(state: &mut State, cx: &mut Context, hold: &Hold, order: OrderId) {
+    if hold.beneficiary.is_none() || !state.follows(rules_version::SEASON_CONDITIONS) {
+        return;
+    }
+    let needed = EarlyHold::of(state, hold).and_then(|early| {
+        let active = early.needed_season_tickets().filter(|record| record.state == SeasonTicketState::Active);
+        active.min_by_key(|record| record.seat.is_continuing)
+    });
+    if let Some(id) = needed.filter(|record| record.seat.is_continuing).map(|record| record.seat.id) {
+        season_tickets::note_presale(state, cx, id, (order, hold.showtime));
+    }
+}
+
+/// Refuses to end a season ticket early while places from its presale stay, apart from those that are `given_up` too.
+pub(crate) fn check_none_kept(state: &State, record: &SeasonTicket, given_up: &[&Ticket]) -> Result<(), Rejection> {
+    let has_place = |order: &Order, showtime: ShowtimeId| {
+        let stays = |ticket: &Ticket| ticket.is_paid_for() && given_up.iter().all(|one| one.id != ticket.id);
+        order.tickets_at(showtime).any(stays) || order.held_parts().any(|part| part.showtime == showtime)
+    };
+    let is_kept = |&(id, showtime): &(OrderId, ShowtimeId)| {
+        let mut orders = state.order_in_memory(id).into_iter().chain(state.pending_exchange_order(id));
+        state.showtime(showtime).is_some_and(|one| !one.is_called_off()) && orders.any(|one| has_place(one, showtime))
+    };
+    if record.presale_orders.iter().flatten().any(is_kept) { Err(Conflict::PresaleTicketsKept.into()) } else { Ok(()) }
 }

@@ -377,7 +377,9 @@ impl State {
         let Checked { holds, mut parts, waiver, .. } = check(self, c, now_ms)?;
         redemption::for_order(self, None, c.organization, &holds, now_ms, &mut parts)?;
         let seller = Seller::of(holds.first().ok_or(Rejection::NotFound(Resource::Hold))?);
-        let quote = Quote::new(self, seller, parts.into(), None)?;
+        let mut quote = Quote::new(seller, parts.into());
+        quote.waive(self, None)?;
+        let quote = quote.finish(self)?;
         Ok(Quote { waiver: waiver.or(quote.waiver), ..quote })
     }
 

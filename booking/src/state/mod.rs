@@ -242,14 +242,18 @@ impl State {
 
     /// Does what follows from the places and orders that a command has changed.
     fn run_consequences(&mut self, cx: &mut Context, request: &Request) {
+        // An exchange that fails frees its places, so it comes before everybody who has a claim to free places.
         exchange_order::fail_outdated(self, cx);
+        // They go first to a lost sale, then to a seller who wants them back, and only then to the waitlist.
         lost_sales::block_vacated(self, cx);
-        // A seller who wants a place back comes before the waitlist, which may itself free places.
         resale::settle(self, cx);
         allocation::run_scheduled(self, cx);
+        // The waitlist may itself have freed places.
         resale::settle(self, cx);
         lost_sales::block_vacated(self, cx);
+        // Extras follow the tickets that are left after all this.
         extras::following::follow_orders(self, cx);
+        // Any of the steps may have moved money, so the ledger comes last.
         order_postings::post_changes(self, cx, request.actor, &request.command);
     }
 

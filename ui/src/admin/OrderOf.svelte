@@ -59,6 +59,7 @@
   import SeasonTickets from './subscriptions/SeasonTickets.svelte';
   import { Justification } from './unusual/justification.svelte';
   import Reason from './unusual/Reason.svelte';
+  import Resold from './unusual/Resold.svelte';
   import { type StaffKey, tell } from './words';
 
   let { id }: { id: string } = $props();
@@ -207,6 +208,7 @@
 {/snippet}
 {#snippet destinations(refund: Schemas['RefundPreview'] | undefined, isStale: boolean)}
   <Returned returned={refund?.returned} hidesDeducted {isStale} {isDisputed} />
+  <Resold preview={refund} />
   {#if refund?.amount.amount && isDisputed}<p>{word('owed.goes.disputed')}</p>
   {:else if refund?.returned.deducted.amount && order?.balance?.charged_back.amount}<p>{word('owed.goes.charged_back')}</p>{/if}
 {/snippet}

@@ -4739,7 +4739,7 @@ export interface paths {
         put?: never;
         /**
          * Cancel a continuing subscription
-         * @description For all seats that were bought together, by the buyer or by staff with the scope `sell`. It also ends their undecided right in the next season. Evenings that were used or transferred are not refunded.
+         * @description For all seats that were bought together, by the buyer or by staff with the scope `sell`. It also ends their undecided right in the next season. Evenings that are past, used or transferred are not refunded, and with `now` they cost their single price. A buyer's `now` is refused while it would leave a companion alone, or tickets from the subscribers' presale (`presale-tickets-kept`).
          */
         post: operations["post_season-tickets_season_ticket_cancellation"];
         delete?: never;
@@ -8840,9 +8840,9 @@ export interface components {
             orders: number;
             /** @description Refunds that have not reached the customer yet. */
             owed: components["schemas"]["Money"][];
-            /** @description On orders of the last twelve months, less refunds and without donations. */
+            /** @description On orders of the last twelve months, less refunds and without donations. A gift voucher counts when it is spent. */
             spent: components["schemas"]["Money"][];
-            /** @description Unpaid invoices, awaited bank transfers, and money that went back twice and has not been written off. */
+            /** @description Unpaid invoices, awaited bank transfers, and chargebacks that have not been written off. */
             unpaid: components["schemas"]["Money"][];
             /** @description The showtimes that the customer came to. */
             visits: number;
@@ -9134,7 +9134,7 @@ export interface components {
             owed: components["schemas"]["Money"][];
             /** @description The number of the buyer's tickets for future showtimes. These tickets stay valid, but their holders can no longer be notified of changes. */
             tickets_to_come: number;
-            /** @description What the buyer has still to pay on invoice, for each currency. */
+            /** @description What the buyer has still to pay on invoice or after a chargeback, for each currency. */
             unpaid: components["schemas"]["Money"][];
         };
         ErasureBody: {
@@ -13220,6 +13220,7 @@ export interface components {
             amount: components["schemas"]["Money"];
             /** @description The lines that are in `amount`. */
             lines?: components["schemas"]["RefundedLine"][];
+            repaid_to_sellers?: components["schemas"]["Money"] | null;
             returned: components["schemas"]["ExchangeReturn"];
             /** @description For staff. On the pages, such a refund needs a `reason`. */
             unusual?: components["schemas"]["Unusual"][];

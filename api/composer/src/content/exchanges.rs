@@ -12,7 +12,7 @@ use super::{EmailContent, OrderContext, Section};
 
 impl OrderContext<'_> {
     /// Gives content its subject and its opening, about the events in its banner.
-    fn worded(&self, content: EmailContent, email: EmailText, values: &[(&str, &str)]) -> EmailContent {
+    pub(super) fn worded(&self, content: EmailContent, email: EmailText, values: &[(&str, &str)]) -> EmailContent {
         let values = [values, &[("event", &content.banner.title)]].concat();
         let [subject, text] = [email.subject, email.text].map(|text| fill(text, &values));
         EmailContent { subject, before: [self.greeting(), vec![text]].concat(), skips_template: true, ..content }
@@ -52,7 +52,10 @@ impl OrderContext<'_> {
         let is_returned = |ticket: &Ticket| ticket.resale.is_some();
         self.order.tickets.iter().find(|ticket| is_returned(ticket))?;
         let content = self.buyer_content(self.texts.buttons.view_order, is_returned);
-        Some(self.worded(content, self.texts.exchange.returned, &[]))
+        let mut content = self.worded(content, self.texts.exchange.returned, &[]);
+        let has_evening = self.order.tickets.iter().any(|one| is_returned(one) && self.order.share_of(one).is_some());
+        content.before.extend(has_evening.then(|| self.texts.season.returned.to_owned()));
+        Some(content)
     }
 
     /// Goes into the section on refunds, because no template can leave that out.

@@ -25,6 +25,15 @@ impl OrderContext<'_> {
 
     pub(super) fn transferred(&self, ticket: &Ticket) -> EmailContent {
         let mut content = self.holder_content(ticket);
+        let exchange = self.order.exchange_of(ticket);
+        let mut pairs = exchange.into_iter().flat_map(|one| one.new_tickets(&self.order).zip(&one.replaces));
+        let replaced = pairs.find(|(new, _)| new.id == ticket.id).and_then(|(_, old)| self.order.ticket((*old)?));
+        // The holder had the ticket that this one replaces, unless it has been transferred since.
+        if replaced.is_some_and(|old| old.generation == ticket.generation) {
+            let (email, name) = (self.texts.exchange.for_holder, ticket.holder.as_ref().map_or("", |one| &one.name));
+            let before = [self.greet(name), vec![email.text.to_owned()]].concat();
+            return EmailContent { before, ..self.worded(content, email, &[]) };
+        }
         // After more than one transfer, the previous holder is no longer known.
         if ticket.generation == 1 {
             content.variables.push(("giver", self.order.buyer.name.trim().into()));

@@ -97,6 +97,9 @@ pub(crate) struct PreviewJson {
     /// For staff. On the pages, such a refund needs a `reason`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     unusual: Vec<UnusualJson>,
+    /// For staff: what those who had returned these places were repaid when they were sold. They keep it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    repaid_to_sellers: Option<MoneyJson>,
 }
 
 #[utoipa::path(post, path = "/api/v1/orders/{order}/refunds/preview", tag = "Holds and orders",
@@ -117,6 +120,8 @@ pub(crate) async fn preview(
     let (amount, lines) = state.preview_refund_lines(&refund).map_err(to_problem)?;
     let (amount, returned) = (MoneyJson::new(amount, currency), ReturnedJson::new(&split, currency));
     let unusual = UnusualJson::all(&state.unusual_in_refund(&refund, now_ms));
-    Ok(ApiResponse::ok(&PreviewJson { amount, returned, lines: RefundedLineJson::all(&lines, currency), unusual })?
-        .at_index(state.index()))
+    let repaid = organization.map(|_| state.repaid_to_sellers(&refund)).filter(|amount| *amount > 0);
+    let repaid_to_sellers = repaid.map(|amount| MoneyJson::new(amount, currency));
+    let lines = RefundedLineJson::all(&lines, currency);
+    Ok(ApiResponse::ok(&PreviewJson { amount, returned, lines, unusual, repaid_to_sellers })?.at_index(state.index()))
 }

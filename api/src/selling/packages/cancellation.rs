@@ -43,29 +43,30 @@ struct CancellationJson {
     refund: MoneyJson,
     /// The part of `refund` that was really paid, and so comes back. The rest is taken off the invoice.
     owed_back: MoneyJson,
+    /// How much smaller `refund` is because the evenings that stay now cost their single price; absent if nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ended_saving: Option<MoneyJson>,
 }
 
 fn preview(state: &State, command: &CancelSubscription, now_ms: u64) -> Result<CancellationJson, Rejection> {
     let plan = state.plan_cancellation(command, now_ms)?;
-    let (amount, unpaid) = match &plan.refund {
-        Some(refund) => {
-            let split = state.preview_refund_split(refund)?;
-            (state.preview_refund(refund)?, split.set_off + split.charged_back)
-        }
-        None => (0, 0),
-    };
+    let split = plan.split(state)?;
+    let money = |amount| MoneyJson::new(amount, plan.order.total.currency);
     Ok(CancellationJson {
         seats: plan.season_tickets.iter().map(|one| one.seat.label.to_string()).collect(),
         evenings: plan.evenings(),
-        refund: MoneyJson::new(amount, plan.order.total.currency),
-        owed_back: MoneyJson::new(amount - unpaid, plan.order.total.currency),
+        refund: money(split.total()),
+        owed_back: money(split.total() - split.set_off - split.charged_back),
+        ended_saving: Some(plan.ended_saving()).filter(|amount| *amount > 0).map(money),
     })
 }
 
 #[utoipa::path(post, path = "/api/v1/season-tickets/{season_ticket}/cancellation", tag = "Packages",
     summary = "Cancel a continuing subscription",
     description = "For all seats that were bought together, by the buyer or by staff with the scope `sell`. It also \
-        ends their undecided right in the next season. Evenings that were used or transferred are not refunded.",
+        ends their undecided right in the next season. Evenings that are past, used or transferred are not refunded, \
+        and with `now` they cost their single price. A buyer's `now` is refused while it would leave a companion alone, \
+        or tickets from the subscribers' presale (`presale-tickets-kept`).",
     request_body = CancellationBody,
     responses((status = 200, description = "What is given up", body = CancellationJson),
         (status = 204, description = "The request was repeated")))]

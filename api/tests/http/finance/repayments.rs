@@ -88,6 +88,9 @@ async fn credit_that_was_spent_before_a_chargeback_is_a_debt_to_do_until_it_is_w
         json!([profile["totals"]["unpaid"][0]["amount"], profile["credit_history"][0]["by_other"]]),
         json!([PRICE, true])
     );
+    let erasures = format!("/api/v1/organizations/{}/erasures", order["organization"].as_str().unwrap());
+    let erasure = json!({"customer": order["customer"], "preview": true});
+    assert_eq!(node.staff("POST", &erasures, &erasure).await.expect(200)["unpaid"][0]["amount"], PRICE);
 
     let other = node.staff("POST", "/api/v1/organizations", &json!({"name": "Other"})).await.expect(201);
     node.with_token(other["key"].as_str().unwrap(), "PUT", &write_off, &Value::Null).await.expect(404);

@@ -101,6 +101,21 @@ async fn the_desk_pays_out_a_lower_price_once_and_the_old_code_is_void() {
 }
 
 #[tokio::test]
+async fn the_holder_of_a_transferred_ticket_is_told_that_it_was_exchanged() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    let (order, friday) = (sell(&node, &fixture, &["1-1"], "ada").await, friday(&node, &fixture, 4_500).await);
+    let (ticket, holder) = (id(&order["tickets"][0]), json!({"name": "Bea", "email": "bea@example.org"}));
+    node.staff("POST", &format!("/api/v1/tickets/{ticket}/transfer"), &holder).await.expect(200);
+    let hold =
+        node.staff("POST", &format!("/api/v1/showtimes/{friday}/holds"), &json!({"places": ["1-1"]})).await.expect(201);
+    let body = json!({"tickets": [ticket], "holds": [hold["id"]], "payment": {"method": "box_office", "kind": "cash"}});
+    node.staff("POST", &format!("/api/v1/orders/{}/exchanges", id(&order)), &body).await.expect(201);
+    let text = &notices(&node, "Your ticket has changed").await[0].1;
+    assert!(["Bea", "has exchanged your ticket", "2 January 2099"].iter().all(|part| text.contains(part)), "{text}");
+}
+
+#[tokio::test]
 async fn a_returned_ticket_is_repaid_when_its_seat_sells() {
     let shop = Shop::start(Arc::new(SystemClock)).await;
     let (Shop { node, fixture }, (token, path, order)) = (&shop, paid_order(&shop).await);
@@ -113,7 +128,8 @@ async fn a_returned_ticket_is_repaid_when_its_seat_sells() {
     assert_eq!(notices(node, "Returned for resale").await.len(), 1);
     assert_eq!(node.with_token(&token, "DELETE", &resale, &Value::Null).await.expect(200)["tickets"], order["tickets"]);
     node.staff("POST", &resale, &Value::Null).await.expect(200);
-    sell(node, fixture, &["1-1"], "ben").await;
+    let undo = format!("/api/v1/orders/{}/refunds/preview", id(&sell(node, fixture, &["1-1"], "ben").await));
+    assert_eq!(node.staff("POST", &undo, &json!({})).await.expect(200)["repaid_to_sellers"]["amount"], 4_500);
     assert_eq!(get(node, &path).await["tickets"][0]["resale"], "sold");
     assert!(notices(node, "Your refund").await[0].1.contains("refunding €45.00"));
 }

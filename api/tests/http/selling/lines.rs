@@ -172,6 +172,8 @@ async fn the_desk_sells_a_gift_voucher_together_with_tickets() {
     assert!(mail(node, "gift voucher for €20.00").await.contains(gift["code"].as_str().unwrap()));
     let receipt = get(node, &format!("orders/{}/receipts", id(&order))).await["items"][0].take();
     assert_eq!(json!([receipt["total"], receipt["other_lines"][0]["gross"]]), json!([6_650, 2_000]));
+    let customer = get(node, &format!("customers/{}", order["customer"].as_str().unwrap())).await;
+    assert_eq!(customer["totals"]["spent"][0]["amount"], 4_650, "the voucher counts when it is spent");
 }
 
 #[tokio::test]

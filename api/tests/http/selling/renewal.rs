@@ -280,6 +280,15 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
         json!([2, 6_000, 0])
     );
     assert_eq!(house.right("ada").await["state"], "kept");
+
+    let ticket = id(&get(node, &format!("orders/{}", id(&order))).await["tickets"][0]);
+    let holder = json!({"name": "Bea", "email": "bea@example.org"});
+    call(node, "POST", &format!("tickets/{ticket}/transfer"), &holder).await.expect(200);
+    let preview = node.with_token(token, "POST", &path, &json!({"at": "now", "preview": true})).await.expect(200);
+    assert_eq!(
+        json!([preview["evenings"], preview["refund"]["amount"], preview["ended_saving"]["amount"]]),
+        json!([1, 6_000 - 4_650, 4_650 - 3_000])
+    );
     assert_eq!(node.with_token(token, "POST", &path, &json!({"at": "now"})).await.expect(200), preview);
     assert_eq!(house.right("ada").await["state"], "cancelled");
     assert!(house.last_mail("You’ve cancelled Autumn").await.contains("We received your cancellation"));

@@ -193,8 +193,11 @@ impl Prices {
         vat::find(&self.taxes, is_fee)
     }
 
-    /// The cost of one ticket of a tier at a price, including per-ticket fees and taxes, in minor units.
-    pub fn ticket_total(&self, tier: u16, price: i64) -> i64 {
+    /// The cost of one ticket of a type at a price, including per-ticket fees and taxes, in minor units.
+    pub fn ticket_total(&self, tier: u16, ticket_type: u16, price: i64) -> i64 {
+        if self.ticket_type(tier, ticket_type).is_some_and(|found| found.companion.is_some()) {
+            return self.without_fees(price);
+        }
         let surcharges =
             self.tier(tier).map_or_else(Surcharges::default, |tier| self.ticket_charges(tier, price, &mut |_, _| {}));
         price.saturating_add(surcharges.total())

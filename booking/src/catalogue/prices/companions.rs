@@ -120,7 +120,8 @@ impl Companions {
         } else if state.plan(places.plan).is_some_and(|plan| plan.is_wheelchair_space(place)) {
             count.without_space -= sign;
         }
-        if places.member_terms_of(line).and_then(|terms| terms.used()) == Some(Benefit::Companion) {
+        let is_free_anyway = company == Company::Free && state.follows(rules_version::BENEFIT_CONDITIONS);
+        if places.member_terms_of(line).and_then(|terms| terms.used()) == Some(Benefit::Companion) && !is_free_anyway {
             count.of_members += sign;
         } else {
             count.others += sign;
@@ -133,7 +134,7 @@ impl Companions {
         self
     }
 
-    fn with_parts(self, state: &State, parts: &[OrderPart]) -> Self {
+    pub(crate) fn with_parts(self, state: &State, parts: &[OrderPart]) -> Self {
         parts.iter().fold(self, |all, part| all.with_places(state, part.showtime, &part.places))
     }
 

@@ -197,7 +197,7 @@ impl Prices {
 
     fn ticket_cost(&self, tier: u16, ticket_type: u16, now_ms: u64, is_additional: bool) -> Option<i64> {
         let price = self.ticket_type(tier, ticket_type)?.price_at(now_ms);
-        Some(self.ticket_total(tier, price) + self.order_surcharges(price, 1, is_additional).total())
+        Some(self.ticket_total(tier, ticket_type, price) + self.order_surcharges(price, 1, is_additional).total())
     }
 
     /// The lowest and highest [`Prices::single_ticket_cost`] among a tier's types for everybody, if it has any.

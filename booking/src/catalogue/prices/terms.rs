@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use super::calculation::{BASIS_POINTS_WHOLE, Discount, split_discount};
 use super::places::{Line, Unit};
-use super::{Per, Prices};
+use super::{Per, Prices, TicketType};
 use crate::ids::{HoldId, MembershipId, SchemeId, SeasonTicketId, VoucherId};
-use crate::limits;
+use crate::{Added, limits, rules_version};
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Terms {
@@ -23,6 +23,8 @@ pub struct Terms {
     /// A ticket with a share has no fees and no code.
     pub share: Option<PackageShare>,
     pub member: Option<MemberTerms>,
+    /// Present if its ticket type is for companions, who pay no fees.
+    pub has_companion_type: Added<(), 12>,
 }
 
 /// What a ticket can take from a membership's allowance. Append-only.
@@ -85,7 +87,7 @@ pub struct PackageShare {
 
 impl PackageShare {
     /// What it takes off a list price. A dearer ticket costs the difference, and a cheaper one still costs the share.
-    pub(super) fn amount_off(self, price: i64) -> i64 {
+    pub(crate) fn amount_off(self, price: i64) -> i64 {
         (price.min(self.single) - self.amount).max(0)
     }
 }
@@ -130,10 +132,17 @@ pub enum CapReason {
 }
 
 impl Terms {
+    /// The terms that a ticket has by its type alone.
+    pub(crate) fn of_type(ticket_type: &TicketType, rules: u32) -> Self {
+        let companion = ticket_type.companion.filter(|()| rules >= rules_version::BENEFIT_CONDITIONS);
+        Self { has_companion_type: Added(companion), ..Self::default() }
+    }
+
     pub(crate) fn has_fees(&self) -> bool {
         !self.is_free
             && !self.waives_fees
             && self.share.is_none()
+            && self.has_companion_type.is_none()
             && !self.cap.is_some_and(|cap| cap.drops_fees)
             && !self.member.is_some_and(|member| member.waives_fees || member.used() == Some(Benefit::Companion))
     }
@@ -195,13 +204,37 @@ impl Unit {
     pub(crate) fn total(&self, prices: &Prices) -> i64 {
         Line::of(self, prices).unit_total()
     }
+
+    /// One price for all tickets is for those that are paid, so it does not cover a free companion.
+    pub(crate) fn leave_shared_price_if_free(&mut self) {
+        let is_shared =
+            matches!(self.terms.code.and_then(|code| code.discount), Some((Discount::Fixed(_), Per::Order)));
+        self.covered &= !is_shared || self.terms.member.and_then(|member| member.used()) != Some(Benefit::Companion);
+    }
+}
+
+/// Leaves a new discount per order to the tickets without a member's benefit, because the others would waste their
+/// shares of it.
+pub(crate) fn keep_order_discount_apart<'u>(units: impl IntoIterator<Item = &'u mut Unit>) {
+    let covered = units.into_iter().filter(|unit| unit.covered);
+    let (members, others): (Vec<_>, Vec<_>) =
+        covered.partition(|unit| unit.terms.member.is_some_and(|member| member.used().is_some()));
+    for unit in members {
+        let is_amount =
+            matches!(unit.terms.code.and_then(|code| code.discount), Some((Discount::Amount(_), Per::Order)));
+        unit.covered = !is_amount || others.is_empty();
+        unit.leave_shared_price_if_free();
+    }
 }
 
 /// Works out the discounts of tickets from their list prices and terms. A code counts for those that are `covered`.
-///
-/// `others` are the codes of the order's other tickets. These keep their amounts, and count towards a discount per
-/// order.
-pub(crate) fn price(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeTerms]) {
+pub(crate) fn price(tickets: &mut [(&mut Unit, &Prices)]) {
+    price_beside(tickets, &[], rules_version::FIRST_RULES_VERSION);
+}
+
+/// As [`price`], beside the codes of the order's other tickets. Those keep their amounts, and count towards a discount
+/// per order.
+pub(crate) fn price_beside(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeTerms], rules: u32) {
     let mut uses = BTreeMap::new();
     for (unit, _) in tickets.iter_mut() {
         let Some(code) = &mut unit.terms.code else { continue };
@@ -215,9 +248,17 @@ pub(crate) fn price(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeTerms]) 
     for (key, (discount, mut shares, mut kept)) in uses {
         let others = others.iter().filter(|code| (code.voucher, code.hold) == key);
         let paid_beside: i64 = others.clone().map(|code| code.kept).chain(kept.iter().map(|own| **own)).sum();
+        let staying = others.clone().filter(|code| code.share.is_some()).count();
         let all = others.filter_map(|code| code.share).chain(shares.iter().map(|(share, _)| **share));
         let (list, given) = all.fold((0, 0), |(list, given), share| (list + share.price, given + share.amount));
-        let missing = even_out(&mut shares, discount.amount_off(list) + paid_beside - given);
+        // If a ticket that stays has paid most of one price for all, refunding it must not leave the others for nothing.
+        let is_shared =
+            matches!(discount, Discount::Fixed(_)) && staying > 0 && rules >= rules_version::BENEFIT_CONDITIONS;
+        let for_all = if is_shared { list - discount.amount_off(list) } else { 0 };
+        let equal_part = for_all / i64::try_from(staying + shares.len()).unwrap_or(i64::MAX);
+        let least =
+            |price| split_discount(for_all, &[price, list - price]).first().map_or(0, |own| equal_part.min(*own));
+        let missing = even_out(&mut shares, discount.amount_off(list) + paid_beside - given, least);
         if let (Discount::Fixed(_), Some(first)) = (discount, kept.first_mut()) {
             **first -= missing.min(0);
         }
@@ -236,11 +277,12 @@ pub(crate) fn price(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeTerms]) 
 }
 
 /// Adds what is missing of a discount per order to the shares, or takes an excess off. Tickets with a cap are the last
-/// to lose anything, because the cap would give it back. Returns what did not fit.
-fn even_out(shares: &mut [(&mut CodeShare, bool)], mut missing: i64) -> i64 {
+/// to lose anything, because the cap would give it back. No list price is brought below its `least`. Returns what did not
+/// fit.
+fn even_out(shares: &mut [(&mut CodeShare, bool)], mut missing: i64, least: impl Fn(i64) -> i64) -> i64 {
     for spares_capped in [true, false] {
         let room = |(share, has_cap): &(&mut CodeShare, bool)| match missing {
-            1.. => share.price - share.amount,
+            1.. => (share.price - share.amount - least(share.price)).max(0),
             _ if *has_cap && spares_capped => 0,
             _ => share.amount,
         };

@@ -306,4 +306,6 @@ reasons! {
     MemberNumberTaken => "another member has this number",
     OtherMemberNumber { number: Box<str> } => "this customer is a member already, with the number {number}",
     NoTicketsToPickUp => "the order has no valid tickets that could wait at the box office",
+    PresaleTicketsKept => "tickets were bought in this subscription's presale, so it can only be cancelled for the end \
+        of the season",
 }

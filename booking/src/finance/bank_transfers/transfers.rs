@@ -19,6 +19,7 @@ use crate::rules_version;
 use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::lines;
 use crate::selling::orders::{Order, OrderPart, OrderState, OrderStep, Payment, add_step, answers, change, ownership};
+use crate::selling::presales::EarlyHold;
 use crate::state::{Context, State};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -83,7 +84,13 @@ impl State {
             let is_in_time = kept_until_ms <= self.showtime(id)?.details.starts_at_ms;
             Some(is_in_time && u64::from(waiting) * 100 <= limit_percent && !self.is_example(id))
         };
-        parts.iter().all(|part| fits(part.showtime) == Some(true)).then_some(Transfer { pay_by_ms, kept_until_ms })
+        // The buyer could keep presale seats for days, and never pay for the membership that has opened the presale.
+        let needs_joining = |part: &OrderPart| {
+            let hold = self.hold(part.hold).filter(|_| self.follows(rules_version::BENEFIT_CONDITIONS));
+            hold.and_then(|hold| EarlyHold::of(self, hold)).is_some_and(|early| early.needs_joining())
+        };
+        let is_possible = parts.iter().all(|part| fits(part.showtime) == Some(true) && !needs_joining(part));
+        is_possible.then_some(Transfer { pay_by_ms, kept_until_ms })
     }
 }
 

@@ -259,6 +259,7 @@ impl State {
         let index = match charge {
             OrderCharge::OrderFees(part) => part,
             OrderCharge::ExchangeFee(nth) | OrderCharge::KeptDifference(nth) => exchange(nth)?.parts.start,
+            OrderCharge::EndedSaving(nth) => order.tickets.get(usize::from(nth))?.part,
         };
         let part = order.parts.get(usize::from(index))?;
         let prices = self.prices_of(part.showtime, part.places.prices)?;
@@ -266,7 +267,14 @@ impl State {
             OrderCharge::OrderFees(_) => prices.taxed(part.places.per_order().fees, true),
             OrderCharge::ExchangeFee(nth) => prices.taxes_within(exchange(nth)?.amounts.fee, true, &mut |_, _| {}),
             OrderCharge::KeptDifference(nth) => prices.taxes_within(exchange(nth)?.amounts.kept, false, &mut |_, _| {}),
+            OrderCharge::EndedSaving(_) => {
+                let (_, amount) = order.charges().find(|(one, _)| *one == charge)?;
+                prices.taxes_within(amount, false, &mut |_, _| {})
+            }
         };
+        if charge.is_charged_with(gross) {
+            return Some(Item::fees(index, None, 1, whole));
+        }
         let before = order.returned_of(charge, order.refunds.iter().position(|other| other.id == refund.id)?);
         let share = |tax| split_discount(tax, &[before, gross, whole.gross - before - gross]).get(1).copied();
         let (vat, levy) = (share(whole.tax - whole.levy)?, share(whole.levy)?);

@@ -155,7 +155,7 @@ impl Figures {
             self.exchanged_in += item.tickets().max(0);
             self.exchanged_out -= item.tickets().min(0);
             self.exchanged += item.gross;
-        } else if item.quantity > 0 {
+        } else if item.quantity > 0 && !matches!(kind, PostingKind::Refund(..)) {
             self.tickets += item.tickets();
             self.free += if item.gross == 0 { item.tickets() } else { 0 };
             self.sold += item.gross;

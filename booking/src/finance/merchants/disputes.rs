@@ -7,14 +7,15 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
-use crate::command::{Actor, ReportDispute, WriteOffChargeback, text};
+use crate::command::{Actor, ReportDispute, RetryTask, WriteOffChargeback, text};
 use crate::finance::books::chargebacks;
 use crate::finance::money::Money;
-use crate::finance::refunds;
+use crate::finance::refunds::{self, Refund, RefundState};
+use crate::finance::tasks;
 use crate::ids::{OrderId, OrganizationId};
 use crate::selling::orders::{self, Order, OrderStep};
 use crate::state::{Context, State};
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 /// The status of a dispute. The variants are in chronological order. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -113,6 +114,7 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> 
     text::count("disputes", disputes.len(), 1, limits::DISPUTES_PER_ORDER_MAX)?;
     disputes.sort_by(|one, other| one.reference.cmp(&other.reference));
     let lost_before = chargebacks::lost_amount(state, &order);
+    let was_open = chargebacks::disputed_amount(state, &order) > 0;
     let disputes = Disputes { all: disputes, written_off: Added(state.is_written_off(&order).then_some(())) };
     state.merchants.disputes.insert(&mut cx.journal, (c.organization, c.order), Arc::new(disputes));
     let newly_lost = chargebacks::lost_amount(state, &order) - lost_before;
@@ -121,9 +123,23 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportDispute) -> 
     }
     chargebacks::post_chargeback(state, cx, &order, newly_lost, &c.dispute.reference);
     chargebacks::settle(state, cx, order.paid_order());
+    if was_open && state.follows(rules_version::REFUNDS_AFTER_DISPUTES) {
+        retry_refused_refunds(state, cx, &order);
+    }
     // Staff see disputes as part of the order, so the order gets a new version.
     orders::change(state, cx, order.paid_order(), |_, _| {});
     Ok(())
+}
+
+/// The provider refuses to refund a payment while it is disputed, so a dispute that is won lets those refunds go out.
+fn retry_refused_refunds(state: &mut State, cx: &mut Context, paid: &Order) {
+    let is_won = chargebacks::disputed_amount(state, paid) == 0 && chargebacks::lost_amount(state, paid) == 0;
+    let Some(order) = state.order(paid.paid_order()).filter(|_| is_won).cloned() else { return };
+    let is_refused = |one: &&Refund| one.state == RefundState::Failed && order.refunded_payment(one) == Some(paid.id);
+    for id in order.refunds.iter().filter(is_refused).filter_map(|refund| refund.task) {
+        // A refund that has no attempts left stays listed for staff.
+        tasks::retry(state, cx, &RetryTask { id, organization: order.organization }).ok();
+    }
 }
 
 fn set_written_off(state: &mut State, cx: &mut Context, id: OrderId, is_written_off: bool) {

@@ -1,7 +1,7 @@
 //! What a refund returns: the amounts in its tickets' price lines, the order's charges that go back with them, and its
 //! order lines.
 
-use super::charges::Returned;
+use super::charges::{OrderCharge, Returned};
 use super::lines::{self, LineRefund};
 use super::{NewRefund, Refund};
 use crate::ids::TicketId;
@@ -136,11 +136,15 @@ pub(crate) fn with_amount(
         return None;
     }
     let remaining = order.remaining_charges();
+    let is_possible = |(charge, part): (&OrderCharge, &i64)| {
+        if let (OrderCharge::EndedSaving(nth), ..0) = (*charge, *part) {
+            let is_new = order.charges().all(|(other, _)| other != *charge);
+            return is_new && usize::from(nth) < order.tickets.len() && *part >= -usual.amount;
+        }
+        remaining.get(charge).is_some_and(|left| (1..=*left).contains(part))
+    };
     let fits = |returned: &Returned| {
-        returned
-            .charges
-            .iter()
-            .all(|(charge, part)| remaining.get(charge).is_some_and(|left| (1..=*left).contains(part)))
+        returned.charges.iter().all(is_possible)
             && returned.ticket_fees.iter().all(|id| new.fees.are_kept() && usual.tickets.contains(id))
             && amount_with(state, order, tickets, new.fees, returned, usual.lines.as_deref().unwrap_or_default())
                 == amount

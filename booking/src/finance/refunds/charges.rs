@@ -1,5 +1,5 @@
-//! What an order has paid beside its tickets: fees per order, exchange fees and kept differences. These *charges* go
-//! back with the last ticket. A ticket whose showtime is called off takes its own share back at once.
+//! What an order has paid beside its tickets: fees per order, exchange fees, kept differences and ended savings. These
+//! *charges* go back with the last ticket. A ticket whose showtime is called off takes its own share back at once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,6 +18,16 @@ pub enum OrderCharge {
     /// Of the exchange with this index.
     ExchangeFee(u16),
     KeptDifference(u16),
+    /// What the ticket with this index has saved through a subscription that was cancelled. The cancellation's refund
+    /// charges it, by returning a negative amount.
+    EndedSaving(u16),
+}
+
+impl OrderCharge {
+    /// Whether a refund that lists it with this amount charges it, instead of returning it.
+    pub(crate) const fn is_charged_with(self, amount: i64) -> bool {
+        matches!(self, Self::EndedSaving(_)) && amount < 0
+    }
 }
 
 /// What a refund returns beyond what follows from its tickets and `keeps_fees`.
@@ -30,18 +40,23 @@ pub struct Returned {
 }
 
 impl Order {
-    fn charges(&self) -> impl Iterator<Item = (OrderCharge, i64)> {
+    pub(crate) fn charges(&self) -> impl Iterator<Item = (OrderCharge, i64)> {
         let fees =
             (0..).zip(&self.parts).map(|(nth, part)| (OrderCharge::OrderFees(nth), part.places.order_fees_total()));
         let exchanges = (0..).zip(self.exchanges()).flat_map(|(nth, one)| {
             [(OrderCharge::ExchangeFee(nth), one.amounts.fee), (OrderCharge::KeptDifference(nth), one.amounts.kept)]
         });
-        fees.chain(exchanges).filter(|(_, amount)| *amount != 0)
+        let listed = self.refunds.iter().filter_map(|refund| refund.returned.as_ref()).flat_map(|one| &one.charges);
+        let charged = listed.filter(|(charge, amount)| charge.is_charged_with(**amount));
+        fees.chain(exchanges)
+            .chain(charged.map(|(charge, amount)| (*charge, -amount)))
+            .filter(|(_, amount)| *amount != 0)
     }
 
-    /// How much of a charge the first `refunds` refunds have listed.
+    /// How much of a charge the first `refunds` refunds have returned.
     pub(crate) fn returned_of(&self, charge: OrderCharge, refunds: usize) -> i64 {
-        self.refunds.iter().take(refunds).filter_map(|refund| refund.returned.as_ref()?.charges.get(&charge)).sum()
+        let listed = self.refunds.iter().take(refunds).filter_map(|one| one.returned.as_ref()?.charges.get(&charge));
+        listed.filter(|amount| !charge.is_charged_with(**amount)).sum()
     }
 
     pub(super) fn remaining_charges(&self) -> BTreeMap<OrderCharge, i64> {
@@ -51,7 +66,7 @@ impl Order {
     }
 
     /// The shares of the charges that were paid for these tickets, and for those that they have replaced.
-    pub(super) fn charges_for(&self, tickets: &[TicketId]) -> BTreeMap<OrderCharge, i64> {
+    pub(crate) fn charges_for(&self, tickets: &[TicketId]) -> BTreeMap<OrderCharge, i64> {
         let mut wanted: BTreeSet<TicketId> = tickets.iter().copied().collect();
         for exchange in self.exchanges().iter().rev() {
             for (new, old) in exchange.new_tickets(self).zip(&exchange.replaces) {
@@ -78,6 +93,7 @@ impl Order {
         };
         match charge {
             OrderCharge::OrderFees(part) => self.tickets.iter().filter(|one| one.part == part).map(price).collect(),
+            OrderCharge::EndedSaving(nth) => self.tickets.get(usize::from(nth)).map(price).into_iter().collect(),
             OrderCharge::ExchangeFee(nth) => pairs(nth).map(|(new, _)| price(new)).collect(),
             OrderCharge::KeptDifference(nth) => pairs(nth)
                 .map(|(new, old)| (new.id, (total(old.and_then(|id| self.ticket(id))) - total(Some(new))).max(0)))

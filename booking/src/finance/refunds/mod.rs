@@ -24,7 +24,7 @@ pub mod showtime;
 pub mod split;
 
 pub(crate) use amounts::{Fees, amount_with_lines, new_record, refund_amount, with_amount};
-pub(crate) use request::{Selection, cancel, refund, validate};
+pub(crate) use request::{Selection, cancel, refund, refund_less, validate};
 pub use rule::{RefundRule, RefundTerms};
 
 use std::collections::BTreeSet;
@@ -263,8 +263,13 @@ pub(crate) fn start_refund(
     as_gift: Option<&NewGift>,
 ) {
     let kind = record_refund(state, cx, actor, order, tickets, new, as_gift);
-    messages::orders::notify_buyer(state, cx, order.id, kind);
-    messages::orders::notify_voided(state, cx, order.id, new.id);
+    notify(state, cx, order.id, new.id, kind);
+}
+
+/// Tells the buyer of a refund, and the holders of its tickets.
+fn notify(state: &mut State, cx: &mut Context, order: OrderId, refund: RefundId, kind: MessageKind) {
+    messages::orders::notify_buyer(state, cx, order, kind);
+    messages::orders::notify_voided(state, cx, order, refund);
 }
 
 /// Starts a refund without telling anybody. Returns the message that would tell the buyer.

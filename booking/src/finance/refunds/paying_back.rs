@@ -32,7 +32,8 @@ pub(crate) fn pay_back(
         order_postings::post_order(state, cx, order.id, None);
     }
     let (id, already_paid) = (refund.id, PaidParts::select(state, order, Some(refund.id), refund.amount));
-    let split = RefundSplit::after(state, order, refund.amount, as_gift.is_some(), already_paid);
+    let lines = refund.lines.as_deref().unwrap_or_default();
+    let split = RefundSplit::after(state, order, refund.amount, lines, as_gift.is_some(), already_paid);
     // Credit that a chargeback covers is issued and taken back, so that an appeal returns it as credit, not as money.
     let covered_credit = if has_balance && as_gift.is_some() { split.charged_back } else { 0 };
     let mut credits = credit::refund_tenders(state, cx, order, split.to_gifts, covered_credit, as_gift);
@@ -65,7 +66,8 @@ pub(crate) fn pay_back(
 
 /// Sends an amount of an earlier refund that a chargeback no longer covers. The ledger must still have it set off.
 pub(crate) fn pay_back_after_all(state: &mut State, cx: &mut Context, order: &Order, earlier: &Refund, amount: i64) {
-    let split = RefundSplit::after(state, order, amount, false, PaidParts::default());
+    let lines = earlier.lines.as_deref().unwrap_or_default();
+    let split = RefundSplit::after(state, order, amount, lines, false, PaidParts::default());
     let credits = credit::refund_tenders(state, cx, order, split.to_gifts, 0, None);
     let is_unused = state.refund_money_amount(order.id, earlier) == 0 && earlier.task.is_none();
     let mut refund = earlier.clone();

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::charges::OrderCharge;
 use super::lines::{self, LineRefund};
 use super::split::RefundSplit;
 use super::{Fees, NewRefund, amount_with_lines, find, new_record, paid_for_tickets, reduces_invoice, rule};
@@ -10,8 +11,9 @@ use crate::command::{Actor, CancelOrder, RefundOrder, text};
 use crate::finance::books::order_postings;
 use crate::finance::donations;
 use crate::finance::gift_vouchers::shop;
+use crate::finance::lost_sales::paid_parts::PaidParts;
 use crate::finance::lost_sales::rules_10 as lost_refunds;
-use crate::messages::{self, MessageKind};
+use crate::messages::MessageKind;
 use crate::selling::holds;
 use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, OrderState, Ticket};
@@ -20,7 +22,7 @@ use crate::{Added, limits, rules_version};
 
 /// A refund that has been checked.
 pub(crate) struct Selection {
-    order: Arc<Order>,
+    pub(super) order: Arc<Order>,
     pub(crate) tickets: Vec<Ticket>,
     pub(crate) lines: Vec<LineRefund>,
     fees: Fees,
@@ -37,6 +39,17 @@ pub(crate) fn refund(
     actor: Actor,
     c: &RefundOrder,
 ) -> Result<Arc<Order>, Rejection> {
+    refund_less(state, cx, actor, c, &[])
+}
+
+/// As [`refund`], but keeps some of the amount for new charges.
+pub(crate) fn refund_less(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &RefundOrder,
+    charges: &[(OrderCharge, i64)],
+) -> Result<Arc<Order>, Rejection> {
     let as_gift = c.gift.as_ref();
     let order = find(state, c.order, c.organization)?;
     for part in &order.parts {
@@ -50,13 +63,18 @@ pub(crate) fn refund(
     if let Some(donation) = donation {
         let refund = new_record(state, &order, &tickets, new);
         super::void_and_donate(state, cx, actor, order.id, &tickets, refund, donation);
-        messages::orders::notify_buyer(state, cx, order.id, MessageKind::RefundByGiftOrBank(order.id, c.id));
-        messages::orders::notify_voided(state, cx, order.id, c.id);
-    } else if let Some(id) = lost_refunds::listed_with_amount(state, &order, amount) {
+        super::notify(state, cx, order.id, c.id, MessageKind::RefundByGiftOrBank(order.id, c.id));
+    } else if let Some(id) = lost_refunds::listed_with_amount(state, &order, amount).filter(|_| charges.is_empty()) {
         super::record_refund(state, cx, actor, &order, &tickets, NewRefund { id, ..new }, None);
         lost_refunds::settle(state, cx, order.id, id);
     } else {
-        super::start_refund(state, cx, actor, &order, &tickets, new, as_gift);
+        let mut refund = new_record(state, &order, &tickets, new);
+        for &(charge, kept) in charges {
+            refund.amount -= kept;
+            refund.returned.get_or_insert_default().charges.insert(charge, -kept);
+        }
+        let kind = super::void_and_pay_back(state, cx, actor, &order, &tickets, refund, as_gift);
+        super::notify(state, cx, order.id, c.id, kind);
     }
     if reduces_invoice(state, &order) {
         // Post now instead of after the command, so that the reply shows the refund as set off.
@@ -142,9 +160,13 @@ impl State {
 
     /// Where the money of a refund would go now.
     pub fn preview_refund_split(&self, c: &RefundOrder) -> Result<RefundSplit, Rejection> {
-        let Selection { order, amount, donation, .. } = validate(self, self.now_ms(), c)?;
+        let Selection { order, amount, donation, lines, .. } = validate(self, self.now_ms(), c)?;
         let is_credit = c.gift.as_ref().is_some_and(|new| shop::check_refund_to_gift(self, &order, new).is_ok());
-        Ok(if donation.is_some() { RefundSplit::default() } else { RefundSplit::new(self, &order, amount, is_credit) })
+        if donation.is_some() {
+            return Ok(RefundSplit::default());
+        }
+        let already_paid = PaidParts::select(self, &order, None, amount);
+        Ok(RefundSplit::after(self, &order, amount, &lines, is_credit, already_paid))
     }
 }
 

@@ -1,5 +1,6 @@
 //! Divides a refund among the payments of its order, by the order's balance.
 
+use super::lines::LineRefund;
 use super::{Refund, RefundRoute};
 use crate::finance::books::chargebacks;
 use crate::finance::gift_vouchers::credit;
@@ -43,13 +44,20 @@ pub(crate) fn unrefunded(state: &State, order: &Order, payment: OrderId) -> i64 
 }
 
 impl RefundSplit {
-    /// For a refund that has no id yet.
+    /// For a refund that has no id yet, and returns no gift voucher.
     pub(crate) fn new(state: &State, order: &Order, amount: i64, as_credit: bool) -> Self {
-        Self::after(state, order, amount, as_credit, PaidParts::select(state, order, None, amount))
+        Self::after(state, order, amount, &[], as_credit, PaidParts::select(state, order, None, amount))
     }
 
-    /// Divides what `already_paid` leaves of the amount.
-    pub(super) fn after(state: &State, order: &Order, amount: i64, as_credit: bool, already_paid: PaidParts) -> Self {
+    /// Divides what `already_paid` leaves of the amount, which includes that of the `lines`.
+    pub(super) fn after(
+        state: &State,
+        order: &Order,
+        amount: i64,
+        lines: &[LineRefund],
+        as_credit: bool,
+        already_paid: PaidParts,
+    ) -> Self {
         let refundable = |paid: ProviderPayment<'_>| {
             unrefunded(state, order, paid.order.id)
                 - already_paid.by_provider(order, paid.order.id)
@@ -65,7 +73,11 @@ impl RefundSplit {
         let charged_back = take(balance.open_chargeback);
         let mut set_off = take(if has_balance { balance.unpaid } else { 0 });
         let paid_by_gifts: i64 = credit::refundable_to_gifts(state, order).into_iter().map(|(_, amount)| amount).sum();
-        let to_gifts = take(if as_credit { amount } else { paid_by_gifts - already_paid.credited() });
+        // No gift voucher can have paid for another, so none gets that price back.
+        let gift_line = order.gift_line().filter(|_| state.follows(rules_version::GIFT_REFUNDS_AS_MONEY));
+        let gift_price = gift_line.and_then(|(nth, _)| lines.iter().find(|one| one.line == nth));
+        let owed_to_gifts = gift_price.map_or(paid_by_gifts, |line| paid_by_gifts.min(amount - line.amount));
+        let to_gifts = take(if as_credit { amount } else { owed_to_gifts - already_paid.credited() });
         // Rules 10 repaid gift vouchers while the invoice was still unpaid.
         set_off += take(balance.unpaid - set_off);
         let is_limited = has_balance || !order.exchanges().is_empty();

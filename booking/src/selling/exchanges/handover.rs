@@ -7,13 +7,14 @@ use super::pairing::PlaceIds;
 use crate::catalogue::prices::Prices;
 use crate::catalogue::prices::companions::Companions;
 use crate::catalogue::prices::places::Unit;
-use crate::catalogue::prices::terms::{Benefit, CapReason, CodeTerms, MemberTerms, PriceCap, Terms};
+use crate::catalogue::prices::terms::{Benefit, CapReason, CodeTerms, MemberTerms, PackageShare, PriceCap, Terms};
 use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::ids::{ShowtimeId, VoucherId};
 use crate::rules_version;
 use crate::selling::memberships::benefits::{self, Using};
 use crate::selling::memberships::uses::Allowances;
 use crate::selling::orders::terms::PartDraft;
+use crate::selling::presales::EarlyHold;
 
 /// The codes that an order has, each with the number of its tickets.
 struct UsedCodes(BTreeMap<VoucherId, (CodeTerms, u32)>);
@@ -77,6 +78,7 @@ impl<'a> Handover<'a> {
         }
         if state.follows(rules_version::BENEFIT_CONDITIONS) {
             for ((unit, prices), old) in PartDraft::tickets(drafts).into_iter().zip(pairs) {
+                unit.leave_shared_price_if_free();
                 old.inspect(|old| leave_ended_benefit_out_of_promise(unit, prices, old));
             }
         }
@@ -91,9 +93,14 @@ impl<'a> Handover<'a> {
     ) -> Result<Vec<bool>, Rejection> {
         let state = self.old.state;
         let needs_right_to_type = self.needs_right_to_type(draft);
+        let needs_code = self.needs_code(draft);
         let mut are_open = Vec::with_capacity(draft.units.len());
         for (unit, (new, old)) in draft.units.iter_mut().zip(places) {
-            unit.terms = self.terms(unit.terms, old, new)?;
+            let entered = unit.terms.code.filter(|_| needs_code);
+            unit.terms = self.terms(unit, old, new)?;
+            if let Some(code) = entered.filter(|code| unit.terms.code.is_none_or(|has| has.voucher != code.voucher)) {
+                return Err(Violation::TooManyForVoucher { most: code.max_tickets.unwrap_or(0) }.into());
+            }
             unit.covered = valid_voucher(state, unit.terms.code, new).is_some();
             are_open.push(!needs_right_to_type || self.may_have_type(unit, &draft.prices, old, new));
         }
@@ -106,9 +113,29 @@ impl<'a> Handover<'a> {
         Ok(are_open)
     }
 
-    /// The terms of a place that was held with `own` terms.
-    fn terms(&mut self, own: Terms, old: Option<&OldTicket<'_>>, new: &PlaceIds) -> Result<Terms, Rejection> {
-        let share = old.and_then(|old| old.terms.share);
+    /// Whether the buyer could hold the places only because their code has a presale.
+    fn needs_code(&self, draft: &PartDraft) -> bool {
+        let state = self.old.state;
+        let hold =
+            state.hold(draft.part.hold).filter(|_| !self.by_staff && state.follows(rules_version::PRESALE_LIMITS));
+        hold.and_then(|hold| EarlyHold::of(state, hold)).is_some_and(|early| early.needs_code())
+    }
+
+    /// An evening costs its share even in a cheaper seat, unless the organization has called its date off.
+    fn share(&self, old: &OldTicket<'_>, price: i64) -> Option<PackageShare> {
+        let share = old.terms.share?;
+        let is_called_off = old.showtime.is_called_off() && self.old.state.follows(rules_version::SEASON_CONDITIONS);
+        Some(if is_called_off && price < share.amount {
+            PackageShare { amount: price, single: price, ..share }
+        } else {
+            share
+        })
+    }
+
+    /// The terms of a place, given those that it was held with.
+    fn terms(&mut self, unit: &Unit, old: Option<&OldTicket<'_>>, new: &PlaceIds) -> Result<Terms, Rejection> {
+        let own = unit.terms;
+        let share = old.and_then(|old| self.share(old, unit.price));
         if share.is_some() && own.code.is_some() {
             return Err(Violation::PackageWithVoucher.into());
         }
@@ -123,6 +150,7 @@ impl<'a> Handover<'a> {
             cap: old.filter(|old| keeps_code(old, code)).and_then(|old| self.promised_price(old, new)),
             share,
             member: member.or(own.member).filter(|_| share.is_none()),
+            has_companion_type: own.has_companion_type,
         })
     }
 

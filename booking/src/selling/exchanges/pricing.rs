@@ -84,7 +84,7 @@ impl Pricing<'_> {
 
     /// Takes what the new tickets cost more in all off those that have become dearer, and off free ones first.
     fn waive_difference(&self, tickets: &mut [(&mut Unit, &Prices)], pairs: &[Option<&OldTicket<'_>>]) {
-        terms::price(tickets, &self.old.other_codes);
+        terms::price_beside(tickets, &self.old.other_codes, self.old.state.meta().rules_version);
         let mut excess =
             tickets.iter().map(|(unit, prices)| capped_total(unit, prices)).sum::<i64>() - self.old_value();
         let are_all_free = self.old.by_id.values().all(|old| old.terms.is_free);

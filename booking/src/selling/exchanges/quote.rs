@@ -9,6 +9,7 @@ use super::pairing::PlaceIds;
 use super::pricing::{Priced, Pricing};
 use super::{Exchange, ExchangeTerms, LowerPrice, OldTickets};
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
+use crate::catalogue::prices::terms::Terms;
 use crate::catalogue::prices::{companions, quotas};
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
@@ -22,6 +23,7 @@ use crate::ids::{HoldId, ShowtimeId, TicketId};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::extras::following::FollowingExtra;
 use crate::selling::orders::{Order, OrderPart, Ticket, TicketPlace, placing};
+use crate::selling::presales;
 use crate::selling::promo_codes::redemption;
 use crate::state::State;
 use crate::{limits, rules_version};
@@ -89,7 +91,8 @@ fn retyped_unit(
 ) -> Option<Unit> {
     let (tier, price_tier) = showtime.tier_of(state.plan(showtime.details.plan)?.category_of(place)?)?;
     let (ticket_type, found) = price_tier.type_by_id(type_id).filter(|(_, found)| by_staff || !found.hidden)?;
-    Some(Unit::new(place, tier, ticket_type, found.price_at(now_ms)))
+    let terms = Terms::of_type(found, state.meta().rules_version);
+    Some(Unit { terms, ..Unit::new(place, tier, ticket_type, found.price_at(now_ms)) })
 }
 
 /// The parts for tickets that only change their type. Each has the serial number of the part that it comes from, so the
@@ -138,6 +141,9 @@ fn held_parts(state: &State, order: &Order, c: &ExchangeTickets, is_needed: bool
     holds.iter().try_for_each(|hold| hold.check_usable_for(Some(order.id)).and_then(|()| hold.check_single()))?;
     holds.iter().try_for_each(|hold| hold.check_without_lines())?;
     placing::check_showtimes(state, &holds, c.staff.is_some_and(|staff| staff.beyond_limit))?;
+    if c.staff.is_none() {
+        holds.iter().try_for_each(|hold| presales::check_still_subscribed(state, hold))?;
+    }
     // No real money was taken for example data, so it must not buy real tickets.
     let is_example = order.parts.iter().any(|part| state.is_example(part.showtime));
     if holds.iter().any(|hold| hold.places.currency != order.total.currency) {

@@ -10,7 +10,7 @@ use crate::catalogue::blocks::Block;
 use crate::catalogue::plans::attribute;
 use crate::catalogue::prices::companions::Companions;
 use crate::catalogue::prices::places::{PerOrder, PricedPlaces, PricedPlacesBuilder, Unit};
-use crate::catalogue::prices::terms::price;
+use crate::catalogue::prices::terms::{Terms, price};
 use crate::catalogue::prices::{PriceTier, Prices, TicketType, quotas};
 use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::{AreaQuantity, AreaTickets, BestAvailable, PlaceHold, Replaced};
@@ -246,7 +246,7 @@ impl Chooser<'_> {
             };
             let (rules, plan, entitlements) = (self.rules, self.inventory.plan(), self.entitlements);
             Granting { rules, showtime, plan, prices, entitlements, is_open: &is_open }.apply(&mut units)?;
-            price(&mut units.iter_mut().map(|unit| (unit, prices)).collect::<Vec<_>>(), &[]);
+            price(&mut units.iter_mut().map(|unit| (unit, prices)).collect::<Vec<_>>());
         }
         if self.rules < rules_version::TERMS {
             terms::forget(&mut units);
@@ -368,7 +368,8 @@ impl Chooser<'_> {
             price_tier.default_type().or_else(any).ok_or_else(not_sold)?
         };
         let price = definition.price_at(self.now_ms);
-        Ok(Unit { covered: needs_code(definition), ..Unit::new(place, tier, ticket_type, price) })
+        let terms = Terms::of_type(definition, self.rules);
+        Ok(Unit { covered: needs_code(definition), terms, ..Unit::new(place, tier, ticket_type, price) })
     }
 
     fn unlocks(&self, tier: &PriceTier, definition: &TicketType) -> bool {

@@ -26,8 +26,8 @@ use crate::selling::orders::lines::{self, OrderLine};
 use crate::selling::packages::PackageHold;
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::queues::{QueuePosition, allowances};
-use crate::selling::reservations;
 use crate::selling::waitlist::joining;
+use crate::selling::{presales, reservations};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::deadlines::{Deadlines, Due};
@@ -572,15 +572,12 @@ pub(crate) fn end(state: &mut State, cx: &mut Context, id: HoldId, outcome: Hold
 
 fn end_date(state: &mut State, cx: &mut Context, id: HoldId, outcome: HoldState) {
     let Some(hold) = state.holds.all.get(&id).cloned() else { return };
-    if !matches!(outcome, HoldState::Confirmed(_)) {
+    if let HoldState::Confirmed(order) = outcome {
+        presales::hold_ordered(state, cx, &hold, order);
+    } else {
         let unblocked = unblocked_places(&hold.places, hold.from_block.as_deref());
-        state.move_places(
-            cx,
-            hold.showtime,
-            hold.serial,
-            unblocked,
-            Transition { from: PlaceState::Held, to: PlaceState::Free },
-        );
+        let transition = Transition { from: PlaceState::Held, to: PlaceState::Free };
+        state.move_places(cx, hold.showtime, hold.serial, unblocked, transition);
         if let Some(from) = &hold.from_block {
             blocks::return_places(state, cx, hold.showtime, from, PlaceState::Held);
         }

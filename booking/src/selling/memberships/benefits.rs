@@ -15,7 +15,7 @@ use crate::catalogue::plans::Plan;
 use crate::catalogue::prices::Prices;
 use crate::catalogue::prices::companions::{Companions, Company};
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
-use crate::catalogue::prices::terms::{Benefit, MemberTerms};
+use crate::catalogue::prices::terms::{self, Benefit, MemberTerms};
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::finance::money::Currency;
 use crate::ids::{CustomerId, MembershipId, OrganizationId, PlanId, SchemeId, ShowtimeId};
@@ -208,6 +208,9 @@ impl Granting<'_> {
             for unit in &mut *units {
                 unit.terms.member.get_or_insert(one.terms).waives_fees = true;
             }
+        }
+        if self.rules >= rules_version::BENEFIT_CONDITIONS {
+            terms::keep_order_discount_apart(units);
         }
         Ok(())
     }

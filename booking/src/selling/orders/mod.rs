@@ -4,7 +4,7 @@
 //! - `mod`: the order record
 //! - `index`: the table of orders and its index
 //! - `mutations`: inserting, changing and removing an order
-//! - `placing`, `draft`: creating an order from holds, and setting up its payment
+//! - `placing`, `quote`, `draft`: creating an order from holds, pricing it, and setting up its payment
 //! - `lines`, `new_lines`: extras, donations and gift vouchers, and pricing those of a new order
 //! - `ownership`: holding, selling, releasing and retaking an order's places
 //! - `terms`: reading the terms of places and tickets, and pricing them again
@@ -56,6 +56,7 @@ pub(crate) mod ownership;
 pub(crate) mod pending;
 pub mod pickup;
 pub(crate) mod placing;
+mod quote;
 pub(crate) mod reissuing;
 pub(crate) mod reseating;
 pub mod takings;
@@ -69,7 +70,7 @@ pub use campaign::Campaign;
 pub(crate) use index::Orders;
 pub use index::{DeadlineCursor, OrderChunk, order_ids_around, order_ids_minted};
 pub(crate) use mutations::{add_step, backfill_customer, change, insert, remove, set_archived};
-pub use placing::Quote;
+pub use quote::Quote;
 pub use tickets::{Ticket, TicketPlace, TicketState};
 pub use waiver::Waiver;
 

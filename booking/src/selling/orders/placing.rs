@@ -21,11 +21,12 @@ use crate::ids::{CustomerId, HoldId, OrganizationId, ShowtimeId, UserId};
 use crate::messages;
 use crate::operations::archive::ArchiveKey;
 use crate::selling::holds::{self, Hold, HoldState};
-use crate::selling::memberships::buying;
 use crate::selling::orders::draft::OrderDraft;
-use crate::selling::orders::lines::{self, OrderLine};
 use crate::selling::orders::new_lines::{self, Seller};
-use crate::selling::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, Waiver, answers, ownership, tickets};
+use crate::selling::orders::{
+    Buyer, Order, OrderPart, OrderState, OrderStep, Quote, answers, lines, ownership, tickets,
+};
+use crate::selling::presales;
 use crate::selling::promo_codes::redemption;
 use crate::selling::waitlist::inviting;
 use crate::state::{Context, State};
@@ -70,33 +71,32 @@ pub(crate) fn place(
         &order_holds,
         c.beyond_limit && c.organization.is_some() && state.follows(rules_version::BOOKS),
     )?;
+    if c.organization.is_none() {
+        order_holds.iter().try_for_each(|hold| presales::check_still_subscribed(state, hold))?;
+    }
     let seller @ Seller { organization, currency } = new_lines::seller(state, &order_holds, &wanted, c.organization)?;
     if order_holds.iter().any(|h| h.places.currency != currency) {
         return Err(Violation::MixedCurrencies.into());
     }
 
-    let mut parts: Box<[OrderPart]> = order_holds.iter().map(|h| part_from_hold(h)).collect();
-    redemption::for_order(state, c.voucher.as_deref(), organization, &order_holds, cx.now_ms, &mut parts)?;
-    let uses = redemption::uses(&parts);
+    // A refusal is stored with its request, so the checks keep their places between the steps of the quote.
+    let mut quote = Quote::of_holds(state, seller, &order_holds, c.voucher.as_deref())?;
+    let uses = redemption::uses(&quote.parts);
     redemption::check_buyer(state, &uses, &c.buyer, None)?;
     // An order that staff place for a customer is not linked to the staff member's account.
     let account = if let (Actor::User(id), None) = (actor, c.organization) { Some(id) } else { None };
     check_buyer_limit(state, c, &order_holds, account)?;
-    let questions = answers::collect(state, &parts, &c.answers, c.pay.is_at_desk())?;
-
-    let waiver = Added(finish_prices(state, &mut parts, c.waiver.as_deref())?.map(Box::new));
-    let mut lines = new_lines::price(state, &order_holds, &wanted, c.organization, seller)?;
-    buying::join(state, (&order_holds, &lines), Some((organization, &c.buyer, *customer)), &mut parts)?;
-    new_lines::check_pay(&lines, &wanted, &c.pay)?;
+    let questions = answers::collect(state, &quote.parts, &c.answers, c.pay.is_at_desk())?;
+    quote.waive(state, c.waiver.as_deref())?;
+    quote.add_lines(state, &order_holds, &wanted, c.organization, Some((&c.buyer, *customer)))?;
+    new_lines::check_pay(&quote.lines, &wanted, &c.pay)?;
     if c.pay == Pay::Comp {
-        parts.iter_mut().for_each(|part| part.places.make_complimentary());
-        for line in &mut lines {
-            line.price = 0;
-        }
+        quote.give_away();
     }
-    resale::check_prices(state, parts.iter().map(|part| (part.showtime, &*part.places)))?;
-    let total = Money { amount: parts.iter().map(|p| p.places.total()).sum::<i64>() + lines::total(&lines), currency };
+    let Quote { total, parts, waiver, lines, .. } = quote.finish(state)?;
+    check_not_bought_back(state, c, organization, &parts)?;
     check_free(c, total)?;
+    let waiver = Added(waiver.map(Box::new));
     let draft = OrderDraft { id: c.id, organization, buyer: &c.buyer, total, parts };
     let payment = draft.payment(state, cx, &c.pay, actor)?;
     for hold in &c.holds {
@@ -119,6 +119,20 @@ pub(crate) fn place(
         consent::tick_box(state, cx, &order, answer);
     }
     Ok(order)
+}
+
+fn check_not_bought_back(
+    state: &State,
+    c: &PlaceOrder,
+    organization: OrganizationId,
+    parts: &[OrderPart],
+) -> Result<(), Rejection> {
+    let is_checked = c.organization.is_none()
+        && state.follows(rules_version::REAL_RESALES)
+        && parts.iter().any(|part| state.has_open_returns(part.showtime));
+    let customer = is_checked.then(|| linking::known(state, organization, &c.buyer)).flatten();
+    let spends_credit = matches!(&c.pay, Pay::Remote { gifts, .. } if !gifts.is_empty());
+    customer.map_or(Ok(()), |customer| resale::check_not_bought_back(state, customer, parts, spends_credit))
 }
 
 /// The order that a new one adds extras to.
@@ -168,80 +182,6 @@ pub(crate) fn store_new(state: &mut State, cx: &mut Context, mut order: Order) -
     order
 }
 
-/// The price of some holds as one order.
-#[derive(Debug, Clone)]
-pub struct Quote {
-    pub organization: OrganizationId,
-    pub total: Money,
-    pub parts: Box<[OrderPart]>,
-    pub waiver: Option<Waiver>,
-    pub lines: Vec<OrderLine>,
-}
-
-impl Quote {
-    pub(crate) fn new(
-        state: &State,
-        Seller { organization, currency }: Seller,
-        mut parts: Box<[OrderPart]>,
-        waiver: Option<&Waiver>,
-    ) -> Result<Self, Rejection> {
-        let waiver = finish_prices(state, &mut parts, waiver)?;
-        resale::check_prices(state, parts.iter().map(|part| (part.showtime, &*part.places)))?;
-        let total = Money { amount: parts.iter().map(|part| part.places.total()).sum(), currency };
-        Ok(Self { organization, total, parts, waiver, lines: Vec::new() })
-    }
-}
-
-/// Applies the waiver, and charges fixed fees once. Without a waiver, reservations keep theirs, which is returned.
-fn finish_prices(state: &State, parts: &mut [OrderPart], waiver: Option<&Waiver>) -> Result<Option<Waiver>, Rejection> {
-    // A waiver can bring back the fees of a reservation, so it must come first. Rules 10 had it last.
-    let is_waiver_first = state.follows(rules_version::TERMS);
-    if !is_waiver_first {
-        charge_order_fees_once(state, parts);
-    }
-    waiver.map_or(Ok(()), |waiver| waiver.apply(state, parts))?;
-    if is_waiver_first {
-        charge_order_fees_once(state, parts);
-    }
-    Ok(waiver.cloned().or_else(|| Waiver::of_reservations(state, parts.iter().map(|part| part.hold))))
-}
-
-impl State {
-    /// Calculates what an order would cost now, or why its holds or voucher would be rejected. This is only a preview;
-    /// placing an order does not depend on it.
-    pub fn quote(
-        &self,
-        holds: &[HoldId],
-        staff: Option<OrganizationId>,
-        voucher: Option<&str>,
-        waiver: Option<&Waiver>,
-    ) -> Result<Quote, Rejection> {
-        holds.first().ok_or(Rejection::NotFound(Resource::Hold))?;
-        self.quote_with_lines(holds, &NewLines::default(), staff, voucher, waiver)
-    }
-
-    pub fn quote_with_lines(
-        &self,
-        holds: &[HoldId],
-        wanted: &NewLines,
-        staff: Option<OrganizationId>,
-        voucher: Option<&str>,
-        waiver: Option<&Waiver>,
-    ) -> Result<Quote, Rejection> {
-        if holds.len() > limits::HOLDS_PER_ORDER_MAX {
-            return Err(Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX }.into());
-        }
-        let order_holds = check_sale_holds(self, &self.with_package_dates(holds), staff)?;
-        let seller = new_lines::seller(self, &order_holds, wanted, staff)?;
-        let mut parts: Box<[OrderPart]> = order_holds.iter().map(|hold| part_from_hold(hold)).collect();
-        redemption::for_order(self, voucher, seller.organization, &order_holds, self.now_ms(), &mut parts)?;
-        let mut quote = Quote::new(self, seller, parts, waiver)?;
-        let lines = new_lines::price(self, &order_holds, wanted, staff, seller)?;
-        buying::join(self, (&order_holds, &lines), None, &mut quote.parts)?;
-        Ok(Quote { total: Money { amount: quote.total.amount + lines::total(&lines), ..quote.total }, lines, ..quote })
-    }
-}
-
 /// Checks the fields that the payment provider and the e-mails to the buyer need.
 fn check_pay(c: &PlaceOrder) -> Result<(), Rejection> {
     if c.waiver.is_some() && (c.organization.is_none() || !c.pay.is_at_desk()) {
@@ -280,7 +220,7 @@ fn check_free(c: &PlaceOrder, total: Money) -> Result<(), Rejection> {
 }
 
 /// As [`check_holds`], for holds that include every date of their packages.
-fn check_sale_holds(
+pub(super) fn check_sale_holds(
     state: &State,
     holds: &[HoldId],
     staff: Option<OrganizationId>,
@@ -402,27 +342,6 @@ pub(crate) fn part_from_hold(hold: &Hold) -> OrderPart {
         serial: hold.serial,
         places: hold.places.clone(),
         from_block: hold.from_block.clone(),
-    }
-}
-
-/// Charges fixed per-order fees only once, on the part where they are highest. An order therefore never costs more than
-/// the sum of its holds.
-fn charge_order_fees_once(state: &State, parts: &mut [OrderPart]) {
-    if parts.len() < 2 {
-        return;
-    }
-    let prices = |part: &OrderPart| state.prices_of(part.showtime, part.places.prices);
-    let fees: Vec<i64> =
-        parts.iter().map(|p| prices(p).map_or(0, |part_prices| p.places.waivable(&part_prices))).collect();
-    let highest = fees.iter().copied().max().unwrap_or(0);
-    let payer = fees.iter().position(|fee| *fee == highest);
-    for (nth, (part, fee)) in parts.iter_mut().zip(fees).enumerate() {
-        if fee > 0
-            && Some(nth) != payer
-            && let Some(part_prices) = prices(part)
-        {
-            part.places.waive(&part_prices);
-        }
     }
 }
 

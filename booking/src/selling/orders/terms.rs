@@ -47,7 +47,7 @@ impl PartDraft {
 
     /// Prices the drafts together, and rebuilds their parts.
     pub(crate) fn price(state: &State, drafts: &mut [Self], others: &[CodeTerms]) {
-        terms::price(&mut Self::tickets(drafts), others);
+        terms::price_beside(&mut Self::tickets(drafts), others, state.meta().rules_version);
         for Self { part, prices, units, per_order } in drafts {
             if !state.follows(rules_version::TERMS) {
                 forget(units);

@@ -89,6 +89,11 @@ pub(crate) fn derive_id(now_ms: u64, at: Position, nth: usize) -> u128 {
     compose(now_ms, within | nth as u128)
 }
 
+/// What the ids have in common that one command has derived.
+pub(crate) const fn command_of(id: u128) -> u128 {
+    id >> TICKET_BITS
+}
+
 pub(crate) fn issue(cx: &mut Context, parts: &[OrderPart]) -> Shared<[Ticket]> {
     let count = parts.iter().map(|part| part.places.count() as usize).sum();
     let mut tickets = SmallVec::<[Ticket; 4]>::with_capacity(count);

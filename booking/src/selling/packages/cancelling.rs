@@ -1,16 +1,21 @@
 //! Cancels a continuing subscription, which its subscriber may do at any time: at once with a refund of the remaining
-//! dates, or for the end of the season.
+//! dates, or for the end of the season. Evenings that are kept of a season that ends early cost their single price.
 
 use std::sync::Arc;
 
 use itertools::Itertools as _;
 
 use super::{SeasonTicket, SeasonTicketState, season_tickets};
+use crate::catalogue::prices::companions::{self, Step};
+use crate::catalogue::prices::places::Line;
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, CancelSubscription, RefundOrder};
 use crate::finance::refunds;
+use crate::finance::refunds::charges::OrderCharge;
+use crate::finance::refunds::split::RefundSplit;
 use crate::messages::{self, MessageKind};
 use crate::selling::orders::{Order, Ticket};
+use crate::selling::presales;
 use crate::state::{Context, State};
 use crate::{Added, rules_version};
 
@@ -21,6 +26,8 @@ pub struct Cancellation {
     pub season_tickets: Vec<Arc<SeasonTicket>>,
     /// `None` if no ticket is given up.
     pub refund: Option<RefundOrder>,
+    /// What the refund keeps for each ticket that stays, in minor units.
+    ended_savings: Vec<(OrderCharge, i64)>,
 }
 
 impl Cancellation {
@@ -29,6 +36,46 @@ impl Cancellation {
         let tickets = self.refund.iter().flat_map(|refund| &refund.tickets).filter_map(|id| self.order.ticket(*id));
         tickets.filter_map(|ticket| Some(self.order.part_of(ticket)?.showtime)).unique().count()
     }
+
+    /// How much smaller the refund is because the tickets that stay lose their saving, in minor units.
+    pub fn ended_saving(&self) -> i64 {
+        self.ended_savings.iter().map(|(_, amount)| amount).sum()
+    }
+
+    /// Where the refund would go.
+    pub fn split(&self, state: &State) -> Result<RefundSplit, Rejection> {
+        let Some(refund) = &self.refund else { return Ok(RefundSplit::default()) };
+        Ok(RefundSplit::new(state, &self.order, state.preview_refund(refund)? - self.ended_saving(), false))
+    }
+}
+
+/// What an evening would cost more as a single ticket. A gift from staff stays a gift.
+fn saving(state: &State, order: &Order, ticket: &Ticket) -> Option<i64> {
+    let (part, line) = order.part_of(ticket).zip(ticket.line(order))?;
+    let terms = part.places.stored_terms(ticket.line).filter(|terms| !terms.is_free)?;
+    let price = line.price - line.discount + terms.share?.amount_off(line.price);
+    let single = state.prices_of(part.showtime, part.places.prices)?.ticket_total(line.tier, line.ticket_type, price);
+    Some(single - line.unit_total())
+}
+
+/// The savings of the tickets that stay, as far as those that are given up can pay for them. Dates that are called off
+/// count for neither.
+fn ended_savings(state: &State, order: &Order, staying: &[&Ticket], given_up: &[&Ticket]) -> Vec<(OrderCharge, i64)> {
+    let takes_place = |ticket: &Ticket| state.showtime_of(order, ticket).is_ok_and(|date| !date.is_called_off());
+    let has_saving = |ticket: &Ticket| {
+        !order.charges_for(&[ticket.id]).keys().any(|charge| matches!(charge, OrderCharge::EndedSaving(_)))
+    };
+    let refunded = given_up.iter().filter(|ticket| takes_place(ticket)).filter_map(|ticket| ticket.line(order));
+    let mut left: i64 = refunded.map(Line::unit_total).sum();
+    let mut ended = Vec::new();
+    for (nth, ticket) in (0..).zip(order.tickets.iter()) {
+        if staying.iter().any(|one| one.id == ticket.id) && takes_place(ticket) && has_saving(ticket) {
+            let amount = saving(state, order, ticket).unwrap_or(0).clamp(0, left);
+            left -= amount;
+            ended.extend((amount > 0).then_some((OrderCharge::EndedSaving(nth), amount)));
+        }
+    }
+    ended
 }
 
 impl State {
@@ -40,30 +87,36 @@ impl State {
         let order = refunds::find(self, record.order, None)?;
         let party = self.party_of(&record).into_iter().filter(|one| one.state == SeasonTicketState::Active);
         let party: Vec<_> = party.cloned().collect();
+        let has_conditions = self.follows(rules_version::SEASON_CONDITIONS);
         // A ticket that was passed on is somebody else's now.
         let is_left = |ticket: &&Ticket| {
             let date = self.showtime_of(&order, ticket);
-            ticket.is_paid_for()
-                && ticket.holder.is_none()
-                && (ticket.is_valid() || self.follows(rules_version::CANCELLED_RETURNS))
+            ticket.holder.is_none()
+                && (ticket.is_valid() || has_conditions)
                 && ticket.admission.is_none()
                 && date.is_ok_and(|date| date.is_called_off() || date.details.starts_at_ms > now_ms)
         };
-        let tickets = party.iter().flat_map(|one| order.tickets_of(one.seat.id)).filter(is_left);
-        let tickets: Vec<_> = tickets.map(|ticket| ticket.id).collect();
-        let refund = c.refund.filter(|_| !tickets.is_empty()).map(|id| RefundOrder {
+        let tickets = party.iter().flat_map(|one| order.tickets_of(one.seat.id)).filter(|one| one.is_paid_for());
+        let (given_up, staying): (Vec<_>, Vec<_>) = tickets.partition(is_left);
+        let refund = c.refund.filter(|_| !given_up.is_empty()).map(|id| RefundOrder {
             id,
             order: order.id,
             // The contract allows this refund, whatever the events' own rules say.
             organization: Some(order.organization),
-            tickets,
+            tickets: given_up.iter().map(|ticket| ticket.id).collect(),
             keeps_fees: false,
             reason: Box::default(),
             gift: Added(None),
             lines: Added(None),
             donate_to: Added(None),
         });
-        Ok(Cancellation { order, season_tickets: party, refund })
+        let ends_benefits = has_conditions && refund.is_some();
+        if ends_benefits && c.organization.is_none() {
+            companions::check_step(self, &order, &given_up, Step::Refund)?;
+            party.iter().try_for_each(|one| presales::check_none_kept(self, one, &given_up))?;
+        }
+        let ended_savings = if ends_benefits { ended_savings(self, &order, &staying, &given_up) } else { Vec::new() };
+        Ok(Cancellation { order, season_tickets: party, refund, ended_savings })
     }
 }
 
@@ -73,9 +126,9 @@ pub(crate) fn cancel(
     actor: Actor,
     c: &CancelSubscription,
 ) -> Result<(), Rejection> {
-    let Cancellation { order, season_tickets: party, refund } = state.plan_cancellation(c, cx.now_ms)?;
+    let Cancellation { order, season_tickets: party, refund, ended_savings } = state.plan_cancellation(c, cx.now_ms)?;
     if let Some(refund) = &refund {
-        refunds::refund(state, cx, actor, refund)?;
+        refunds::refund_less(state, cx, actor, refund, &ended_savings)?;
     }
     for record in &party {
         season_tickets::set_state(state, cx, record.seat.id, SeasonTicketState::Ended);

@@ -8,8 +8,8 @@ use crate::catalogue::{EventState, Showtime, ShowtimeState};
 use crate::command::Overrides;
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::ids::VenueId;
-use crate::limits;
 use crate::state::State;
+use crate::{limits, rules_version};
 
 /// A buyer gets and pays for only the dates that are `Included`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,8 +80,11 @@ impl<'a> PackageDates<'a> {
 
     pub fn check_on_sale(&self, overrides: Overrides) -> Result<(), Rejection> {
         let details = &self.package.details;
-        let has_ended =
-            details.state == PackageState::Closed || details.on_sale_until_ms.is_some_and(|end| end <= self.now_ms);
+        // Its last date alone would be a single ticket at the package's price.
+        let is_single = self.included().count() < 2 && self.state.follows(rules_version::SEASON_CONDITIONS);
+        let has_ended = is_single
+            || details.state == PackageState::Closed
+            || details.on_sale_until_ms.is_some_and(|end| end <= self.now_ms);
         let from_ms = details.on_sale_from_ms.filter(|from| *from > self.now_ms && !overrides.before_sale);
         if details.state == PackageState::Draft {
             Err(Rejection::NotFound(Resource::Package))

@@ -24,11 +24,11 @@ use crate::selling::best_available;
 use crate::selling::holds::{self, Hold};
 use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::orders::TicketPlace;
-use crate::selling::presales;
+use crate::selling::presales::{self, Basis};
 use crate::selling::promo_codes::redemption;
 use crate::selling::queues::allowances;
 use crate::state::{Context, State};
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 /// What ties the hold of one date to those of the others.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -174,7 +174,7 @@ pub(super) fn price_date(
     };
     let units: Option<Vec<Unit>> = places.into_iter().zip(party).zip(ids).map(unit).collect();
     let mut units = units.ok_or(Violation::PlaceWithoutPrice)?;
-    terms::price(&mut units.iter_mut().map(|unit| (unit, &*prices)).collect::<Vec<_>>(), &[]);
+    terms::price(&mut units.iter_mut().map(|unit| (unit, &*prices)).collect::<Vec<_>>());
     let places = PricedPlaces::from_units(&units, showtime.prices_version, &prices, details.currency, details.plan);
     let has_own_type = units.iter().any(|unit| details.prices.ticket_type(unit.tier, unit.ticket_type).is_none());
     Ok(PricedDate {
@@ -241,12 +241,12 @@ fn prepare(
         .voucher
         .as_deref()
         .map(|code| redemption::for_presale(state, package.organization, presales, code, now_ms));
-    match dates.check_on_sale(overrides) {
+    let basis = match dates.check_on_sale(overrides) {
         Err(Rejection::NotOnSale { from_ms: Some(general_ms) }) if !presales.is_empty() => {
-            presales::admit(state, (presales, general_ms), (voucher.clone().transpose()?, who), now_ms)?;
+            presales::admit(state, (presales, general_ms), (voucher.clone().transpose()?, who), now_ms)?
         }
-        general => general?,
-    }
+        general => general.map(|()| Basis::GeneralSale)?,
+    };
     who.check(
         state,
         (package.organization, package.details.currency),
@@ -268,6 +268,11 @@ fn prepare(
         }
     }
     let party = choose(&dates, &seats, &prices, actor, (&c.wanted, overrides))?;
+    let needed_code = voucher.filter(|_| basis == Basis::Code && state.follows(rules_version::PRESALE_LIMITS));
+    let most = needed_code.and_then(|id| state.voucher(id)?.details.max_tickets).unwrap_or(u32::MAX);
+    if party.len() > most as usize {
+        return Err(Violation::TooManyForVoucher { most }.into());
+    }
     let ids: Vec<_> = (0..)
         .zip(&party)
         .map(|(nth, chosen)| season_seat(&seats, package, SeasonTicketId(c.wanted.id.0 ^ nth), chosen))

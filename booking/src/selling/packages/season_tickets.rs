@@ -11,14 +11,14 @@ use crate::catalogue::plans::{Plan, attribute};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ReplaceCard, SetSeasonTicket};
 use crate::finance::refunds::{self, RefundCause};
-use crate::ids::{CustomerId, OrderId, OrganizationId, PackageId, RightId, SeasonTicketId, VenueId};
-use crate::limits;
+use crate::ids::{CustomerId, OrderId, OrganizationId, PackageId, RightId, SeasonTicketId, ShowtimeId, VenueId};
 use crate::selling::orders::{Order, OrderState, Ticket, TicketPlace};
 use crate::selling::wallets;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::digest;
 use crate::store::table::Index;
+use crate::{Added, limits};
 
 /// The place that a season ticket is for. It has ids and names instead of numbers, because plans and prices change.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -82,6 +82,8 @@ pub struct SeasonTicket {
     pub since_ms: u64,
     /// Copied from the order, because that may be in the archive by the time the season ticket is renewed.
     pub language: Option<Box<str>>,
+    /// The orders that have got places in one of its presales, with their showtimes. Only for a continuing one.
+    pub presale_orders: Added<Vec<(OrderId, ShowtimeId)>, 12>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -159,6 +161,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
                 customer: *order.customer,
                 state: now,
                 card_generation: old.as_ref().map_or(0, |old| old.card_generation),
+                presale_orders: old.as_ref().map(|old| old.presale_orders.clone()).unwrap_or_default(),
                 since_ms: old.map_or_else(|| state.subscriber_since_ms(seat, order), |old| old.since_ms),
                 language: order.buyer.language.clone(),
             };
@@ -192,6 +195,13 @@ pub(super) fn find(
 pub(super) fn set_state(state: &mut State, cx: &mut Context, id: SeasonTicketId, new: SeasonTicketState) {
     state.packages.season_tickets.update(&mut cx.journal, id, |record| record.state = new);
     rights::follow_party(state, cx, id);
+}
+
+pub(crate) fn note_presale(state: &mut State, cx: &mut Context, id: SeasonTicketId, bought: (OrderId, ShowtimeId)) {
+    state.packages.season_tickets.update(&mut cx.journal, id, |record| {
+        let orders = record.presale_orders.get_or_insert_default();
+        orders.extend((!orders.contains(&bought)).then_some(bought));
+    });
 }
 
 pub(crate) fn replace_card(state: &mut State, cx: &mut Context, c: &ReplaceCard) -> Result<(), Rejection> {
@@ -265,6 +275,17 @@ impl State {
         near.take_while(|one| one.seat.id.0 <= record.seat.id.0 | mask)
             .filter(|one| one.order == record.order)
             .collect()
+    }
+
+    /// Whether every evening of a season ticket's party has been given up for a refund.
+    pub(crate) fn is_party_refunded(&self, id: SeasonTicketId) -> bool {
+        let found = self.season_ticket(id).and_then(|record| Some((record, self.order_in_memory(record.order)?)));
+        found.is_some_and(|(record, order)| {
+            let running = with_evenings(order);
+            self.party_of(record)
+                .iter()
+                .all(|one| !running.contains(&one.seat.id) && was_given_up(self, order, one.seat.id))
+        })
     }
 
     /// With those of the records that were merged into the customer.

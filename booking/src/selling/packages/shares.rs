@@ -78,8 +78,8 @@ impl ResolvedPrice<'_> {
         dates.included().fold((0, 0), |(together, singly), (nth, date)| {
             let (prices, share) = (&date.details.prices, self.shares.get(nth).copied().unwrap_or(0));
             let single = self.tier_at(date).and_then(|(index, tier)| {
-                let (_, found) = self.entered.type_in(tier).or_else(|| usual_type(tier))?;
-                Some(prices.ticket_total(index, found.price_at(dates.now_ms)))
+                let (nth, found) = self.entered.type_in(tier).or_else(|| usual_type(tier))?;
+                Some(prices.ticket_total(index, nth, found.price_at(dates.now_ms)))
             });
             (together + prices.without_fees(share), singly + single.unwrap_or(0))
         })

@@ -12,6 +12,7 @@ use std::sync::Arc;
 use crate::catalogue::Showtime;
 use crate::catalogue::blocks::Block;
 use crate::catalogue::prices::calculation::Discount;
+use crate::catalogue::prices::companions::Companions;
 use crate::catalogue::prices::places::{PricedPlaces, Unit};
 use crate::catalogue::prices::terms::{self, CodeTerms};
 use crate::catalogue::prices::{Per, Prices};
@@ -183,7 +184,7 @@ impl Redemption {
         for (unit, _) in &mut covered {
             (unit.terms.code, unit.covered) = (code, true);
         }
-        terms::price(&mut covered, &[]);
+        terms::price(&mut covered);
         Ok(())
     }
 }
@@ -226,8 +227,13 @@ pub(crate) fn for_order(
     let details = &voucher.details;
     let is_eligible = |part: &OrderPart| can_take(state, details, part);
     let in_currency = holds.iter().all(|hold| accepts_currency(details, hold.places.currency));
+    let companions = Companions::default().with_parts(state, parts);
     if details.discount.is_none() || !in_currency || !discount_together(state, &voucher, true, parts, is_eligible) {
         return Err(Rejection::VoucherInvalid);
+    }
+    // The holds were priced without the code, which may have made a companion's paid ticket free.
+    if matches!(details.discount, Some((_, Per::Ticket))) && state.follows(rules_version::BENEFIT_CONDITIONS) {
+        Companions::default().with_parts(state, parts).check(state, &companions)?;
     }
     check_uses_left(&voucher)
 }
@@ -280,6 +286,9 @@ fn discount_together(
         return false;
     }
     drafts.retain(|draft| draft.per_order.voucher.is_some() || draft.units.iter().any(|unit| unit.covered));
+    if state.follows(rules_version::BENEFIT_CONDITIONS) {
+        terms::keep_order_discount_apart(drafts.iter_mut().flat_map(|draft| &mut draft.units));
+    }
     for draft in &mut drafts {
         (draft.per_order.voucher, draft.per_order.by_order) = (Some(voucher.id), by_order);
     }

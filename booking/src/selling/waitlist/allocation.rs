@@ -33,9 +33,9 @@ use crate::{Added, limits, rules_version};
 pub(crate) fn acceptable_tiers(showtime: &Showtime, preferences: &Preferences, now_ms: u64) -> Vec<bool> {
     let prices = &showtime.details.prices;
     let acceptable = |(index, tier): (u16, &PriceTier)| {
-        let Some((_, default_type)) = tier.default_type() else { return false };
+        let Some((nth, default_type)) = tier.default_type() else { return false };
         let named = preferences.tiers.is_empty() || preferences.tiers.contains(&tier.id);
-        let costs = || prices.ticket_total(index, default_type.price_at(now_ms));
+        let costs = || prices.ticket_total(index, nth, default_type.price_at(now_ms));
         named
             && (default_type.min_per_order..=default_type.max_per_order).contains(&preferences.quantity)
             && preferences.highest_price.is_none_or(|highest| costs() <= highest)

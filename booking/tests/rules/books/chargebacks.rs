@@ -171,6 +171,18 @@ fn a_refund_that_fails_because_of_a_dispute_is_not_paid_out_and_is_set_off_even_
 }
 
 #[test]
+fn a_refund_that_failed_because_of_a_dispute_is_sent_again_when_that_is_won() {
+    let mut office = BoxOffice::new();
+    let order = office.bought_online(1);
+    office.dispute(order.id, 1_000, NeedsResponse);
+    office.refund(&order, &[], false).unwrap();
+    office.answer_refunds(order.id, &refused());
+    office.dispute(order.id, 1_000, Won);
+    office.answer_refunds(order.id, &RefundEvent::Done);
+    assert_eq!(office.order_balance(order.id).refunded, TICKET_PRICE);
+}
+
+#[test]
 fn an_appeal_makes_a_refund_that_was_set_off_due_again() {
     for lost in [TICKET_PRICE, 1_000] {
         let mut office = BoxOffice::new();

@@ -27,7 +27,6 @@ const MONDAY: ShowtimeId = ShowtimeId(3);
 const TUESDAY: ShowtimeId = ShowtimeId(4);
 /// With the fee of 2.50.
 const ADULT_TOTAL: i64 = 4_750;
-const COMPANION_TOTAL: i64 = 250;
 
 fn refused<T>() -> Result<T, Rejection> {
     Err(Violation::CompanionWithoutSpace.into())
@@ -70,8 +69,8 @@ impl BoxOffice {
     fn sell_pair(&mut self) -> (OrderId, TicketId, TicketId) {
         let (hold, pay) = (self.hold_party(MONDAY, &[1], &[0]).unwrap(), self.pay_online());
         let order = self.place_order(vec![hold], pay).unwrap();
-        let order = self.capture(order.id, ADULT_TOTAL + COMPANION_TOTAL).unwrap();
-        assert_eq!(order.total.amount, ADULT_TOTAL + COMPANION_TOTAL);
+        let order = self.capture(order.id, ADULT_TOTAL).unwrap();
+        assert_eq!(order.total.amount, ADULT_TOTAL);
         (order.id, order.tickets[0].id, order.tickets[1].id)
     }
 
@@ -204,7 +203,7 @@ fn an_exchange_keeps_the_companion_with_a_space() {
     let (beside, tuesday) = (office.party(MONDAY, &[], &[2]), office.party(TUESDAY, &[7], &[6]));
     office.clone().exchange_party(order, &[companion], beside).expect("the space stays in the order");
     let moved = office.exchange_party(order, &[space, companion], tuesday).unwrap();
-    assert_eq!((valid(&moved).len(), moved.total.amount), (2, ADULT_TOTAL + COMPANION_TOTAL));
+    assert_eq!((valid(&moved).len(), moved.total.amount), (2, ADULT_TOTAL));
 }
 
 #[test]
@@ -238,7 +237,7 @@ fn a_proposal_has_a_space_for_the_wheelchair_or_no_seats_at_all() {
             places.seats.iter().map(|seat| (TicketPlace::Seat(seat.seat), places.line(seat.line).unwrap().price));
         Ok((priced.collect::<Vec<_>>(), difference))
     };
-    assert_eq!(propose(&office, &[companion]), Ok((vec![(TicketPlace::Seat(0), 4_500)], 4_500)));
+    assert_eq!(propose(&office, &[companion]), Ok((vec![(TicketPlace::Seat(0), 4_500)], ADULT_TOTAL)));
     office.hold_party(TUESDAY, &[1], &[]).unwrap();
     let pair = vec![(TicketPlace::Seat(6), 0), (TicketPlace::Seat(7), 4_500)];
     assert_eq!(propose(&office, &[companion, space]), Ok((pair, 0)));

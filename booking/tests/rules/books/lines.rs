@@ -5,8 +5,9 @@ use std::sync::Arc;
 use booking::catalogue::ShowtimeState;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
-    CancelOrder, ChangeHold, CollectExtras, ExtraQuantity, LineQuantity, LostSaleDecision, NewDonation, NewGift,
-    NewLines, Pay, PayRest, PlaceHold, PlaceOrder, RefundOrder, RefundShowtime, SetExtra, SetFund, WithdrawOrder,
+    CancelOrder, ChangeHold, CollectExtras, ExchangeTickets, ExtraQuantity, LineQuantity, LostSaleDecision,
+    NewDonation, NewGift, NewLines, Pay, PayRest, PlaceHold, PlaceOrder, RefundOrder, RefundShowtime, SetExtra,
+    SetFund, WithdrawOrder,
 };
 use booking::finance::books::invoices::TaxRounding;
 use booking::finance::books::items::{ItemKind, TaxSum};
@@ -283,6 +284,21 @@ fn a_withdrawal_returns_what_is_left_of_the_voucher_and_nothing_else() {
     let withdraw = WithdrawOrder { order: order.id, organization: None, refund: RefundId(office.next_id()) };
     let after = office.apply_for_order(withdraw.into_command()).unwrap();
     assert_eq!((after.refunded_amount(), after.places_at(SHOW)), (6_000 - TICKET_PRICE, 1));
+}
+
+#[test]
+fn a_withdrawal_goes_back_as_money_although_the_voucher_has_paid_for_an_exchange() {
+    let mut office = BoxOffice::with_bar();
+    office.reprice(FRIDAY, |prices| prices.tiers[0].types[0].price += 3_000);
+    let lines = NewLines { gift: Some(office.new_gift(5_000)), ..NewLines::default() };
+    let order = office.buy_basket(1, lines);
+    let code = order.gift_purchase().unwrap().gift.code.clone();
+    let pay = Pay::Remote { gifts: vec![code.clone()], rest: PayRest::Nothing };
+    let exchange = ExchangeTickets { pay, ..office.request(order.id, FRIDAY) };
+    office.apply(exchange.into_command()).unwrap();
+    let withdraw = WithdrawOrder { order: order.id, organization: None, refund: RefundId(office.next_id()) };
+    let after = office.apply_for_order(withdraw.into_command()).unwrap();
+    assert_eq!((office.fixture.state.owed_to_buyer(&after), office.left_on(&code)), (2_000, Some((0, 0))));
 }
 
 #[test]

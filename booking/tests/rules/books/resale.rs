@@ -7,7 +7,8 @@ use booking::catalogue::ShowtimeState;
 use booking::catalogue::prices::TicketType;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{AreaTickets, BlockPlaces, LeaveWaitlist, Pay, PlaceHold, RefundShowtime, SetResale};
-use booking::command::{ExchangeTickets, Reseat, SeatType};
+use booking::command::{ExchangeTickets, PayRest, Reseat, SeatType};
+use booking::finance::books::tenders::Method;
 use booking::finance::refunds::choice::ChoiceDefault;
 use booking::ids::{BlockId, EntryId, HoldId, PlanId, TicketId, VenueId};
 use booking::ids::{OrderId, ShowtimeId};
@@ -18,7 +19,7 @@ use booking::selling::waitlist::EntryState;
 use booking::{Payload, Position, Rejection};
 
 use super::exchanges::{FRIDAY, valid};
-use super::{BoxOffice, PLAN, SHOW, TICKET_PRICE};
+use super::{BoxOffice, PLAN, SHOW, TICKET_PRICE, all_by};
 use crate::fixture::{self, AreaSpec, EXCHANGE_RULE, SHOP, archived_twin, empty_hold, place_hold, plan, staff_terms};
 use crate::waitlist;
 
@@ -290,4 +291,15 @@ fn a_choice_ends_the_offer_of_a_returned_seat_so_that_its_seller_can_choose() {
         (valid(&office.latest(order.id)).len(), waitlist::entry_state(&office.fixture, 1)),
         (2, EntryState::Waiting)
     );
+}
+
+#[test]
+fn nobody_turns_credit_into_money_by_buying_their_own_return() {
+    let mut office = BoxOffice::new();
+    office.change_event(|event| *event.resale = Some(()));
+    office.sell_gift("PRESENT", TICKET_PRICE, all_by(Method::Cash)).unwrap();
+    let order = office.bought_online(1);
+    office.block_the_rest();
+    office.set_resale(order.tickets[0].id, true).unwrap();
+    assert_eq!(office.buy_with(1, &["PRESENT"], PayRest::Nothing), Err(Conflict::OwnReturn.into()));
 }

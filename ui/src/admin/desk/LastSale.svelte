@@ -26,6 +26,7 @@
   import { saveCards } from '../subscriptions/cards';
   import { Justification } from '../unusual/justification.svelte';
   import Reason from '../unusual/Reason.svelte';
+  import Resold from '../unusual/Resold.svelte';
   import { tell } from '../words';
   import { placesIn } from './places';
   import type { Sold } from './sale.svelte';
@@ -104,6 +105,7 @@
     <p><Filled text={word(order.unpaid ? 'desk.undo.unpaid' : 'desk.undo.more')} places={placesIn(withSeasonSeatsOnce(order))} amount={total} /></p>
     {#if lines.length}<p>{word('desk.undo.lines', { lines: lines.join(' · ') })}</p>{/if}
     {#if order.unpaid}<InvoiceEffect amount={order.total} unpaid={order.unpaid} />{/if}
+    <Resold preview={preview.answer} />
     <Reason {justification} />
   </Confirm>
 {/if}

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::find_ticket;
 use crate::catalogue::prices::places::PricedPlaces;
 use crate::command::rejection::{Conflict, Rejection};
-use crate::ids::ShowtimeId;
+use crate::ids::{CustomerId, ShowtimeId};
 use crate::rules_version;
 use crate::selling::orders::{Order, OrderPart, Ticket, TicketPlace};
 use crate::state::State;
@@ -66,6 +66,22 @@ pub(crate) fn count_by_showtime(state: &State, parts: &[OrderPart]) -> BTreeMap<
         *counts.entry(taken.showtime).or_default() += 1;
     }
     counts
+}
+
+/// Checks that a new order takes no return of its own customer where that would gain them something: an evening is
+/// repaid at another price than it sells for, and credit would come back as money.
+pub(crate) fn check_not_bought_back(
+    state: &State,
+    customer: CustomerId,
+    parts: &[OrderPart],
+    spends_credit: bool,
+) -> Result<(), Rejection> {
+    let current = |id| state.customer(id).map(|found| found.id);
+    let gains = |one: &Taken| {
+        one.seller.customer.and_then(current) == current(customer)
+            && (spends_credit || one.seller.share_of(&one.ticket).is_some())
+    };
+    if taken_returns(state, places_of(parts)).iter().any(gains) { Err(Conflict::OwnReturn.into()) } else { Ok(()) }
 }
 
 /// Checks that an exchange repays no return of the same customer. That would refund the ticket that they give up at

@@ -7,7 +7,7 @@
 mod buying;
 mod settling;
 
-pub(crate) use buying::{check_not_own, check_prices, count_by_showtime};
+pub(crate) use buying::{check_not_bought_back, check_not_own, check_prices, count_by_showtime};
 pub(crate) use settling::{PlaceMove, settle};
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -109,13 +109,21 @@ fn is_sold_out(state: &State, showtime: &Showtime, place: TicketPlace) -> bool {
 
 /// A subscriber could not choose the date, so they need not wait until it is on sale or sold out.
 fn check_subscriber(
+    state: &State,
     order: &Order,
     ticket: &Ticket,
     package: &Package,
     showtime: &Showtime,
     now_ms: u64,
 ) -> Result<(), Rejection> {
-    if !package.details.allows_resale {
+    // With the package's own weights, a share can exceed what its seat would be sold for.
+    let single = ticket.line(order).and_then(|line| {
+        let prices = state.prices_of(showtime.id, order.part_of(ticket)?.places.prices)?;
+        let dearest = prices.tier(line.tier)?.types.iter().map(|found| found.price).max()?;
+        Some((line.price - line.discount, dearest))
+    });
+    let is_too_dear = state.follows(rules_version::REAL_RESALES) && single.is_some_and(|(paid, most)| paid > most);
+    if !package.details.allows_resale || is_too_dear {
         Err(Violation::ResaleNotOffered.into())
     } else if showtime.is_called_off() || now_ms >= showtime.sales_end_ms() {
         Err(Conflict::ResaleClosed.into())
@@ -150,7 +158,7 @@ impl State {
         } else if ticket.holder.is_some() && !by_staff {
             Err(Conflict::TicketTransferred.into())
         } else if let Some(package) = self.package_of(order, ticket).filter(|_| !by_staff) {
-            check_subscriber(order, ticket, package, showtime, now_ms)
+            check_subscriber(self, order, ticket, package, showtime, now_ms)
                 .map(|()| refund_amount(self, order, std::slice::from_ref(ticket), Fees::Kept))
         } else if !by_staff && self.event(showtime.event).is_none_or(|event| event.details.resale.is_none()) {
             Err(Violation::ResaleNotOffered.into())

@@ -1,19 +1,21 @@
 //! What a command's sales mean for the returned tickets. It runs after every command, so no rule can forget it.
 //!
 //! A showtime repays only as many sellers as it has gained sold places. If somebody has merely moved onto a returned
-//! place, the return passes to the place that they have left.
+//! place, the return passes to the place that they have left. A subscriber can return an evening at any time, so that
+//! passes to one of the organization's own free places for as long as there is one like it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::{buying, find_ticket, notify_once, take_back};
-use crate::command::Actor;
+use super::{buying, find_ticket, free_count, notify_once, take_back};
+use crate::catalogue::plans::attribute;
 use crate::command::change::Change;
-use crate::finance::refunds::{Fees, NewRefund, RefundCause, record_refund};
+use crate::command::{Actor, RefundOrder};
+use crate::finance::refunds::{Fees, NewRefund, RefundCause, Selection, record_refund, validate};
 use crate::ids::{OrderId, RefundId, ShowtimeId, TicketId};
 use crate::messages::{self, MessageKind};
 use crate::rules_version;
-use crate::selling::orders::tickets::derive_id;
+use crate::selling::orders::tickets::{command_of, derive_id};
 use crate::selling::orders::{Order, Ticket, TicketPlace, change, reseating};
 use crate::state::{Context, State};
 
@@ -49,6 +51,9 @@ pub(crate) fn settle(state: &mut State, cx: &mut Context) {
     for (showtime, gains) in gains {
         let mut taken = taken_returns(state, showtime, &gains);
         pass_on(state, cx, showtime, &gains, &mut taken);
+        if state.follows(rules_version::REAL_RESALES) {
+            pass_evenings_on(state, cx, showtime, &mut taken);
+        }
         for (order, ticket) in sold_for_enough(state, cx, showtime, taken) {
             resold.entry(order.id).or_default().push(ticket);
         }
@@ -108,6 +113,57 @@ fn pass_on(
     }
 }
 
+/// The nearest free place of the same tier and kind that no return has `claimed`.
+fn own_place_like(
+    state: &State,
+    id: ShowtimeId,
+    place: TicketPlace,
+    claimed: &BTreeMap<TicketPlace, u32>,
+) -> Option<TicketPlace> {
+    let (showtime, inventory) = state.showtime(id).zip(state.inventory(id))?;
+    let is_own = |place: &TicketPlace| free_count(inventory, *place) > claimed.get(place).copied().unwrap_or(0);
+    let TicketPlace::Seat(number) = place else { return Some(place).filter(is_own) };
+    let kind = |place| {
+        let seat = inventory.plan().seat_at(place)?;
+        Some((showtime.tier_of(seat.category)?.0, seat.attributes & (attribute::WHEELCHAIR | attribute::COMPANION)))
+    };
+    let is_alike = |seat: &u32| kind(TicketPlace::Seat(*seat)) == kind(place) && is_own(&TicketPlace::Seat(*seat));
+    inventory.free_seats().filter(is_alike).min_by_key(|seat| seat.abs_diff(number)).map(TicketPlace::Seat)
+}
+
+/// Takes the evenings out of `taken` whose buyers could have had another place, and moves each to that place.
+fn pass_evenings_on(state: &mut State, cx: &mut Context, id: ShowtimeId, taken: &mut Vec<Returned>) {
+    let is_evening = |(order, ticket): &Returned| order.share_of(ticket).is_some();
+    let plan = state.inventory(id).filter(|_| taken.iter().any(is_evening)).map(|inventory| inventory.plan().clone());
+    let Some(plan) = plan else { return };
+    let mut claimed: BTreeMap<TicketPlace, u32> = BTreeMap::new();
+    for place in state.returns().places_at(id) {
+        *claimed.entry(place).or_default() += 1;
+    }
+    for (_, ticket) in &*taken {
+        claimed.entry(ticket.place).and_modify(|count| *count -= 1);
+    }
+    let mut wanted_back = Vec::new();
+    // The earliest returns are the first to be repaid.
+    for one in std::mem::take(taken).into_iter().rev() {
+        let Some(to) = is_evening(&one).then(|| own_place_like(state, id, one.1.place, &claimed)).flatten() else {
+            taken.insert(0, one);
+            continue;
+        };
+        let (order, ticket) = one;
+        *claimed.entry(to).or_default() += 1;
+        if to != ticket.place {
+            change(state, cx, order.id, |order, now_ms| {
+                reseating::apply_move(order, now_ms, Actor::Node, &plan, ticket.id, to);
+            });
+        }
+        wanted_back.extend(ticket.resale.as_ref().filter(|resale| resale.is_wanted_back).map(|_| ticket.id));
+    }
+    for ticket in wanted_back {
+        give_to_seller(state, cx, ticket);
+    }
+}
+
 /// Leaves out the returns in an area for which this command's tickets cost too little. Their order was placed before
 /// the return, so it has one of the organization's own places.
 fn sold_for_enough(state: &State, cx: &Context, showtime: ShowtimeId, mut taken: Vec<Returned>) -> Vec<Returned> {
@@ -147,4 +203,32 @@ fn repay(state: &mut State, cx: &mut Context, order: OrderId, tickets: &[Ticket]
         }
     });
     messages::orders::notify_buyer(state, cx, order.id, MessageKind::RefundByGiftOrBank(order.id, id));
+}
+
+impl State {
+    /// What the sale of the tickets in a refund has repaid to those who had returned their places, in minor units.
+    pub fn repaid_to_sellers(&self, c: &RefundOrder) -> i64 {
+        let Ok(Selection { order, tickets, .. }) = validate(self, self.now_ms(), c) else { return 0 };
+        let key =
+            |order: &Order, ticket: &Ticket, id| Some((order.part_of(ticket)?.showtime, ticket.place, command_of(id)));
+        let mut sales: Vec<_> = tickets.iter().filter_map(|ticket| key(&order, ticket, ticket.id.0)).collect();
+        let showtimes: BTreeSet<ShowtimeId> = sales.iter().map(|(showtime, ..)| *showtime).collect();
+        let mut repaid = 0;
+        for seller in showtimes.into_iter().flat_map(|id| self.orders_of_showtime(id)) {
+            let resales = seller.refunds.iter().filter(|refund| *refund.cause == Some(RefundCause::Resale));
+            for (refund, id) in resales.flat_map(|refund| refund.tickets.iter().map(move |id| (refund, *id))) {
+                let Some(ticket) = seller.ticket(id) else { continue };
+                if let Some(at) = sales.iter().position(|sale| Some(*sale) == key(seller, ticket, refund.id.0)) {
+                    sales.swap_remove(at);
+                    repaid += price_without_fees(self, seller, ticket).unwrap_or(0);
+                }
+            }
+        }
+        repaid
+    }
+}
+
+fn price_without_fees(state: &State, order: &Order, ticket: &Ticket) -> Option<i64> {
+    let (part, line) = order.part_of(ticket).zip(ticket.line(order))?;
+    Some(state.prices_of(part.showtime, part.places.prices)?.without_fees(line.price - line.discount))
 }

@@ -7,6 +7,7 @@ use super::seating::Seating;
 use super::{News, RenewalTerms, RightState, SeatMove, SeatRight, Wish, keeping, moving, waitlist, wishes};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, AnswerRight};
+use crate::rules_version;
 use crate::selling::packages::holding;
 use crate::state::{Context, State};
 
@@ -47,6 +48,10 @@ impl State {
                 && now_ms < if is_staff { terms.swaps_until_ms } else { terms.answer_by_ms }
         };
         let is_in_time = terms.is_some_and(|terms| now_ms < right.deadline_ms(terms));
+        // The claim to the next season has gone with the season that was refunded.
+        let has_claim = is_staff
+            || !self.follows(rules_version::SEASON_CONDITIONS)
+            || !matches!(right.origin, Origin::Season(first) if right.state == Ended && self.is_party_refunded(first));
         Choices {
             hold: is_open,
             keep_on_invoice: is_open && self.package(right.package).is_some_and(|one| one.details.is_continuing),
@@ -54,7 +59,7 @@ impl State {
             pause: is_open && (is_staff || !matches!(right.origin, Origin::Pause | Origin::Waitlist)),
             end: !matches!(right.state, Ordered(_) | Kept(_) | Ended | Lapsed | Cancelled(_)),
             undo: matches!(right.state, Moving(_))
-                || (matches!(right.state, Paused | Ended) && has_seats && is_in_time),
+                || (matches!(right.state, Paused | Ended) && has_seats && is_in_time && has_claim),
             bring_back: is_staff && has_seats && matches!(right.state, Paused | Ended | Lapsed | Cancelled(_)),
         }
     }

@@ -7,7 +7,6 @@ use itertools::Itertools as _;
 
 use super::seating::{Seating, seats_and_areas};
 use super::{RightState, SeatRight, rights};
-use crate::Added;
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, DeskPaymentInput, HoldRight, IssueInvoice, Pay, PlaceOrder, TenderInput};
 use crate::finance::books::invoices::{self, Party};
@@ -22,6 +21,7 @@ use crate::selling::packages::seats::Date;
 use crate::selling::packages::{PackageState, SeasonSeat, SeasonTicketState};
 use crate::state::{Context, State};
 use crate::store::digest;
+use crate::{Added, rules_version};
 
 /// Those of the places that are in the right's block.
 fn from_block(state: &State, right: &SeatRight, date: &Date<'_>, places: &[TicketPlace]) -> Option<Box<FromBlock>> {
@@ -73,6 +73,13 @@ pub(super) fn is_kept_by_lost_sale(state: &State, right: &SeatRight) -> bool {
     orders.flat_map(|lost| lost.order.season_seats()).any(|seat| seat.right == Some(right.id))
 }
 
+/// Whether one of a hold's dates has been called off since it was placed.
+fn is_outdated(state: &State, hold: &Hold) -> bool {
+    let holds = hold.package.iter().flat_map(|link| link.holds());
+    let mut dates = holds.filter_map(|id| state.showtime(state.hold(id)?.showtime));
+    state.follows(rules_version::SEASON_CONDITIONS) && dates.any(|date| date.is_called_off())
+}
+
 fn hold_seats(state: &mut State, cx: &mut Context, right: &SeatRight, id: HoldId) -> Result<Arc<Hold>, Rejection> {
     if !matches!(right.state, RightState::Open | RightState::Moving(_)) {
         return Err(Conflict::RightNotOpen.into());
@@ -81,9 +88,10 @@ fn hold_seats(state: &mut State, cx: &mut Context, right: &SeatRight, id: HoldId
     }
     holding::expire_due(state, cx, right.package);
     // Somebody who comes back from the checkout goes on with the same hold.
-    if let Some(hold) = right.active_hold(state) {
+    if let Some(hold) = right.active_hold(state).filter(|hold| !is_outdated(state, hold)) {
         return Ok(hold.clone());
     }
+    right.end_hold(state, cx);
     let (seats, dates) = prepare(state, right, id, cx.now_ms)?;
     let hold = holding::place(state, cx, (right.package, id), seats, dates)?;
     state.renewals.rights.update(&mut cx.journal, right.id, |right| right.hold = Some(id));

@@ -13,7 +13,7 @@ use booking::selling::orders::{Order, Ticket};
 use booking::{Added, Rejection};
 use seeded::Rng;
 
-use super::reference::{ALLOWANCE, Fair, FairMember, MEMBERS_RATE, Perk};
+use super::reference::{ALLOWANCE, Code, FIVER, Fair, FairMember, MEMBERS_RATE, Perk};
 use super::story::{Story, charged};
 use crate::books::CLERK;
 use crate::books::memberships::FRIENDS;
@@ -96,7 +96,12 @@ impl Story {
             });
             open.into_iter().take(left).for_each(|(one, _)| one.member = member(Some(perk)));
         }
+        // An amount off the order goes to the tickets that have no better benefit.
+        let others: i64 = fair.iter().filter(|one| one.member.is_none()).map(|one| one.list).sum();
         for one in fair {
+            if one.code == Some(Code::Fiver) && others > 0 {
+                one.part_of_fiver = if one.member.is_none() { FIVER * one.list / others } else { 0 };
+            }
             one.member = one.member.or(member(None));
         }
     }

@@ -5,7 +5,7 @@ use booking::finance::books::tenders::Method;
 use booking::finance::merchants::disputes::DisputeState;
 use booking::finance::refunds::RefundState;
 use booking::ids::{CustomerId, GiftId, OrderId};
-use booking::selling::orders::TicketPlace;
+use booking::selling::orders::{Ticket, TicketPlace};
 use booking::{Actor, Added, Rejection};
 use seeded::Rng;
 
@@ -154,10 +154,15 @@ impl Story {
         let wanted =
             PlaceHold { seats: vec![seat], types: Vec::new(), ..self.house.wanted(date, &[(SEATED, ADULT)], None) };
         let (hold, refunds) = (self.house.hold(CLERK, wanted).ok()?, self.house.office.latest(seller).refunds.len());
+        let order = self.house.office.latest(seller);
+        let is_returned = |one: &&Ticket| one.resale.is_some() && one.place == TicketPlace::Seat(seat);
+        let mut returned = order.tickets.iter().filter(is_returned).map(|ticket| self.tickets[&ticket.id]);
+        // These houses never sell out, so an evening only passes to another seat.
+        let is_due = returned.any(|fair| fair.date == date && fair.share.is_none());
         let id = self.house.order(CLERK, CUSTOMERS + self.world.resold.len(), vec![hold], None).ok()?;
         self.world.resold.push(id);
         let is_repaid = self.house.office.latest(seller).refunds.len() > refunds;
-        self.require(7, is_repaid, || format!("seat {seat} was sold, and its seller not repaid"));
+        self.require(7, is_repaid == is_due, || format!("seat {seat} was sold, and its seller repaid: {is_repaid}"));
         Some(seller)
     }
 

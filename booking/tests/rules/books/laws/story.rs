@@ -388,7 +388,7 @@ impl Story {
                 Reseat { organization: SHOP, showtime: showtime(date), plan: PLAN, moves, allow_blocked: false };
             return self.house.apply(CLERK, reseat);
         } else if let Some(seat) = order.season_seats().first().filter(|_| action == Action::Refund && rng.one_in(2)) {
-            return self.house.cancel_subscription(seat.id);
+            return self.cancel_subscription(order, seat.id, rng.one_in(2).then_some(ticket));
         } else if action == Action::Refund {
             let refund = self.house.refund_request(Actor::Buyer, order.id, &ids[..ids.len().min(2)]);
             return self.house.apply(Actor::Buyer, refund);
@@ -479,7 +479,11 @@ impl Story {
             let is_promised = old.date == new.date || cancelled.get(&old.date) == Some(&true);
             let is_same_band = old.is_of_same_event(&new) && old.kind.0 == new.kind.0;
             let cap = (is_promised && is_same_band && old.kind == new.kind).then(|| charged(order, old_id));
-            Fair { date: new.date, kind: new.kind, list: new.list, is_free: old.is_free && is_same_band, cap, ..old }
+            // Nobody loses money on a cheaper seat for a cancelled evening.
+            let is_cheaper = |(share, _): (i64, i64)| cancelled.contains_key(&old.date) && new.list < share;
+            let share = old.share.map(|share| if is_cheaper(share) { (new.list, new.list) } else { share });
+            let is_free = old.is_free && is_same_band;
+            Fair { date: new.date, kind: new.kind, list: new.list, is_free, cap, share, ..old }
         };
         let mut fair: Vec<Fair> = pairs.iter().map(inherit).collect();
         let own_code = &mut self.bookings.get_mut(&order.id).unwrap().code;

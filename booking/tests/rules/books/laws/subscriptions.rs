@@ -3,18 +3,20 @@
 use booking::command::rejection::Resource;
 use booking::command::{
     Access, CancelSubscription, ChangeRenewal, CreatePackage, HoldPackage, HoldRight, ImportSubscribers, Overrides,
-    PlaceHold, RenewalChange,
+    PlaceHold, RenewalChange, TransferTicket, UndoTransfer,
 };
 use booking::customers::CustomerDetails;
-use booking::ids::{HoldId, OrderId, PackageId, RefundId, SeasonTicketId};
+use booking::ids::{HoldId, OrderId, PackageId, RefundId, SeasonTicketId, TicketId};
 use booking::limits::DAY_MS;
-use booking::selling::orders::TicketPlace;
+use booking::selling::door::Holder;
+use booking::selling::orders::{Order, TicketPlace};
 use booking::selling::packages::renewal::{ImportedSubscriber, RenewalTerms};
 use booking::selling::packages::{PackageDetails, PackagePrice};
-use booking::{Actor, Rejection};
+use booking::{Actor, Added, Rejection};
 use seeded::Rng;
 
-use super::reference::Tariff;
+use super::baskets::paid_for_tickets;
+use super::reference::{Fair, Tariff};
 use super::story::{Booking, CUSTOMERS, Story, charged, random_kinds};
 use super::{ADULT, CHILD, DATES, House, SEATED, STANDING, TYPES, buyer, date_and_kind, showtime};
 use crate::books::{CLERK, PLAN};
@@ -59,14 +61,48 @@ impl House {
         let right = right.ok_or(Rejection::NotFound(Resource::SeatRight))?.id;
         self.apply(by, HoldRight { id: wanted.id, right, organization: (by == CLERK).then_some(SHOP) })
     }
-
-    pub(super) fn cancel_subscription(&mut self, season_ticket: SeasonTicketId) -> Result<(), Rejection> {
-        let refund = Some(RefundId(self.office.next_id()));
-        self.apply(Actor::Buyer, CancelSubscription { season_ticket, organization: None, refund })
-    }
 }
 
 impl Story {
+    /// Cancels at once. The subscriber may keep a ticket, by passing it on for that moment.
+    pub(super) fn cancel_subscription(
+        &mut self,
+        order: &Order,
+        season_ticket: SeasonTicketId,
+        kept: Option<TicketId>,
+    ) -> Result<(), Rejection> {
+        let kept =
+            kept.filter(|id| self.tickets[id].share.is_some() && !self.cancelled.contains_key(&self.tickets[id].date));
+        if let Some(ticket) = kept {
+            let holder = Holder { name: "Bea".into(), email: "bea@example.org".into() };
+            let transfer = TransferTicket { organization: None, ticket, holder, unless_transferred: Added(None) };
+            self.house.apply(Actor::Buyer, transfer)?;
+        }
+        let refund = Some(RefundId(self.house.office.next_id()));
+        let cancelled =
+            self.house.apply(Actor::Buyer, CancelSubscription { season_ticket, organization: None, refund });
+        let Some(ticket) = kept else { return cancelled };
+        self.house.apply(Actor::Buyer, UndoTransfer { organization: None, ticket }).unwrap();
+        cancelled?;
+        let (fair, after) = (self.tickets[&ticket], self.house.office.latest(order.id));
+        let given_up = after.refunds[order.refunds.len()..].iter().flat_map(|refund| &refund.tickets);
+        let given_up = given_up.filter(|id| !self.cancelled.contains_key(&self.tickets[*id].date));
+        let most: i64 = given_up.map(|id| charged(order, *id)).sum();
+        if fair.cap.is_none() && !fair.is_free {
+            let list = fair.list.max(fair.share.map_or(0, |(share, _)| share));
+            let single = self.tariff.cost(&Fair { list, share: None, has_no_fees: false, ..fair });
+            let saving = (single - charged(order, ticket)).min(most);
+            let back = paid_for_tickets(order) - paid_for_tickets(&after);
+            let is_called_off =
+                order.tickets.iter().any(|one| self.cancelled.contains_key(&self.tickets[&one.id].date));
+            if !is_called_off {
+                self.compare(most - back, saving, 1, &"an evening that stays");
+            }
+            *self.charges.get_mut(&ticket).unwrap() += saving;
+        }
+        Ok(())
+    }
+
     /// Sells or renews one or two season tickets, online or at the desk, and sometimes a single ticket with them.
     pub(super) fn subscribe(&mut self, rng: &mut Rng) -> Result<OrderId, Rejection> {
         let (customer, by, seats) = (rng.index(CUSTOMERS), rng.choose(&[Actor::Buyer, CLERK]), 1 + rng.index(2));

@@ -201,7 +201,9 @@ impl Story {
         let only_own_credit = flows.iter().all(|(gift, flow)| state.gift(*gift).unwrap().balance <= flow.credit);
         let owed_to_vouchers: i64 = flows.iter().map(|(_, flow)| flow.owed).sum();
         let is_overrefunded = world.cards_of(order.id).any(|(_, card)| card.refunded > card.captured);
-        let more_money = in_money > self.world.in_money.insert(order.id, in_money).unwrap_or(0);
+        // The price of a gift voucher goes back as money, because no voucher can have paid it.
+        let for_gift: i64 = order.refunds.iter().filter_map(|refund| order.refunded_gift(refund)).sum();
+        let more_money = in_money - for_gift > self.world.in_money.insert(order.id, in_money).unwrap_or(0);
 
         self.require(7, short >= 0, || format!("the house keeps {} that nobody is owed", -short));
         self.require(7, short <= 0 || spendable + waits_for_staff == 0, || {

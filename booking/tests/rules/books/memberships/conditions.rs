@@ -4,20 +4,21 @@ use std::sync::Arc;
 
 use booking::catalogue::ShowtimeState;
 use booking::catalogue::plans::attribute::WHEELCHAIR;
-use booking::catalogue::prices::TicketType;
+use booking::catalogue::prices::calculation::Discount;
+use booking::catalogue::prices::{Per, TicketType};
 use booking::command::rejection::Violation;
-use booking::command::{ExchangeTickets, PlaceHold, SeatType, SetResale};
+use booking::command::{ExchangeTickets, PlaceHold, PlaceOrder, SeatType, SetResale};
 use booking::finance::refunds::choice::ChoiceDefault;
 use booking::ids::{HoldId, OrderId, PlanId, ShowtimeId, TicketId, VenueId};
 use booking::selling::memberships::schemes::Benefits;
 use booking::selling::orders::{Order, Ticket, TicketPlace};
 use booking::{Actor, Added, Rejection};
 
-use super::{ACCESS, FRIENDS, FRIENDS_TICKET, member};
+use super::{ACCESS, FRIENDS, FRIENDS_TICKET, JOINING, member, person};
 use crate::books::choice::call_off;
 use crate::books::exchanges::{FRIDAY, valid};
-use crate::books::{BoxOffice, SHOW, TICKET_PRICE};
-use crate::fixture::{self, RowSpec, SHOP, empty_hold, plan};
+use crate::books::{BoxOffice, SHOW, TICKET_PRICE, euros};
+use crate::fixture::{self, RowSpec, SHOP, empty_hold, plain_order, plan};
 
 /// One row of three seats, of which the first is a wheelchair space. An adult pays 45.00 and a fee of 2.50 there.
 const STUDIO: PlanId = PlanId(2);
@@ -194,4 +195,74 @@ fn a_companion_does_not_come_back_while_somebody_else_holds_the_paid_seat() {
     office.hold_in_studio(STUDIO_DATES[0], &[(2, "adult")], false);
     assert_eq!(office.set_returned(&[companion, beside], false), Err(Violation::CompanionAlone.into()));
     assert_eq!(office.set_returned(&[companion, on_space], false), Ok(()));
+}
+
+#[test]
+fn a_ticket_of_the_type_for_companions_has_no_fee_while_it_has_that_type() {
+    let mut office = BoxOffice::with_access_scheme();
+    let (hold, total) = office.hold_in_studio(STUDIO_DATES[0], &[(0, "adult"), (1, "companion")], false);
+    assert_eq!(total, STUDIO_ADULT + 1_000);
+    let prices = &office.fixture.state.showtime(STUDIO_DATES[0]).unwrap().details.prices;
+    assert_eq!(prices.single_ticket_cost(0, 2, office.fixture.now_ms), Some(1_000), "the price list");
+    let order = office.order_paid("bea", &[hold], None);
+    let ticket_types = vec![(order.tickets[1].id, "adult".into())];
+    let request = ExchangeTickets { ticket_types, ..fixture::exchange(office.next_id(), order.id, vec![], vec![]) };
+    let quote = office.fixture.state.quote_exchange(&request, Actor::Buyer, office.fixture.now_ms).unwrap();
+    assert_eq!(quote.exchange.amounts.difference(), STUDIO_ADULT - 1_000);
+}
+
+#[test]
+fn a_discount_per_order_is_neither_added_to_a_benefit_nor_lost_to_it() {
+    let (two_for_sixty, ten_off) = (Discount::Fixed(euros(6_000)), Discount::Amount(euros(1_000)));
+    for (scheme, discount, expected) in [
+        (ACCESS, two_for_sixty, TICKET_PRICE),
+        (ACCESS, ten_off, TICKET_PRICE - 1_000),
+        (FRIENDS, ten_off, FRIENDS_TICKET + TICKET_PRICE - 1_000),
+    ] {
+        let mut office = BoxOffice::with_access_scheme();
+        office.set_scheme(FRIENDS, |scheme| scheme.benefits.tickets_per_showtime = 1);
+        office.add_promo_code("CODE", |code| code.discount = Some((discount, Per::Order)));
+        let bea = member(office.grant("bea", scheme));
+        let (hold, _) = office.hold_for(bea, SHOW, 2).unwrap();
+        let at_checkout = office.fixture.state.quote(&[hold], None, Some("CODE"), None).unwrap().total.amount;
+        assert_eq!([at_checkout, office.rework(hold, None, Some("CODE")).unwrap()], [expected; 2], "{discount:?}");
+        let order = office.order_paid("bea", &[hold], None);
+        let holds = vec![office.hold(FRIDAY, 2)];
+        assert_eq!(office.exchange_for_holds(order.id, &valid(&order), holds), Ok(0), "{discount:?}");
+    }
+}
+
+#[test]
+fn a_code_at_the_checkout_does_not_take_a_companions_paid_ticket_away() {
+    let mut office = BoxOffice::with_access_scheme();
+    let free = Some((Discount::Share(10_000), Per::Ticket));
+    office.add_promo_code("ONE", |code| (code.discount, code.max_tickets) = (free, Some(1)));
+    office.add_promo_code("ALL", |code| code.discount = free);
+    let (hold, _) = office.hold_in_studio(STUDIO_DATES[0], &[(0, "adult"), (1, "adult")], true);
+    let mut order = |code: &str| {
+        let (id, pay) = (OrderId(office.next_id()), office.pay_online());
+        office.as_buyer(PlaceOrder { voucher: Some(code.into()), ..plain_order(id, vec![hold], person("ada"), pay) })
+    };
+    assert_eq!(order("ONE"), Err(Violation::CompanionAlone.into()));
+    order("ALL").unwrap();
+}
+
+#[test]
+fn an_unpaid_order_with_a_members_address_leaves_their_allowance() {
+    let mut office = BoxOffice::with_friends();
+    let ada = member(office.grant("ada", FRIENDS));
+    let (hold, _) = office.hold_for(JOINING, SHOW, 2).unwrap();
+    office.order_unpaid("ada", &[hold], Some(false)).unwrap();
+    assert_eq!(office.hold_for(ada, SHOW, 2).unwrap().1, 2 * FRIENDS_TICKET);
+}
+
+#[test]
+fn a_companion_who_joins_a_price_for_two_pays_their_part_of_it() {
+    let mut office = BoxOffice::with_access_scheme();
+    office.add_promo_code("PAIR", |code| code.discount = Some((Discount::Fixed(euros(4_000)), Per::Order)));
+    let (hold, _) = office.hold_for(member(office.known("ada").unwrap()), SHOW, 2).unwrap();
+    office.rework(hold, None, Some("PAIR")).unwrap();
+    let order = office.order_paid("ada", &[hold], None);
+    let holds = vec![office.hold(FRIDAY, 1)];
+    assert_eq!(office.exchange_for_holds(order.id, &free_first(&order)[..1], holds), Ok(2_000 + 253));
 }

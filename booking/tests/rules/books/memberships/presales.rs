@@ -1,16 +1,16 @@
 //! Presales for promo codes, members and subscribers.
 
 use booking::command::rejection::Violation;
-use booking::command::{CreatePackage, HoldPackage, PlaceHold};
-use booking::ids::PackageId;
+use booking::command::{CreatePackage, HoldPackage, NewLines, NewMembership, PlaceHold};
+use booking::ids::{MembershipId, PackageId};
 use booking::limits::DAY_MS;
 use booking::selling::presales::{Presale, PresaleGroup};
 use booking::{Payload, Rejection};
 
 use super::{FRIENDS, JOINING, NOBODY, member};
-use crate::books::exchanges::FRIDAY;
+use crate::books::exchanges::{FRIDAY, valid};
 use crate::books::{BoxOffice, SHOW, TICKET_PRICE};
-use crate::fixture::{MIDNIGHT_MS, SHOP, package_details};
+use crate::fixture::{self, MIDNIGHT_MS, SHOP, package_details};
 
 const GENERAL_MS: u64 = MIDNIGHT_MS + 10 * DAY_MS;
 
@@ -90,4 +90,51 @@ fn a_package_opens_early_and_gives_its_subscribers_a_presale() {
         (office.hold_for(bea, SHOW, 1).unwrap().1, office.hold_for(ada, SHOW, 1)),
         (TICKET_PRICE, too_early(GENERAL_MS))
     );
+}
+
+#[test]
+fn a_presale_code_keeps_its_limit_in_an_exchange_and_on_a_package() {
+    let (mut office, package) = (BoxOffice::with_friends(), PackageId(1));
+    let code = office.add_promo_code("EARLY", |code| {
+        (code.discount, code.unlocks, code.max_tickets) = (None, true, Some(2));
+    });
+    office.open_early(&[(PresaleGroup::Voucher(code), 0)]);
+    let with_code = |office: &mut BoxOffice, count| PlaceHold {
+        voucher: Some("EARLY".into()),
+        ..office.wanted_for(NOBODY, SHOW, count)
+    };
+    let wanted = with_code(&mut office, 2);
+    let holds = [office.try_hold(wanted).unwrap().0, office.hold(FRIDAY, 2)];
+    let order = office.order_paid("ada", &holds, None);
+    let (tickets, wanted) = (valid(&order), with_code(&mut office, 2));
+    let (hold, _) = office.try_hold(wanted).unwrap();
+    let mut exchange = |tickets: &[_]| {
+        let request = fixture::exchange(office.next_id(), order.id, tickets.into(), vec![hold]);
+        office.as_buyer(request).map(drop)
+    };
+    let too_many = Err(Violation::TooManyForVoucher { most: 2 }.into());
+    assert_eq!((exchange(&tickets[2..]), exchange(&tickets[..2])), (too_many.clone(), Ok(())));
+
+    let mut details = package_details(vec![SHOW, FRIDAY]);
+    details.presales = vec![Presale { group: PresaleGroup::Voucher(code), from_ms: MIDNIGHT_MS }];
+    details.on_sale_from_ms = Some(GENERAL_MS);
+    office.apply(CreatePackage { id: package, organization: SHOP, details }.into_command()).unwrap();
+    let wanted = PlaceHold { seats: vec![100, 101, 102], ..with_code(&mut office, 3) };
+    assert_eq!(office.as_buyer(HoldPackage { package, wanted }).map(drop), too_many);
+}
+
+#[test]
+fn somebody_who_joins_for_a_presale_cannot_pay_by_transfer() {
+    let mut office = BoxOffice::with_friends();
+    office.enable_transfers(25);
+    office.open_early(&[(PresaleGroup::Scheme(FRIENDS), 0)]);
+    let memberships = vec![NewMembership { id: MembershipId(1), scheme: FRIENDS, is_gift: false }];
+    let lines = NewLines { memberships, ..NewLines::default() };
+    for (showtime, is_offered) in [(SHOW, false), (FRIDAY, true)] {
+        let (hold, _) = office.hold_for(JOINING, showtime, 1).unwrap();
+        let state = &office.fixture.state;
+        let quote = state.quote_with_lines(&[hold], &lines, None, None, None).unwrap();
+        let transfer = state.transfer_deadlines(SHOP, quote.total.currency, &quote.parts, office.fixture.now_ms);
+        assert_eq!(transfer.is_some(), is_offered);
+    }
 }

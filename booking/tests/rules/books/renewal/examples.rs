@@ -332,7 +332,8 @@ fn cancelling_refunds_the_remaining_dates_and_stops_the_renewal() {
         assert_eq!(theatre.right(name).state, RightState::Ended);
         theatre.office.latest(theatre.state().season_ticket(season_ticket).unwrap().order).refunded_amount()
     };
-    assert_eq!((cancel("ada", Some(RefundId(1))), cancel("ben", None)), (2 * BACK * 2 / 3, 0));
+    // The evening that is over costs its single price.
+    assert_eq!((cancel("ada", Some(RefundId(1))), cancel("ben", None)), (2 * (BACK - 4_750), 0));
     theatre.offer(&theatre.right("ben"), &[]).unwrap();
     theatre.wait_days(ANSWER_MS);
     assert_eq!(theatre.right("ben").state, RightState::Lapsed, "a cancelled contract does not come back by itself");
@@ -353,6 +354,28 @@ fn cancelling_before_the_invoice_is_paid_leaves_nothing_owed() {
     assert_eq!((balance.unpaid, balance.owed_to_buyer, theatre.state().invoices_of(id).count()), (0, 0, 2));
     assert_eq!(theatre.right("ada").state, RightState::Cancelled(id));
     assert_eq!(theatre.answer(theatre.right("ada").id, Answer::Undo), Err(Conflict::RightNotOpen.into()));
+}
+
+#[test]
+fn a_refunded_subscriber_cannot_take_the_next_season_back() {
+    let mut theatre = in_renewal(true);
+    for (name, refund, undone) in
+        [("ada", Some(RefundId(1)), Err(Conflict::RightNotOpen.into())), ("ben", None, Ok(()))]
+    {
+        let right = theatre.right(name);
+        let Origin::Season(season_ticket) = right.origin else { panic!() };
+        theatre.apply(CancelSubscription { season_ticket, organization: None, refund }).unwrap();
+        assert_eq!(theatre.answer(right.id, Answer::Undo), undone, "{name}");
+    }
+}
+
+#[test]
+fn a_renewal_is_held_anew_if_one_of_its_dates_is_cancelled() {
+    let mut theatre = in_renewal(false);
+    let right = theatre.right("ben").id;
+    theatre.hold(right).unwrap();
+    theatre.office.update_showtime(date(1, 1), |details| details.state = ShowtimeState::Cancelled);
+    assert_eq!(theatre.keep("ben", right).unwrap().tickets.len(), 2);
 }
 
 #[test]

@@ -6,10 +6,9 @@ use booking::catalogue::ShowtimeState;
 use booking::catalogue::plans::attribute::WHEELCHAIR;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
-    BlockPlaces, CancelSubscription, CreatePackage, DeletePackage, ExtendHold, HoldPackage, Pay, PlaceHold,
-    RefundOrder, RefundShowtime, ReleaseHold, Replaced, SetResale, SetSeasonTicket, UpdatePackage,
+    BlockPlaces, CreatePackage, DeletePackage, ExtendHold, HoldPackage, Pay, PlaceHold, RefundOrder, RefundShowtime,
+    ReleaseHold, Replaced, SetResale, SetSeasonTicket, UpdatePackage,
 };
-use booking::finance::books::invoices::TaxRounding;
 use booking::finance::refunds::RefundRule;
 use booking::ids::{BlockId, HoldId, PackageId, PlanId, RefundId, ShowtimeId, TicketId, VenueId};
 use booking::limits::DAY_MS;
@@ -18,8 +17,10 @@ use booking::selling::orders::{Order, Ticket, TicketPlace};
 use booking::selling::packages::{DateFault, DateRefusal, PackageDetails, SeasonTicketState};
 use booking::{Actor, Added, Payload, Rejection};
 
-use super::{BoxOffice, CLERK};
+use super::BoxOffice;
 use crate::fixture::{self, EXCHANGE_RULE, RowSpec, SHOP, SHOW_START_MS, empty_hold, package_details, plan};
+
+mod conditions;
 
 const HALL: PlanId = PlanId(2);
 const PACKAGE: PackageId = PackageId(1);
@@ -247,28 +248,6 @@ fn subscribers_keep_most_evenings_and_get_no_refund_by_themselves() {
     };
     office.apply(give(2).into_command()).unwrap();
     assert_eq!(office.apply(give(1).into_command()), Err(Violation::TooManyReturns.into()));
-
-    office.clerk = CLERK;
-    let hold = office.hold_single(2, 1).unwrap();
-    office.place_order(vec![hold], Pay::Cash).unwrap();
-    assert_eq!(office.latest(order.id).refunded_amount(), SHARES[2], "the share, and not the single price");
-}
-
-#[test]
-fn cancelling_refunds_an_evening_that_waits_to_be_sold_again() {
-    let mut office = BoxOffice::with_dates(3);
-    office.set_invoicing(TaxRounding::PerTicket);
-    office.add_package(3, |details| details.is_continuing = true).unwrap();
-    let order = office.subscribe(&[1]);
-    office.clerk = Actor::Buyer;
-    let (ticket, season_ticket) = (order.tickets[2].id, order.season_seats()[0].id);
-    let returned = |is_returned| SetResale { organization: None, ticket, is_returned, more_tickets: Added(None) };
-    office.apply(returned(true).into_command()).unwrap();
-    office
-        .apply(CancelSubscription { season_ticket, organization: None, refund: Some(RefundId(1)) }.into_command())
-        .unwrap();
-    assert_eq!(office.latest(order.id).refunded_amount(), order.total.amount);
-    assert_eq!(office.apply(returned(false).into_command()), Err(Conflict::NotReturned.into()));
 }
 
 #[test]
