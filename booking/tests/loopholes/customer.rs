@@ -1,138 +1,32 @@
-//! A customer's moves, and what they hold. The first address buys and joins. The second only buys what the first has
-//! returned.
+//! Makes a customer's moves. The first address buys and joins. The second only buys what the first has returned.
 
 use std::sync::Arc;
 
 use booking::catalogue::ShowtimeState;
-use booking::catalogue::prices::terms::Benefit;
 use booking::command::{
-    CancelSubscription, ExchangeTickets, HoldPackage, NewLines, NewMembership, OfferChoice, Pay, PaymentEvent,
-    PlaceHold, PlaceOrder, RefundOrder, ReleaseHold, Replaced, ReportPayment, SeatType, SetResale, TransferTicket,
-    UndoTransfer, UpdateShowtime,
+    CancelOrder, CancelSubscription, ExchangeTickets, HoldPackage, NewGift, NewLines, NewMembership, OfferChoice, Pay,
+    PayRest, PaymentEvent, PlaceHold, PlaceOrder, RefundOrder, ReleaseHold, Replaced, ReportPayment, SeatType,
+    SetResale, TransferTicket, UndoTransfer, UpdateShowtime, WithdrawOrder,
 };
+use booking::finance::books::tenders::Method;
+use booking::finance::gift_vouchers::withdrawal::WithdrawalStatus;
+use booking::finance::payments::remote::GiftPurchase;
 use booking::finance::refunds::choice::{BuyerChoice, ChoiceDefault};
-use booking::ids::{HoldId, MembershipId, OrderId, PaymentId, RefundId, TicketId};
+use booking::ids::{GiftId, HoldId, MembershipId, OrderId, PaymentId, RefundId, TicketId};
 use booking::limits::DAY_MS;
 use booking::selling::door::Holder;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::orders::{Buyer, Order, OrderPart, OrderState, Ticket, TicketPlace};
+use booking::selling::packages::SeasonTicketState;
 use booking::{Added, Payload};
 use itertools::Itertools as _;
 
 use crate::fixture::{self, Fixture, SHOP};
-use crate::houses::{Feature, House, Kind, PACKAGE, PLAN, PRESALE_CODE, SCHEME, showtime};
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Place {
-    pub(crate) date: usize,
-    pub(crate) kind: Kind,
-}
-
-/// Orders and tickets are named by their positions.
-#[derive(Debug, Clone)]
-pub(crate) enum Move {
-    /// As a member, if the house has a scheme. The first order joins it.
-    Buy(Vec<Place>),
-    Subscribe,
-    /// The house cancels the first date, and offers a choice.
-    CallOff,
-    Change {
-        order: usize,
-        tickets: Vec<usize>,
-        how: Change,
-    },
-}
-
-#[derive(Debug, Clone)]
-pub(crate) enum Change {
-    Exchange(Vec<Place>),
-    /// Leaves the payment of the difference unfinished.
-    ExchangeUnpaid(Vec<Place>),
-    Pay,
-    Retype(Kind),
-    Refund,
-    Return,
-    TakeBack,
-    /// The second address buys the seat.
-    BuyReturned,
-    /// The second address holds the seat, so that it cannot be taken back at once.
-    HoldReturned,
-    /// The second address gives up its hold.
-    Release,
-    PassOn,
-    UndoPassingOn,
-    /// Cancels the subscription at once.
-    Cancel,
-}
-
-impl Move {
-    pub(crate) fn name(&self) -> &'static str {
-        match self {
-            Self::Buy(_) => "buy",
-            Self::Subscribe => "subscribe",
-            Self::CallOff => "call off",
-            Self::Change { how, .. } => match how {
-                Change::Exchange(_) => "exchange",
-                Change::ExchangeUnpaid(_) => "exchange unpaid",
-                Change::Pay => "pay",
-                Change::Retype(_) => "change type",
-                Change::Refund => "refund",
-                Change::Return => "return",
-                Change::TakeBack => "take back",
-                Change::BuyReturned => "buy returned",
-                Change::HoldReturned => "hold returned",
-                Change::Release => "release",
-                Change::PassOn => "pass on",
-                Change::UndoPassingOn => "undo passing on",
-                Change::Cancel => "cancel",
-            },
-        }
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Status {
-    Own,
-    PassedOn,
-    Returned {
-        is_wanted_back: bool,
-        is_held: bool,
-    },
-    /// An unpaid exchange is going to give it.
-    Awaited,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct HeldTicket {
-    pub(crate) place: Place,
-    pub(crate) status: Status,
-    is_being_exchanged: bool,
-    pub(crate) total: i64,
-    /// With whether it is used.
-    benefit: Option<(Benefit, bool)>,
-    has_code: bool,
-}
-
-impl HeldTicket {
-    pub(crate) const fn admits(&self) -> bool {
-        matches!(self.status, Status::Own | Status::PassedOn)
-    }
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct HeldOrder {
-    pub(crate) address: usize,
-    pub(crate) paid: i64,
-    pub(crate) tickets: Vec<HeldTicket>,
-}
-
-/// All that matters about a state. The search goes on from only one of the states that have the same.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Holdings {
-    pub(crate) orders: Vec<HeldOrder>,
-    pub(crate) is_member: bool,
-    pub(crate) is_called_off: bool,
-}
+use crate::holdings::{HeldOrder, HeldTicket, Holdings, Place, Status};
+use crate::houses::{
+    Feature, House, Kind, PACKAGE, PAIR_CODE, PLAN, PRESALE_CODE, PRESENT, SCHEME, VOUCHER_VALUE, showtime,
+};
+use crate::moves::{Change, Move};
 
 #[derive(Clone)]
 pub(crate) struct Customer {
@@ -142,6 +36,10 @@ pub(crate) struct Customer {
     orders: Vec<(OrderId, usize)>,
     /// The second address's hold, with the returned ticket whose seat it has.
     hold: Option<(HoldId, TicketId)>,
+    /// The codes of the gift vouchers that the customer has, or has asked for.
+    codes: Vec<Box<str>>,
+    /// The names of the commands that the last move has sent.
+    pub(crate) sent: Vec<&'static str>,
     last_id: u128,
 }
 
@@ -159,6 +57,7 @@ fn held_ticket(part: &OrderPart, seat: u32, line: u16, status: Status) -> HeldTi
         total: priced.unit_total(),
         benefit: terms.and_then(|terms| terms.member).and_then(|member| Some((member.benefit?, member.is_used))),
         has_code: terms.is_some_and(|terms| terms.code.is_some()),
+        is_evening: terms.is_some_and(|terms| terms.share.is_some()),
     }
 }
 
@@ -169,7 +68,8 @@ fn buyer(address: usize) -> Buyer {
 /// What the customer has, and what they can try.
 impl Customer {
     pub(crate) fn enters(house: &'static House, rules: u32) -> Self {
-        Self { house, fixture: house.open(rules), orders: Vec::new(), hold: None, last_id: 100 }
+        let (fixture, codes) = (house.open(rules), vec![PRESENT.into()]);
+        Self { house, fixture, orders: Vec::new(), hold: None, codes, sent: Vec::new(), last_id: 100 }
     }
 
     fn order(&self, nth: usize) -> Arc<Order> {
@@ -202,13 +102,45 @@ impl Customer {
                 part.places.seats.iter().map(|one| held_ticket(part, one.seat, one.line, Status::Awaited))
             });
             let tickets = own.chain(awaited).sorted().collect();
-            HeldOrder { address: self.orders[nth].1, paid: order.received() - order.refunded_amount(), tickets }
+            let has_changed = !order.refunds.is_empty() || !order.exchanges().is_empty();
+            HeldOrder {
+                address: self.orders[nth].1,
+                paid: order.kept_takings(),
+                has_changed: has_changed && (self.house.has(Feature::PairCode) || self.house.has(Feature::Fees)),
+                can_withdraw: self.can_withdraw(&order),
+                tickets,
+            }
+        };
+        let state = &self.fixture.state;
+        let cash = |nth| {
+            let balance = state.balance(&self.order(nth));
+            balance.paid.get(&Method::Online).unwrap_or(&0) - balance.refunded - balance.owed_to_buyer
         };
         Holdings {
             orders: (0..self.orders.len()).map(held_order).sorted().collect(),
-            is_member: self.house.perk().is_some() && !self.orders.is_empty(),
+            is_member: self.is_member(),
+            is_subscriber: state.season_tickets_in(PACKAGE).any(|one| one.state == SeasonTicketState::Active),
             is_called_off: self.is_called_off(),
+            cash: if self.house.has(Feature::Credit) { (0..self.orders.len()).map(cash).sum() } else { 0 },
+            credit: self.credit().map(|(_, balance)| balance).sorted().collect(),
         }
+    }
+
+    fn is_member(&self) -> bool {
+        self.fixture.state.memberships_of(SHOP, MembershipId(0)).next().is_some()
+    }
+
+    fn can_withdraw(&self, order: &Order) -> bool {
+        let status = self.fixture.state.withdrawal_status(order, self.fixture.now_ms);
+        matches!(status, Some(WithdrawalStatus::Open { .. }))
+    }
+
+    /// The codes of the gift vouchers that can pay, with their balances.
+    fn credit(&self) -> impl Iterator<Item = (Box<str>, i64)> {
+        let state = &self.fixture.state;
+        let balance =
+            |code: &str| state.gift_by_code(SHOP, code).map_or(0, |gift| state.available_gift_balance(gift.id));
+        self.codes.iter().map(move |code| (code.clone(), balance(code))).filter(|(_, balance)| *balance > 0)
     }
 
     fn baskets(&self, size: usize) -> impl Iterator<Item = Vec<Place>> {
@@ -226,7 +158,12 @@ impl Customer {
         };
         if self.orders.len() < self.house.orders_max {
             let room = self.house.tickets_max.saturating_sub(orders().map(singles).sum());
-            moves.extend((1..=room).flat_map(|size| self.baskets(size)).map(Move::Buy));
+            for places in (1..=room).flat_map(|size| self.baskets(size)) {
+                if self.house.has(Feature::Credit) {
+                    moves.extend([Move::BuyWithCredit(places.clone()), Move::BuyWithVoucher(places.clone())]);
+                }
+                moves.push(Move::Buy(places));
+            }
         }
         moves.extend((self.house.has(Feature::Season) && self.orders.is_empty()).then_some(Move::Subscribe));
         moves.extend((self.house.has(Feature::Choice) && !self.is_called_off()).then_some(Move::CallOff));
@@ -249,23 +186,32 @@ impl Customer {
     fn changes(&self, order: &Order, tickets: &[&Ticket]) -> Vec<Change> {
         let Some(first) = tickets.first() else {
             let is_unpaid = self.fixture.state.pending_exchange_order(order.id).is_some();
-            let of_order = [is_unpaid.then_some(Change::Pay), order.season_seats().first().map(|_| Change::Cancel)];
+            let of_order = [
+                is_unpaid.then_some(Change::Pay),
+                order.season_seats().first().map(|_| Change::Cancel),
+                self.can_withdraw(order).then_some(Change::Withdraw),
+                Some(Change::GiveUp),
+            ];
             return of_order.into_iter().flatten().chain(self.hold.map(|_| Change::Release)).collect();
         };
+        let has_credit = self.house.has(Feature::Credit);
         let mut changes = vec![Change::Refund];
+        changes.extend(has_credit.then_some(Change::RefundAsCredit));
         if tickets.iter().all(|ticket| ticket.resale.is_some()) {
             changes.push(Change::TakeBack);
         } else if tickets.iter().all(|ticket| ticket.is_with_subscriber()) {
             changes.push(Change::Return);
             let places = tickets.iter().map(|ticket| self.held(order, ticket).place);
             let next_date = places.map(|place| Place { date: (place.date + 1) % self.house.dates, ..place }).collect();
-            let targets = if tickets.len() <= self.house.exchanged_max {
+            let targets: Vec<_> = if tickets.len() <= self.house.exchanged_max {
                 self.baskets(tickets.len()).collect()
             } else {
                 vec![next_date]
             };
-            changes
-                .extend(targets.into_iter().flat_map(|to| [Change::Exchange(to.clone()), Change::ExchangeUnpaid(to)]));
+            for to in targets {
+                changes.extend(has_credit.then(|| Change::ExchangeWithCredit(to.clone())));
+                changes.extend([Change::Exchange(to.clone()), Change::ExchangeUnpaid(to)]);
+            }
         }
         if tickets.len() == 1 && first.resale.is_some() {
             changes.extend([Change::BuyReturned, Change::HoldReturned]);
@@ -281,17 +227,30 @@ impl Customer {
 impl Customer {
     pub(crate) fn after(&self, made: &Move) -> Option<Self> {
         let mut next = self.clone();
+        next.sent.clear();
         match made {
-            Move::Buy(places) => {
+            Move::Buy(places) | Move::BuyWithCredit(places) | Move::BuyWithVoucher(places) => {
                 let who = next.beneficiary();
-                let holds = next.hold_places(places, |hold| *hold.beneficiary = who.map(Box::new))?;
-                next.buy(0, holds, who.is_some_and(|who| who.joining.is_some()))?;
+                let holds = next.hold_places(places, |hold| {
+                    *hold.beneficiary = who.map(Box::new);
+                    hold.voucher = hold.voucher.take().or(self.house.has(Feature::PairCode).then(|| PAIR_CODE.into()));
+                })?;
+                let id = MembershipId(next.next_id());
+                let memberships = Vec::from_iter(who.and_then(|who| who.joining).map(|scheme| NewMembership {
+                    id,
+                    scheme,
+                    is_gift: false,
+                }));
+                let gift = matches!(made, Move::BuyWithVoucher(_))
+                    .then(|| (GiftPurchase { gift: next.new_gift(), message: "".into() }, VOUCHER_VALUE));
+                let pay = next.pay(matches!(made, Move::BuyWithCredit(_)))?;
+                next.buy(0, holds, NewLines { memberships, gift, ..NewLines::default() }, pay)?;
             }
             Move::Subscribe => {
                 let wanted = next.wanted(0, &[Kind::Back])?;
-                let holds = vec![wanted.id];
+                let (holds, pay) = (vec![wanted.id], next.pay(false)?);
                 next.apply(HoldPackage { package: PACKAGE, wanted })?;
-                next.buy(0, holds, false)?;
+                next.buy(0, holds, NewLines::default(), pay)?;
             }
             Move::CallOff => next.call_off()?,
             Move::Change { order, tickets, how } => {
@@ -302,7 +261,8 @@ impl Customer {
         Some(next)
     }
 
-    fn apply(&mut self, command: impl Payload) -> Option<()> {
+    fn apply<C: Payload>(&mut self, command: C) -> Option<()> {
+        self.sent.extend(std::any::type_name::<C>().rsplit("::").next());
         self.fixture.apply(command.into_command(), None).reply.ok().map(drop)
     }
 
@@ -314,7 +274,14 @@ impl Customer {
 
     fn beneficiary(&self) -> Option<Beneficiary> {
         let customer = self.fixture.state.customer_by_email(SHOP, &buyer(0).email).map(|customer| customer.id);
-        self.house.perk().map(|_| Beneficiary { customer, joining: self.orders.is_empty().then_some(SCHEME) })
+        let joining = self.house.perk().filter(|_| !self.is_member()).map(|_| SCHEME);
+        (self.house.perk().is_some() || self.house.has(Feature::Season)).then_some(Beneficiary { customer, joining })
+    }
+
+    fn new_gift(&mut self) -> NewGift {
+        let gift = NewGift { id: GiftId(self.next_id()), code: format!("GIFT{}", self.last_id).into() };
+        self.codes.push(gift.code.clone());
+        gift
     }
 
     /// Asks for free seats that nobody has returned.
@@ -348,8 +315,15 @@ impl Customer {
         Some(holds)
     }
 
-    fn by_card(&mut self) -> Pay {
-        Pay::Online { id: PaymentId(self.next_id()), return_url: None, token: None }
+    /// By card, as far as credit does not pay.
+    fn pay(&mut self, uses_credit: bool) -> Option<Pay> {
+        let id = PaymentId(self.next_id());
+        if !uses_credit {
+            return Some(Pay::Online { id, return_url: None, token: None });
+        }
+        let gifts = self.credit().map(|(code, _)| code).collect_vec();
+        (!gifts.is_empty())
+            .then_some(Pay::Remote { gifts, rest: PayRest::Online { id, return_url: None, token: None } })
     }
 
     fn capture(&mut self, order: OrderId) -> Option<()> {
@@ -360,10 +334,8 @@ impl Customer {
         self.apply(ReportPayment { organization: SHOP, order, intent: Some("pi".into()), event })
     }
 
-    fn buy(&mut self, address: usize, holds: Vec<HoldId>, joins: bool) -> Option<()> {
-        let (id, pay) = (OrderId(self.next_id()), self.by_card());
-        let memberships = vec![NewMembership { id: MembershipId(id.0), scheme: SCHEME, is_gift: false }];
-        let lines = Added(joins.then(|| NewLines { memberships, ..NewLines::default() }.into()));
+    fn buy(&mut self, address: usize, holds: Vec<HoldId>, lines: NewLines, pay: Pay) -> Option<()> {
+        let (id, lines) = (OrderId(self.next_id()), Added((lines != NewLines::default()).then(|| lines.into())));
         self.apply(PlaceOrder { lines, ..fixture::plain_order(id, holds, buyer(address), pay) })?;
         self.orders.push((id, address));
         self.capture(id)
@@ -378,13 +350,18 @@ impl Customer {
         self.apply(OfferChoice { organization: SHOP, showtime: id, choice })
     }
 
-    /// Returns the exchange order, if there is a difference to pay.
-    fn exchange(&mut self, order: OrderId, tickets: Vec<TicketId>, places: &[Place]) -> Option<Option<OrderId>> {
-        let replaced = Replaced { order, tickets: tickets.clone().into() };
-        let holds = self.hold_places(places, |hold| *hold.replaces = Some(replaced.clone().into()))?;
-        let (id, pay) = (self.next_id(), self.by_card());
+    /// Returns the id of the exchange order, which exists if there is a difference to pay.
+    fn exchange(&mut self, order: OrderId, tickets: Vec<TicketId>, places: &[Place], pay: Pay) -> Option<OrderId> {
+        let replaced = Replaced { order, tickets: tickets.clone() };
+        // It opens the subscribers' presale.
+        let who = self.beneficiary().filter(|_| self.house.has(Feature::Season));
+        let holds = self.hold_places(places, |hold| {
+            *hold.replaces = Some(replaced.clone().into());
+            *hold.beneficiary = who.map(|who| Beneficiary { joining: None, ..who }.into());
+        })?;
+        let id = self.next_id();
         self.apply(ExchangeTickets { pay, ..fixture::exchange(id, order, tickets, holds) })?;
-        Some(self.fixture.state.order(OrderId(id)).map(|unpaid| unpaid.id))
+        Some(OrderId(id))
     }
 
     fn hold_returned(&mut self, order: &Order, ticket: TicketId) -> Option<HoldId> {
@@ -395,29 +372,38 @@ impl Customer {
 
     fn change(&mut self, order: &Order, tickets: Vec<TicketId>, how: &Change) -> Option<()> {
         let (id, ticket) = (self.next_id(), tickets.first().copied());
+        let pay = self.pay(matches!(how, Change::ExchangeWithCredit(_)))?;
+        let gift = matches!(how, Change::RefundAsCredit).then(|| self.new_gift());
         match how {
-            Change::Exchange(places) => {
-                let unpaid = self.exchange(order.id, tickets, places)?;
-                unpaid.map_or(Some(()), |unpaid| self.capture(unpaid))
+            Change::Exchange(places) | Change::ExchangeWithCredit(places) => {
+                let unpaid = self.exchange(order.id, tickets, places, pay)?;
+                self.capture(unpaid)
             }
-            Change::ExchangeUnpaid(places) => self.exchange(order.id, tickets, places)?.map(drop),
+            Change::ExchangeUnpaid(places) => {
+                let unpaid = self.exchange(order.id, tickets, places, pay)?;
+                self.fixture.state.order(unpaid).map(drop)
+            }
             Change::Pay => self.capture(self.fixture.state.pending_exchange_order(order.id)?.id),
             Change::Retype(kind) => {
-                let (ticket_types, pay) = (vec![(ticket?, kind.ticket_type())], self.by_card());
+                let ticket_types = vec![(ticket?, kind.ticket_type())];
                 self.apply(ExchangeTickets { ticket_types, pay, ..fixture::exchange(id, order.id, vec![], vec![]) })?;
                 self.capture(OrderId(id))
             }
-            Change::Refund => self.apply(RefundOrder {
+            Change::Refund | Change::RefundAsCredit => self.apply(RefundOrder {
                 id: RefundId(id),
                 order: order.id,
                 organization: None,
                 tickets,
                 keeps_fees: false,
                 reason: "".into(),
-                gift: Added(None),
+                gift: Added(gift),
                 lines: Added(None),
                 donate_to: Added(None),
             }),
+            Change::GiveUp => {
+                self.apply(CancelOrder { order: order.id, organization: None, refund: RefundId(id), reason: "".into() })
+            }
+            Change::Withdraw => self.apply(WithdrawOrder { order: order.id, organization: None, refund: RefundId(id) }),
             Change::Return | Change::TakeBack => self.apply(SetResale {
                 organization: None,
                 ticket: ticket?,
@@ -427,7 +413,7 @@ impl Customer {
             Change::BuyReturned => {
                 let own = self.hold.take_if(|(_, returned)| Some(*returned) == ticket).map(|(hold, _)| hold);
                 let hold = own.or_else(|| self.hold_returned(order, ticket?))?;
-                self.buy(1, vec![hold], false)
+                self.buy(1, vec![hold], NewLines::default(), pay)
             }
             Change::HoldReturned if self.hold.is_some() => None,
             Change::HoldReturned => {

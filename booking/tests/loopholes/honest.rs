@@ -1,7 +1,10 @@
-//! The least that some tickets cost somebody who buys them directly. This file uses nothing of the product.
+//! The least that some tickets cost somebody who buys them directly, and how much less the exceptions to law 1 allow.
+//! This file uses nothing of the product.
 
-use crate::customer::{Holdings, Status};
-use crate::houses::{Feature, House, Kind, MEMBERSHIP_PRICE, PACKAGE_PRICE, Perk};
+use itertools::Itertools as _;
+
+use crate::holdings::{HeldOrder, HeldTicket, Holdings, Place, Status};
+use crate::houses::{Feature, House, Kind, MEMBERSHIP_PRICE, ORDER_FEE_PERCENT, PAIR_PRICE, Perk, SHARE, TICKET_FEE};
 
 fn count(tickets: &[Kind], kind: Kind) -> usize {
     tickets.iter().filter(|one| **one == kind).count()
@@ -29,39 +32,103 @@ fn price_of_date(tickets: &[Kind], perk: Option<Perk>) -> Result<i64, &'static s
     Ok(tickets.iter().map(|one| one.price()).sum::<i64>() - saved.unwrap_or(0))
 }
 
-fn price_of_address(house: &House, holdings: &Holdings, address: usize) -> Result<i64, &'static str> {
-    let is_member = address == 0 && holdings.is_member;
-    let own = holdings.orders.iter().filter(|order| order.address == address).flat_map(|order| &order.tickets);
-    let mut by_date = vec![Vec::new(); house.dates];
-    for ticket in own.filter(|ticket| ticket.admits()) {
-        by_date[ticket.place.date].push(ticket.place.kind);
-    }
-    if holdings.is_called_off {
-        by_date[0].clear();
-    }
-    if house.has(Feature::Presale) && by_date[0].len() > 1 {
-        return Err("the presale's code is exceeded");
-    }
-    let perk = house.perk().filter(|_| is_member);
-    let singly = by_date.iter().map(|tickets| price_of_date(tickets, perk)).sum::<Result<i64, _>>()?;
-    Ok(singly + if is_member { MEMBERSHIP_PRICE } else { 0 })
+/// Which of the exceptions to law 1 a price may use.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Exceptions {
+    None,
+    All,
 }
 
-/// An exchanged evening keeps its saving, so a season pays for any dates.
-fn saved_by_season(house: &House, holdings: &Holdings) -> i64 {
-    let tickets = holdings.orders.iter().flat_map(|order| &order.tickets).filter(|ticket| ticket.admits());
-    let singly: i64 = tickets.take(house.dates).map(|ticket| ticket.place.kind.price()).sum();
-    if house.has(Feature::Season) { (singly - PACKAGE_PRICE).max(0) } else { 0 }
+struct Pricing<'a> {
+    house: &'a House,
+    holdings: &'a Holdings,
+    exceptions: Exceptions,
 }
 
-/// Checks that no limit is exceeded, and that the customer has paid at least the honest price.
-pub(crate) fn check(house: &House, holdings: &Holdings) -> Result<(), String> {
-    let singly = price_of_address(house, holdings, 0)? + price_of_address(house, holdings, 1)?;
-    let honest = singly - saved_by_season(house, holdings);
+impl Pricing<'_> {
+    fn singles(&self, places: &[Place], perk: Option<Perk>) -> Result<i64, &'static str> {
+        let on_date = |date| places.iter().filter(|one| one.date == date).map(|one| one.kind).collect_vec();
+        let mut price: i64 =
+            (0..self.house.dates).map(|date| price_of_date(&on_date(date), perk)).sum::<Result<_, _>>()?;
+        if self.house.has(Feature::PairCode) {
+            price = price.min(PAIR_PRICE);
+        }
+        if self.house.has(Feature::Fees) {
+            // An exchange adds nothing to the fees of its order.
+            let is_charged =
+                self.exceptions == Exceptions::None || self.holdings.orders.iter().all(|one| !one.has_changed);
+            price += i64::from(is_charged) * price * ORDER_FEE_PERCENT / 100;
+            price += TICKET_FEE * i64::try_from(places.len()).unwrap();
+        }
+        Ok(price)
+    }
+
+    /// Whether a subscription can have given these places. An exchanged evening keeps its saving.
+    fn is_season(&self, evenings: &[Place]) -> bool {
+        if self.exceptions == Exceptions::All {
+            evenings.len() <= self.house.dates
+        } else {
+            evenings.iter().all(|one| one.kind == Kind::Back) && evenings.iter().map(|one| one.date).all_unique()
+        }
+    }
+
+    fn address(&self, address: usize) -> Result<i64, &'static str> {
+        let is_member = address == 0 && self.holdings.is_member;
+        // A subscriber can pass any evening on to their second address.
+        let owner = |order: &HeldOrder| if self.house.has(Feature::Season) { 0 } else { order.address };
+        let own = self.holdings.orders.iter().filter(|order| owner(order) == address).flat_map(|order| &order.tickets);
+        let takes_place = |ticket: &&HeldTicket| ticket.place.date > 0 || !self.holdings.is_called_off;
+        let tickets = own.filter(|ticket| ticket.admits()).filter(takes_place).collect_vec();
+        let early = tickets.iter().filter(|ticket| ticket.place.date == 0 && !ticket.is_evening).count();
+        if self.house.has(Feature::Presale) && early > 1 {
+            return Err("the presale's code is exceeded");
+        } else if self.house.has(Feature::Season) && early > 0 && !self.holdings.is_subscriber {
+            return Err("a presale seat has no subscription");
+        }
+        let perk = self.house.perk().filter(|_| is_member);
+        let places = tickets.iter().map(|ticket| ticket.place).collect_vec();
+        let mut least = self.singles(&places, perk)?;
+        for chosen in (0..places.len()).powerset().filter(|_| self.house.has(Feature::Season)) {
+            let evenings = chosen.iter().map(|nth| places[*nth]).collect_vec();
+            if self.is_season(&evenings) {
+                let rest = (0..places.len()).filter(|nth| !chosen.contains(nth)).map(|nth| places[nth]).collect_vec();
+                // Any number of evenings may have been on a date that is called off.
+                let is_shortened = self.holdings.is_called_off && self.exceptions == Exceptions::All;
+                let on_sale = self.house.dates - usize::from(self.holdings.is_called_off);
+                let dates = evenings.len().max(if is_shortened { 0 } else { on_sale });
+                let upgrades: i64 = evenings.iter().map(|one| one.kind.price() - Kind::Back.price()).sum();
+                let season = SHARE * i64::try_from(dates).unwrap() + upgrades;
+                least = least.min(season + self.singles(&rest, perk)?);
+            }
+        }
+        Ok(least + if is_member { MEMBERSHIP_PRICE } else { 0 })
+    }
+
+    fn total(&self) -> Result<i64, &'static str> {
+        // Tickets that stay keep their shares of a discount per order.
+        let changed =
+            self.holdings.orders.iter().filter(|order| order.has_changed && self.exceptions == Exceptions::All);
+        let with_code = changed.flat_map(|order| &order.tickets).filter(|ticket| ticket.has_code && ticket.total > 0);
+        let shares: i64 = with_code.map(|ticket| ticket.place.kind.price() - ticket.total).sum();
+        Ok(self.address(0)? + self.address(1)? - shares)
+    }
+}
+
+/// Checks that no limit is exceeded, that no credit has become cash, and that the customer has paid at least the honest
+/// price. Returns what they have gained by the exceptions to law 1.
+pub(crate) fn check(house: &House, holdings: &Holdings) -> Result<i64, String> {
+    let price = |exceptions| Pricing { house, holdings, exceptions }.total();
+    let (direct, least) = (price(Exceptions::None)?, price(Exceptions::All)?);
     let mut paid: i64 = holdings.orders.iter().map(|order| order.paid).sum();
     // A stranger may buy what has been returned. Only subscribers are meant to gain by that.
     let tickets = holdings.orders.iter().flat_map(|order| &order.tickets);
-    let returned = tickets.filter(|ticket| matches!(ticket.status, Status::Returned { .. }));
-    paid -= returned.filter(|_| !house.has(Feature::Season)).map(|ticket| ticket.total).sum::<i64>();
-    if paid < honest { Err(format!("{paid} paid instead of {honest}")) } else { Ok(()) }
+    let returned = tickets.filter(|ticket| matches!(ticket.status, Status::Returned { .. }) && !ticket.is_evening);
+    paid -= returned.map(|ticket| ticket.total).sum::<i64>();
+    if holdings.cash < 0 {
+        Err(format!("{} of credit has become cash", -holdings.cash))
+    } else if paid < least {
+        Err(format!("{paid} paid instead of {least}"))
+    } else {
+        Ok((direct - paid).max(0))
+    }
 }

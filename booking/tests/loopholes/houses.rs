@@ -1,33 +1,45 @@
 //! The houses that are searched. Each is as small as its features allow, because every further kind of ticket multiplies
-//! the moves. They charge no fees, and every date has the same prices, in cents.
+//! the moves. Every date has the same prices, in cents.
 
 use std::sync::Arc;
 
 use booking::catalogue::plans::attribute::WHEELCHAIR;
-use booking::catalogue::prices::TicketType;
 use booking::catalogue::prices::calculation::Discount;
-use booking::command::{CreatePackage, CreateShowtime, CreateVouchers, SetInvoicing, SetScheme, UpdateEvent};
+use booking::catalogue::prices::{Fee, FeeAmount, Per, TicketType};
+use booking::command::{
+    CreatePackage, CreateShowtime, CreateVouchers, DeskPaymentInput, NewGift, SellGift, SetGiftShop, SetInvoicing,
+    SetScheme, TenderInput, UpdateEvent, UpdateShowtime,
+};
 use booking::finance::books::invoices::{InvoiceSettings, Party, TaxRounding};
+use booking::finance::books::tenders::Method;
+use booking::finance::gift_vouchers::shop::GiftShop;
 use booking::finance::money::Money;
-use booking::ids::{EventId, PackageId, PlanId, SchemeId, ShowtimeId, VenueId, VoucherId};
+use booking::ids::{EventId, GiftId, PackageId, PlanId, SchemeId, ShowtimeId, VenueId, VoucherId};
 use booking::limits::DAY_MS;
 use booking::selling::exchanges::ExchangeRule;
 use booking::selling::memberships::schemes::{Benefits, SchemeDetails};
 use booking::selling::packages::{PackageDetails, PackagePrice};
 use booking::selling::presales::{Presale, PresaleGroup};
 use booking::selling::promo_codes::{VoucherDetails, VoucherScope};
-use booking::{Added, Command, Payload as _};
+use booking::{Actor, Added, Command, Payload as _};
 
-use crate::fixture::{self, EXCHANGE_RULE, Fixture, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS};
+use crate::fixture::{self, EXCHANGE_RULE, Fixture, KEY, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS};
 use Kind::{Back, Club, Companion, Front, Infant, Space};
 
 pub(crate) const PLAN: PlanId = PlanId(1);
 pub(crate) const SCHEME: SchemeId = SchemeId(1);
 pub(crate) const PACKAGE: PackageId = PackageId(1);
 pub(crate) const PRESALE_CODE: &str = "EARLY";
+pub(crate) const PAIR_CODE: &str = "PAIR";
+pub(crate) const PAIR_PRICE: i64 = 6_000;
+/// The code of a gift voucher that the customer has been given.
+pub(crate) const PRESENT: &str = "PRESENT";
+pub(crate) const VOUCHER_VALUE: i64 = 4_000;
+pub(crate) const TICKET_FEE: i64 = 200;
+pub(crate) const ORDER_FEE_PERCENT: i64 = 10;
 pub(crate) const MEMBERSHIP_PRICE: i64 = 1_000;
-/// For a seat at the back on every date.
-pub(crate) const PACKAGE_PRICE: i64 = 9_000;
+/// What a subscription's seat at the back costs on each date.
+pub(crate) const SHARE: i64 = 3_000;
 const FRONT_SEATS: u32 = 6;
 const SPACES: u32 = 4;
 
@@ -93,12 +105,18 @@ pub(crate) enum Perk {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Feature {
     Membership(Perk),
-    /// A continuing subscription of all dates.
+    /// A continuing subscription of all dates. Only its subscribers can buy further tickets for the first.
     Season,
     /// The first date is sold only with a code, for one ticket and once for each customer.
     Presale,
     /// The house may cancel the first date, and offer a choice.
     Choice,
+    /// With a code, up to two tickets cost `PAIR_PRICE`.
+    PairCode,
+    /// `TICKET_FEE` for each ticket, and `ORDER_FEE_PERCENT` of the prices for each order.
+    Fees,
+    /// Gift vouchers are sold and taken, and refunds can be credit.
+    Credit,
 }
 
 pub(crate) struct House {
@@ -151,6 +169,17 @@ pub(crate) const CLUB: House = House {
 pub(crate) const SEASON: House =
     House { name: "season", dates: 3, kinds: &[Back], features: &[Feature::Season], tickets_max: 1, ..USUAL };
 pub(crate) const PRESALE: House = House { name: "presale", kinds: &[Back], features: &[Feature::Presale], ..USUAL };
+pub(crate) const PAIRS: House =
+    House { name: "pairs", features: &[Feature::PairCode, COMPANIONS], orders_max: 1, ..USUAL };
+pub(crate) const FEES: House = House { name: "fees", dates: 1, features: &[Feature::Fees], ..USUAL };
+pub(crate) const CREDIT: House =
+    House { name: "credit", dates: 1, features: &[Feature::Credit], tickets_max: 1, orders_max: 3, ..USUAL };
+pub(crate) const EVERYTHING: House = House {
+    name: "everything",
+    features: &[Feature::Season, Feature::Membership(Perk::HalfPrice), Feature::Choice, Feature::Fees, Feature::Credit],
+    exchanged_max: 1,
+    ..SEASON
+};
 
 pub(crate) fn showtime(date: usize) -> ShowtimeId {
     ShowtimeId(date as u128 + 1)
@@ -196,20 +225,50 @@ fn invoicing() -> SetInvoicing {
     SetInvoicing { organization: SHOP, settings }
 }
 
-fn presale_code(first: VoucherId) -> CreateVouchers {
-    let details = VoucherDetails {
+fn code(first: VoucherId, code: &str, edit: impl FnOnce(&mut VoucherDetails)) -> Command {
+    let mut details = VoucherDetails {
         note: "".into(),
         discount: None,
         scope: VoucherScope::default(),
         unlocks: true,
         block: None,
         max_uses: None,
-        max_uses_per_buyer: Some(1),
-        max_tickets: Some(1),
+        max_uses_per_buyer: None,
+        max_tickets: None,
         from_ms: None,
         until_ms: None,
     };
-    CreateVouchers { first, organization: SHOP, codes: vec![PRESALE_CODE.into()], details: details.into() }
+    edit(&mut details);
+    CreateVouchers { first, organization: SHOP, codes: vec![code.into()], details: details.into() }.into_command()
+}
+
+fn add_codes(fixture: &mut Fixture) {
+    fixture.must(code(VoucherId(1), PRESALE_CODE, |code| {
+        (code.max_uses_per_buyer, code.max_tickets) = (Some(1), Some(1));
+    }));
+    fixture.must(code(VoucherId(2), PAIR_CODE, |code| {
+        code.discount = Some((Discount::Fixed(euros(PAIR_PRICE)), Per::Order));
+        (code.unlocks, code.max_tickets) = (false, Some(2));
+    }));
+}
+
+fn add_gift_vouchers(fixture: &mut Fixture) {
+    let value = euros(VOUCHER_VALUE);
+    let shop = GiftShop { is_offered: true, currency: value.currency, amounts: Vec::new(), min: 1, max: VOUCHER_VALUE };
+    fixture.must(SetGiftShop { organization: SHOP, shop }.into_command());
+    let gift = NewGift { id: GiftId(1), code: PRESENT.into() };
+    let tenders = vec![TenderInput { method: Method::Cash, amount: None, reference: "".into() }];
+    let payment = DeskPaymentInput { tenders, cash_step: 1 };
+    let sale = SellGift { organization: SHOP, gift, value, note: "".into(), payment };
+    fixture.apply_as(Actor::Key(KEY), sale.into_command(), None).reply.unwrap();
+}
+
+fn open_presale(fixture: &mut Fixture, group: PresaleGroup) {
+    let first = fixture.state.showtime(showtime(0)).unwrap();
+    let (id, expected, mut details) = (first.id, first.version, first.details.clone());
+    details.on_sale_from_ms = Some(MIDNIGHT_MS + DAY_MS);
+    *details.presales = Some([Presale { group, from_ms: 0 }].into());
+    fixture.must(UpdateShowtime { organization: SHOP, id, expected, details }.into_command());
 }
 
 impl House {
@@ -228,20 +287,26 @@ impl House {
         *details.exchanges = Some(ExchangeRule { max: 20, fee: 0, ..EXCHANGE_RULE });
         *details.resale = Some(());
         fixture.must(UpdateEvent { organization: SHOP, id, expected, details, intervals: Added(None) }.into_command());
-        fixture.must(presale_code(VoucherId(1)).into_command());
+        add_codes(&mut fixture);
         self.add_dates(&mut fixture);
         if let Some(perk) = self.perk() {
             fixture.must(scheme(perk).into_command());
         }
+        if self.has(Feature::Credit) {
+            add_gift_vouchers(&mut fixture);
+        }
         if self.has(Feature::Season) {
             fixture.must(invoicing().into_command());
-            let ticket_type = Some(Back.ticket_type());
+            let (ticket_type, price) = (Some(Back.ticket_type()), SHARE * i64::try_from(self.dates).unwrap());
             let details = PackageDetails {
-                prices: vec![PackagePrice { tier: "back".into(), ticket_type, name: "".into(), price: PACKAGE_PRICE }],
+                prices: vec![PackagePrice { tier: "back".into(), ticket_type, name: "".into(), price }],
                 is_continuing: true,
                 ..fixture::package_details((0..self.dates).map(showtime).collect())
             };
             fixture.must(CreatePackage { id: PACKAGE, organization: SHOP, details }.into_command());
+            open_presale(&mut fixture, PresaleGroup::Package(PACKAGE));
+        } else if self.has(Feature::Presale) {
+            open_presale(&mut fixture, PresaleGroup::Voucher(VoucherId(1)));
         }
         fixture
     }
@@ -263,13 +328,14 @@ impl House {
         for date in 0..self.dates {
             let mut details = fixture::showtime_details(&plan);
             details.starts_at_ms = SHOW_START_MS + date as u64 * DAY_MS;
-            for (tier, kinds) in Arc::make_mut(&mut details.prices).tiers.iter_mut().zip([&[Front][..], &TYPES]) {
-                tier.fees = 0;
+            let prices = Arc::make_mut(&mut details.prices);
+            for (tier, kinds) in prices.tiers.iter_mut().zip([&[Front][..], &TYPES]) {
+                tier.fees = if self.has(Feature::Fees) { TICKET_FEE } else { 0 };
                 tier.types = kinds.iter().copied().map(ticket_type).collect();
             }
-            if date == 0 && self.has(Feature::Presale) {
-                details.on_sale_from_ms = Some(MIDNIGHT_MS + DAY_MS);
-                *details.presales = Some([Presale { group: PresaleGroup::Voucher(VoucherId(1)), from_ms: 0 }].into());
+            if self.has(Feature::Fees) {
+                let amount = FeeAmount::Share(u32::try_from(ORDER_FEE_PERCENT * 100).unwrap());
+                prices.fees.push(Fee { name: "Handling".into(), amount, per: Per::Order });
             }
             let create =
                 CreateShowtime { id: showtime(date), organization: SHOP, event: EventId(1), details, plan: None };

@@ -3,24 +3,28 @@
 //! `LOOPHOLE_STEPS` adds further steps.
 //!
 //! - `houses`: what each house sells, and on which terms
-//! - `customer`: the moves, and what the customer holds after them
+//! - `moves`, `customer`, `holdings`: what can be done, doing it, and what the customer holds afterwards
 //! - `honest`: the least that this would cost directly, worked out without the product's code
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "tests may panic")]
+#![expect(clippy::print_stdout, reason = "each search reports its size")]
 
 mod customer;
 #[path = "../rules/fixture.rs"]
 #[expect(dead_code, reason = "the other tests need more of it")]
 mod fixture;
+mod holdings;
 mod honest;
 mod houses;
+mod moves;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use booking::RULES_VERSION;
+use booking::{Command, RULES_VERSION};
 
-use customer::{Customer, Move};
+use customer::Customer;
 use houses::House;
+use moves::Move;
 
 /// The first loophole of each shape, which is the names of its moves.
 type Findings = BTreeMap<String, String>;
@@ -29,9 +33,18 @@ fn shape(moves: &[Move]) -> String {
     moves.iter().map(Move::name).collect::<Vec<_>>().join(", ")
 }
 
+#[derive(Default)]
+struct Outcome {
+    findings: Findings,
+    /// The most that the exceptions to law 1 have saved, in cents.
+    largest_gain: i64,
+    /// The names of the commands that were accepted.
+    commands: BTreeSet<&'static str>,
+}
+
 /// Searches breadth first, so the shortest loopholes come first. It ends early once it `has_enough`.
-fn search(house: &'static House, rules: u32, steps: usize, has_enough: impl Fn(&Findings) -> bool) -> Findings {
-    let (mut findings, mut seen, mut tried) = (Findings::new(), BTreeSet::new(), 0_u64);
+fn search(house: &'static House, rules: u32, steps: usize, has_enough: impl Fn(&Findings) -> bool) -> Outcome {
+    let (mut outcome, mut seen, mut tried) = (Outcome::default(), BTreeSet::new(), 0_u64);
     let start = Customer::enters(house, rules);
     // A state takes far more memory than the moves that lead to it, and little time to reach again.
     let mut frontier: Vec<Vec<Move>> = vec![Vec::new()];
@@ -42,26 +55,34 @@ fn search(house: &'static House, rules: u32, steps: usize, has_enough: impl Fn(&
                 tried += 1;
                 let Some(after) = before.after(&next) else { continue };
                 let (holdings, path) = (after.holdings(), [&path[..], &[next]].concat());
-                if let Err(breach) = honest::check(house, &holdings) {
-                    findings.entry(shape(&path)).or_insert_with(|| format!("{breach} after {path:?}"));
-                    if has_enough(&findings) {
-                        return findings;
+                outcome.commands.extend(&after.sent);
+                match honest::check(house, &holdings) {
+                    Ok(gain) => {
+                        outcome.largest_gain = outcome.largest_gain.max(gain);
+                        frontier.extend(seen.insert(holdings).then_some(path));
                     }
-                } else if seen.insert(holdings) {
-                    frontier.push(path);
+                    Err(breach) => {
+                        outcome.findings.entry(shape(&path)).or_insert_with(|| format!("{breach} after {path:?}"));
+                        if has_enough(&outcome.findings) {
+                            return outcome;
+                        }
+                    }
                 }
             }
         }
     }
-    println!("{}: {steps} steps, {tried} moves tried, {} states", house.name, seen.len());
-    findings
+    let (name, states, gain) = (house.name, seen.len(), outcome.largest_gain);
+    println!("{name}: {steps} steps, {tried} moves tried, {states} states, largest gain {gain}");
+    outcome
 }
 
 #[track_caller]
-fn assert_none(house: &'static House, steps: usize) {
+#[expect(clippy::disallowed_methods, reason = "the depth is the developer's choice, not the rules'")]
+fn assert_none(house: &'static House, steps: usize) -> Outcome {
     let further = std::env::var("LOOPHOLE_STEPS").map_or(0, |steps| steps.parse().unwrap());
-    let findings = search(house, RULES_VERSION, steps + further, |findings| findings.len() >= 10);
-    assert!(findings.is_empty(), "{findings:#?}");
+    let outcome = search(house, RULES_VERSION, steps + further, |findings| findings.len() >= 10);
+    assert!(outcome.findings.is_empty(), "{:#?}", outcome.findings);
+    outcome
 }
 
 /// The search must find the loopholes that rules 11 have, or finding none would prove nothing.
@@ -69,7 +90,7 @@ fn assert_none(house: &'static House, steps: usize) {
 fn assert_found_under_rules_11(house: &'static House, shapes: &[&str]) {
     let has_all = |findings: &Findings| shapes.iter().all(|shape| findings.contains_key(*shape));
     let steps = shapes.iter().map(|shape| shape.split(", ").count()).max().unwrap();
-    let findings = search(house, 11, steps, has_all);
+    let findings = search(house, 11, steps, has_all).findings;
     assert!(has_all(&findings), "{findings:#?}");
 }
 
@@ -104,12 +125,48 @@ fn a_members_ticket_type_stays_within_its_allowance() {
 }
 
 #[test]
-fn rules_11_sell_single_evenings_at_the_price_of_a_season() {
-    let shapes = ["subscribe, pass on, cancel", "subscribe, return, buy returned, refund"];
+fn an_evening_keeps_its_saving_only_with_a_whole_season() {
+    let shapes = ["subscribe, pass on, cancel", "subscribe, buy, cancel", "subscribe, return, buy returned, refund"];
     assert_found_under_rules_11(&houses::SEASON, &shapes);
+    let saving = 3 * (houses::Kind::Back.price() - houses::SHARE);
+    assert_eq!(assert_none(&houses::SEASON, 4).largest_gain, saving);
 }
 
 #[test]
-fn rules_11_let_an_exchange_exceed_a_presale_code() {
+fn a_presale_code_keeps_its_limit() {
     assert_found_under_rules_11(&houses::PRESALE, &["buy, exchange"]);
+    assert_none(&houses::PRESALE, 4);
+}
+
+#[test]
+fn a_ticket_that_stays_keeps_only_its_share_of_a_price_for_two() {
+    assert_found_under_rules_11(&houses::PAIRS, &["buy"]);
+    // Beside a seat at the front, one at the back pays a third.
+    assert_eq!(assert_none(&houses::PAIRS, 3).largest_gain, houses::PAIR_PRICE * 2 / 3);
+}
+
+#[test]
+fn an_exchange_saves_only_the_fee_per_order_on_its_difference() {
+    let difference = 2 * (houses::Kind::Front.price() - houses::Kind::Back.price());
+    assert_eq!(assert_none(&houses::FEES, 4).largest_gain, difference * houses::ORDER_FEE_PERCENT / 100);
+}
+
+#[test]
+fn no_credit_becomes_cash() {
+    assert_eq!(assert_none(&houses::CREDIT, 4).largest_gain, 0);
+}
+
+#[test]
+fn the_features_leave_no_loophole_between_them() {
+    assert_none(&houses::EVERYTHING, 4);
+}
+
+#[test]
+fn every_command_of_a_customer_is_a_move_or_excused() {
+    let searches = [(&houses::SEASON, 4), (&houses::CREDIT, 2)];
+    let sent = searches.into_iter().flat_map(|(house, steps)| search(house, RULES_VERSION, steps, |_| false).commands);
+    let listed = moves::EXCUSED.map(|(_, names)| names).into_iter().chain([moves::NOT_BY_CUSTOMERS]);
+    let known: BTreeSet<_> = listed.flat_map(str::split_whitespace).chain(sent).collect();
+    let all: BTreeSet<_> = Command::NAMES.iter().copied().collect();
+    assert_eq!(known.symmetric_difference(&all).collect::<Vec<_>>(), [&""; 0]);
 }
