@@ -1,6 +1,5 @@
 //! The gift vouchers that somebody means to pay with: they outlast a reload, and seats that have to be held again.
 import { client, given } from '../api/client';
-import { Refused } from '../api/problem';
 import { store, stored, visit } from '../api/storage';
 
 const CODES = 'usher.gifts';
@@ -13,20 +12,6 @@ export const keepCodes = (codes: string[]): void => store(CODES, codes, visit);
 /** What is on a gift voucher; nothing if the code is unknown or the request fails. */
 export const balanceOf = (organization: string, code: string) =>
   given(client.POST('/api/v1/gift-balance', { body: { organization, code } })).catch(() => undefined);
-
-/** Keeps a code for the checkout if it is a gift voucher's with money on it; says whether it is. Refuses credit that is all on hold. */
-export async function keepIfGift(organization: string, typed: string): Promise<boolean> {
-  const code = codeIn(typed);
-  const found = await balanceOf(organization, code);
-  if (found?.withheld && !found.balance.amount) {
-    // The refusal's text is among these.
-    await import('./words');
-    throw new Refused({ code: 'gift-withheld', status: 409 });
-  }
-  if (!found?.balance.amount) return false;
-  keepCodes([...new Set([...keptCodes(), code])]);
-  return true;
-}
 
 /** One order takes this many gift vouchers. */
 export const CODES_MAX = 5;

@@ -82,7 +82,7 @@ async function hold(selection: Selection, title: string, body: Body): Promise<Ho
 /** A code that is refused may be a gift voucher's, which is then kept for the basket. */
 async function keptAsGift(selection: Selection, problem: Problem): Promise<boolean> {
   if (problem.code !== 'voucher-invalid') return false;
-  const codes = await import('../../paying/codes').catch(() => undefined);
+  const codes = await import('./gift-code').catch(() => undefined);
   if (!(await codes?.keepIfGift(selection.showtime.organization, selection.voucher))) return false;
   selection.voucher = selection.hold?.voucher ?? '';
   return true;
