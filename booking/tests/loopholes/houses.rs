@@ -1,5 +1,5 @@
-//! The houses that are searched. Each is as small as its features allow, because every further kind of ticket multiplies
-//! the moves. Every date has the same prices, in cents.
+//! The houses that are searched. Each is as small as its features allow, because every further kind of ticket
+//! multiplies the moves. Every date has the same prices, in cents.
 
 use std::sync::Arc;
 

@@ -52,10 +52,10 @@ impl OrderContext<'_> {
         let is_returned = |ticket: &Ticket| ticket.resale.is_some();
         self.order.tickets.iter().find(|ticket| is_returned(ticket))?;
         let content = self.buyer_content(self.texts.buttons.view_order, is_returned);
-        let mut content = self.worded(content, self.texts.exchange.returned, &[]);
         let has_evening = self.order.tickets.iter().any(|one| is_returned(one) && self.order.share_of(one).is_some());
-        content.before.extend(has_evening.then(|| self.texts.season.returned.to_owned()));
-        Some(content)
+        let email = self.texts.exchange.returned;
+        let text = if has_evening { self.texts.season.returned } else { email.text };
+        Some(self.worded(content, EmailText { text, ..email }, &[]))
     }
 
     /// Goes into the section on refunds, because no template can leave that out.

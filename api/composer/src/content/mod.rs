@@ -202,7 +202,9 @@ impl EmailContent {
             MessageKind::Refund(id, refund) | MessageKind::RefundByGiftOrBank(id, refund) => order(&|o| {
                 let amounts = RefundAmounts::for_message(state, message, *id, *refund)?;
                 // A payment may have been reversed or charged back since this e-mail was queued.
-                let is_plain = matches!(message.kind, MessageKind::Refund(..)) && amounts.in_money == amounts.total;
+                let is_plain = matches!(message.kind, MessageKind::Refund(..))
+                    && amounts.in_money == amounts.total
+                    && o.order.refund(*refund)?.ended_saving() == 0;
                 if is_plain { o.refund(*refund) } else { o.repaid(message, *refund, amounts) }
             }),
             MessageKind::DisputeDecided(_, refund) => order(&|o| Some(o.dispute_decided(message, *refund))),

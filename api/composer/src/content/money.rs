@@ -206,6 +206,10 @@ impl OrderContext<'_> {
             content.subject = fill(subject, &[("what", &content.banner.title)]);
         }
         content.before.extend(self.money_back(message, id));
+        if refund.ended_saving() > 0 {
+            let amount = self.format_money(refund.ended_saving());
+            content.before.push(fill(self.texts.season.ended_saving, &[("amount", &amount)]));
+        }
         let cards =
             balances.into_iter().chain(self.cards(is_refunded)).chain(self.refunded_line_cards(refund)).collect();
         Some(EmailContent { cards, skips_template: true, ..content })

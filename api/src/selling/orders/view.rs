@@ -105,6 +105,9 @@ pub(crate) struct RefundJson<'a> {
     donated: Option<MoneyJson>,
     /// Whether the organization keeps the fees.
     keeps_fees: bool,
+    /// How much smaller it is because the evenings that stay of a cancelled subscription cost their single price.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ended_saving: Option<MoneyJson>,
     reason: &'a str,
     /// Why it was paid out as it was; staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -326,6 +329,9 @@ pub(crate) fn refund<'a>(
         part_of: refund.part_of(),
         resale: (*refund.cause == Some(RefundCause::Resale)).then_some(true),
         keeps_fees: refund.keeps_fees,
+        ended_saving: Some(refund.ended_saving())
+            .filter(|amount| *amount > 0)
+            .map(|amount| MoneyJson::new(amount, order.total.currency)),
         reason: &refund.reason,
         payout_reason: refund.payout_reason.as_deref().filter(|_| viewer == OrderViewer::Staff),
         asked_at: Time(refund.requested_at_ms),

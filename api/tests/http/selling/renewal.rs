@@ -291,6 +291,9 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
     );
     assert_eq!(node.with_token(token, "POST", &path, &json!({"at": "now"})).await.expect(200), preview);
     assert_eq!(house.right("ada").await["state"], "cancelled");
+    let refund = get(node, &format!("orders/{}", id(&order))).await["refunds"][0].take();
+    assert_eq!(refund["ended_saving"], preview["ended_saving"]);
+    assert!(house.last_mail("Your cancellation").await.contains("we’ve kept €16.50"));
     assert!(house.last_mail("You’ve cancelled Autumn").await.contains("We received your cancellation"));
 }
 

@@ -251,7 +251,7 @@ pub(crate) fn price_beside(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeT
         let staying = others.clone().filter(|code| code.share.is_some()).count();
         let all = others.filter_map(|code| code.share).chain(shares.iter().map(|(share, _)| **share));
         let (list, given) = all.fold((0, 0), |(list, given), share| (list + share.price, given + share.amount));
-        // If a ticket that stays has paid most of one price for all, refunding it must not leave the others for nothing.
+        // A ticket that stays may have paid all of one price. Refunding it must not leave the others for nothing.
         let is_shared =
             matches!(discount, Discount::Fixed(_)) && staying > 0 && rules >= rules_version::BENEFIT_CONDITIONS;
         let for_all = if is_shared { list - discount.amount_off(list) } else { 0 };
@@ -277,8 +277,8 @@ pub(crate) fn price_beside(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeT
 }
 
 /// Adds what is missing of a discount per order to the shares, or takes an excess off. Tickets with a cap are the last
-/// to lose anything, because the cap would give it back. No list price is brought below its `least`. Returns what did not
-/// fit.
+/// to lose anything, because the cap would give it back. No list price is brought below its `least`. Returns what did
+/// not fit.
 fn even_out(shares: &mut [(&mut CodeShare, bool)], mut missing: i64, least: impl Fn(i64) -> i64) -> i64 {
     for spares_capped in [true, false] {
         let room = |(share, has_cap): &(&mut CodeShare, bool)| match missing {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use super::Refund;
 use crate::catalogue::prices::calculation::split_discount;
 use crate::catalogue::prices::places::Line;
 use crate::ids::TicketId;
@@ -37,6 +38,14 @@ pub struct Returned {
     pub charges: BTreeMap<OrderCharge, i64>,
     /// The tickets whose fees go back, although the refund keeps those of the others.
     pub ticket_fees: Box<[TicketId]>,
+}
+
+impl Refund {
+    /// What it keeps because the tickets that stay have lost their subscription's saving, in minor units.
+    pub fn ended_saving(&self) -> i64 {
+        let listed = self.returned.iter().flat_map(|returned| &returned.charges);
+        listed.filter(|(charge, amount)| charge.is_charged_with(**amount)).map(|(_, amount)| -amount).sum()
+    }
 }
 
 impl Order {
