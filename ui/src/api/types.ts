@@ -13160,6 +13160,7 @@ export interface components {
             credited?: components["schemas"]["GiftCredit"][];
             deducted?: components["schemas"]["Money"] | null;
             donated?: components["schemas"]["Money"] | null;
+            ended_saving?: components["schemas"]["Money"] | null;
             /** @description The exchange whose lower price this is. */
             exchange?: string | null;
             id: string;

@@ -72,6 +72,7 @@
         {#each refundedLines(order, refund.lines) as { name }, n (n)}<br />{name}{/each}
         {#if refund.donated}<br /><Filled text={word('order.refund.donated')} amount={money(refund.donated)} />{/if}
         {#if refund.reason}<br />{refund.reason}{/if}
+        {#if refund.ended_saving}<br /><Filled text={word('owed.ended_saving')} amount={money(refund.ended_saving)} />{/if}
         {#if refund.deducted}<br /><Filled text={word('owed.deducted')} amount={money(refund.deducted)} />{/if}
         {#if refund.charged_back}<br /><Filled text={word('owed.charged_back')} amount={money(refund.charged_back)} />{/if}
         {#each refund.credited ?? [] as { code, amount }, n (n)}<br /><Filled text={word('owed.credited')} amount={money(amount)} /> {@render reference('gift', code)}{/each}

@@ -63,6 +63,9 @@
               </div>
             {/if}
             {#if paying}<paying.Credited {order} {refund} />{/if}
+            {#if refund.ended_saving}
+              <div class="small"><Filled text={tell('refund.ended_saving')} sum={money(refund.ended_saving)} /></div>
+            {/if}
           {/each}
         </div>
       </li>
