@@ -221,6 +221,7 @@ export const renewing = (demo) => ({
     await page.locator('[data-cancelled]', { hasText: 'It ends with this season' }).waitFor();
     await page.reload();
     await page.getByRole('img', { name: /^Season ticket code for the door/ }).waitFor();
+    await page.getByText('This subscription has ended and won’t renew.').waitFor();
     assert.equal(await button(page, 'Cancel subscription').count(), 0);
     await page.goto(`${demo.url}/renew#${codes['Ben Okri']}`);
     await state(page, 'ended');

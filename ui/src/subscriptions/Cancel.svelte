@@ -13,7 +13,7 @@
   import { Work } from '../parts/work.svelte';
   import { renewalLink } from '../router.svelte';
   import { labelsLine } from './describe';
-  import type { SeasonTicket } from './nights';
+  import { hasEnded, nextEvening, type SeasonTicket } from './nights';
   import { tell } from './words';
 
   type At = Schemas['CancellationTime'];
@@ -88,6 +88,12 @@
     {#if done.figures}{@render figures(done.figures)}{/if}
     <Filled text={tell('season.cancel.done.at')} when={receivedAt(done.received)} />
     {tell('season.cancel.done.more')}
+    {#if renewed}{@render nextSeason(renewed)}{/if}
+  </p>
+{:else if hasEnded(tickets)}
+  <p class="note" data-ended>
+    <strong>{tell('season.ended')}</strong>
+    {#if tickets.some((one) => nextEvening(one, now()))}{tell('season.ended.valid')}{/if}
     {#if renewed}{@render nextSeason(renewed)}{/if}
   </p>
 {:else if ticket && preview}

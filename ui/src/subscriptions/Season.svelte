@@ -13,7 +13,7 @@
   import { whenOf } from './describe';
   import Invitation from './Invitation.svelte';
   import NightRow from './NightRow.svelte';
-  import { allowanceOf, countToCome, nightsOf } from './nights';
+  import { allowanceOf, countToCome, hasEnded, nextEvening, nightsOf } from './nights';
   import { tell } from './words';
 
   type Order = Schemas['Order'];
@@ -35,6 +35,7 @@
   const { coming, past } = $derived(nightsOf(tickets, minute));
   const toCome = $derived(countToCome(coming));
   const allowance = $derived.by(() => {
+    if (hasEnded(tickets) && !tickets.some((one) => nextEvening(one, minute))) return '';
     const { exchanges, returns, differs } = allowanceOf(tickets);
     const texts = [];
     if (exchanges?.left) {

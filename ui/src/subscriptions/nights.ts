@@ -40,6 +40,10 @@ export function nextEvening({ evenings }: SeasonTicket, now: number): Evening | 
   return own.find(isSoon) ?? own[0];
 }
 
+/** Whether a continuing subscription was cancelled, for today or for the end of the season. */
+export const hasEnded = (tickets: SeasonTicket[]): boolean =>
+  tickets.every(({ continuing, state }) => continuing && state === 'ended');
+
 /** What is left of the allowances. Season tickets count separately, and this is what all of them still have. */
 export function allowanceOf(tickets: SeasonTicket[]) {
   const rules = tickets.flatMap(({ exchanges }) => exchanges ?? []);
