@@ -10,11 +10,12 @@
   import TakeBack from '../pages/pass/TakeBack.svelte';
   import { tell as tellTickets } from '../pages/tickets/words';
   import Exact from '../parts/Exact.svelte';
+  import Filled from '../parts/Filled.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { seatNotes } from '../show/rows';
-  import { placesLine, whenOf } from './describe';
-  import type { Evening, Night } from './nights';
+  import { labelsLine, placesLine, whenOf } from './describe';
+  import { type Evening, type Night, soldSeats } from './nights';
   import { tell } from './words';
 
   type Order = Schemas['Order'];
@@ -41,6 +42,7 @@
   const ticketsOf = (some: Evening[]) => order.tickets.filter(({ id }) => some.some(({ ticket }) => ticket === id));
   const valid = $derived(ticketsOf(evenings).filter(({ state }) => state === 'valid'));
   const own = $derived(valid.filter((one) => open.isUsable(one) && !one.holder && !one.inside_since));
+  const movedOf = (some: Schemas['Ticket'][]) => soldSeats(some, order.history);
   const refundable = $derived(valid.filter((one) => open.isReturnable(one) && !options?.[one.id]?.choice));
   const allows = (what: 'exchange' | 'resale') => !!showtime && open.allows(what, showtime, own);
   const isAway = $derived(!evenings.some(({ status }) => ['upcoming', 'used', 'past'].includes(status)));
@@ -130,11 +132,16 @@
         {@const evening = group.find(tagOf) ?? group[0] ?? first}
         {@const notes = seatNotes({ attributes: group.flatMap(({ attributes }) => attributes ?? []) })}
         {@const [tag, note] = [tagOf(evening), noteOf(evening, group)]}
+        {@const moved = movedOf(ticketsOf(group).filter(({ resale }) => resale === 'offered'))}
         <p data-status={evening.status}>
           {#if tag}<span class="tag" class:warn={['upcoming', 'cancelled', 'postponed'].includes(evening.status)}>
               {tag}
             </span><br />{/if}
           <Exact text={placesLine(group)} />{#if notes}{` (${notes})`}{/if}
+          {#if moved.length}
+            {@const sold = labelsLine(moved.map((one) => one.sold))}
+            <br /><Filled text={tell('season.note.moved')} {sold} seats={placesLine(moved)} />
+          {/if}
           {#if note}<br /><span class="dim">{note}</span>{/if}
         </p>
       {/each}
@@ -190,7 +197,11 @@
   <div class="forms no-print">
     {#if work.problem}<ProblemBox problem={changes?.explained(work.problem) ?? work.problem} />{/if}
     <div role="status">
-      {#if isTakenBack && !work.problem}<p class="note good small">{tell('season.taken')}</p>{/if}
+      {#if isTakenBack && !work.problem}
+        <p class="note good small">
+          <Filled text={tell(movedOf(own).length ? 'season.taken.moved' : 'season.taken')} seats={placesLine(own)} />
+        </p>
+      {/if}
     </div>
     {#if form === 'pass'}
       <div class="note">

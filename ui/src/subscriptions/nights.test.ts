@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { allowanceOf, countToCome, nextEvening, nightsOf, type SeasonTicket } from './nights';
+import type { Schemas } from '../api/client';
+import { allowanceOf, countToCome, nextEvening, nightsOf, type SeasonTicket, soldSeats } from './nights';
 
 const at = (day: number, hour = 19) => `2027-03-${day}T${hour}:00:00Z`;
 const evening = (day: number, status = 'upcoming', more: object = {}) => ({
@@ -60,4 +61,20 @@ test('the allowance is what every season ticket still has', () => {
     differs: true,
   });
   expect(allowanceOf([ticket([])]).exchanges).toBeUndefined();
+});
+
+test('a seat counts as sold only if the ticket has moved since it was last given back', () => {
+  const own = [{ id: 't', label: '103' }] as Schemas['Ticket'][];
+  const step = (step: string, more: object = {}) => ({ at: at(10), by: 'node', ticket: 't', step, ...more });
+  const [returned, moved] = [step('returned'), (from: string, more = {}) => step('reseated', { from, ...more })];
+  expect(soldSeats(own, [returned, moved('104'), moved('105')])).toEqual([{ sold: '104', label: '103' }]);
+  for (const history of [
+    [returned],
+    [moved('104')],
+    [returned, moved('104'), step('taken_back'), returned],
+    [returned, moved('103'), moved('104')],
+    [returned, moved('104', { ticket: 'other' })],
+    [returned, moved('104', { by: 'usr_1' })],
+  ])
+    expect(soldSeats(own, history)).toEqual([]);
 });

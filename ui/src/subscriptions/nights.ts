@@ -40,6 +40,18 @@ export function nextEvening({ evenings }: SeasonTicket, now: number): Evening | 
   return own.find(isSoon) ?? own[0];
 }
 
+/** The seats that were sold since these tickets were last given back, each with the `label` of its replacement. */
+export const soldSeats = (
+  tickets: Schemas['Ticket'][],
+  history: Schemas['OrderStep'][],
+): { sold: string; label: string }[] =>
+  tickets.flatMap(({ id, label }) => {
+    const steps = history.filter(({ ticket }) => ticket === id);
+    const returned = steps.map(({ step }) => step).lastIndexOf('returned');
+    const move = steps.find(({ step, by }, nth) => nth > returned && step === 'reseated' && by === 'node');
+    return returned >= 0 && move?.from && move.from !== label ? { sold: move.from, label } : [];
+  });
+
 /** Whether a continuing subscription was cancelled, for today or for the end of the season. */
 export const hasEnded = (tickets: SeasonTicket[]): boolean =>
   tickets.every(({ continuing, state }) => continuing && state === 'ended');
