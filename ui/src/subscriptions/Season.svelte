@@ -13,7 +13,7 @@
   import { whenOf } from './describe';
   import Invitation from './Invitation.svelte';
   import NightRow from './NightRow.svelte';
-  import { allowanceOf, countToCome, hasEnded, nextEvening, nightsOf } from './nights';
+  import { allowanceOf, countToCome, hasEnded, nightsOf } from './nights';
   import { tell } from './words';
 
   type Order = Schemas['Order'];
@@ -35,7 +35,8 @@
   const { coming, past } = $derived(nightsOf(tickets, minute));
   const toCome = $derived(countToCome(coming));
   const allowance = $derived.by(() => {
-    if (hasEnded(tickets) && !tickets.some((one) => nextEvening(one, minute))) return '';
+    // Somebody who cancelled for the end of the season has had no refund, and may still want to change dates.
+    if (hasEnded(tickets) && past.some(({ first }) => first.status === 'refunded')) return '';
     const { exchanges, returns, differs } = allowanceOf(tickets);
     const texts = [];
     if (exchanges?.left) {
