@@ -197,9 +197,9 @@ async fn selling_needs_the_event_published_and_the_showtime_on_sale() {
     let created = node.staff("POST", &format!("{path}/showtimes"), &showtime(&fixture.plan)).await.expect(201);
     let holds = format!("/api/v1/showtimes/{}/holds", id(&created));
     let body = json!({"places": ["1-1"]});
-    for refused in [node.buyer("POST", &holds, &body).await, node.staff("POST", &holds, &body).await] {
-        assert_eq!(refused.problem(404, "not-found")["detail"], "there is no such event");
-    }
+    assert_eq!(node.buyer("POST", &holds, &body).await.problem(404, "not-found")["detail"], "there is no such event");
+    let to_staff = node.staff("POST", &holds, &body).await.problem(404, "not-found");
+    assert_eq!(to_staff["detail"], "the event is still a draft: publish it first");
     node.staff("PATCH", &path, &json!({"state": "published"})).await.expect(200);
     node.buyer("POST", &holds, &body).await.expect(201);
     node.staff("PATCH", &path, &json!({"state": "archived"})).await.expect(200);

@@ -41,7 +41,7 @@ async fn the_basket_offers_a_companions_price_only_beside_a_space_that_has_none(
     let (path, token) = (format!("/api/v1/holds/{}", id(&party)), party["token"].as_str().unwrap());
     let change = async |places: Value| node.with_token(token, "PATCH", &path, &json!({"places": places})).await;
     let pair = change(json!([companion, "1-2", "1-3"])).await.expect(200);
-    assert_eq!((choices(&pair), &pair["total"]["amount"]), (vec![2, 0, 0], &json!(9_450)));
+    assert_eq!((choices(&pair), &pair["total"]["amount"]), (vec![2, 0, 0], &json!(9_300)));
     assert_eq!(change(json!([companion, "1-3"])).await.expect(422)["reason"], "companion-without-space");
 }
 

@@ -18,8 +18,8 @@ use crate::{limits, rules_version};
 pub struct Waiver {
     /// Such as "Press". Buyers do not see it. For an order that is complimentary as a whole, only this is set.
     pub reason: Box<str>,
-    /// This many of the dearest places cost nothing, so the teachers go free and not the pupils. Several showtimes share
-    /// them in proportion to their places.
+    /// This many of the dearest places cost nothing, so the teachers go free and not the pupils. Several showtimes
+    /// share them in proportion to their places.
     pub free_places: u32,
     pub waives_fees: bool,
 }
