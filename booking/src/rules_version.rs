@@ -172,5 +172,3 @@ pub const PRESALE_LIMITS: u32 = 12;
 pub const GIFT_REFUNDS_AS_MONEY: u32 = 12;
 /// The refunds that the provider has refused during a dispute are sent again when it is won.
 pub const REFUNDS_AFTER_DISPUTES: u32 = 12;
-/// The showtimes of an order share its free places.
-pub const SHARED_FREE_PLACES: u32 = 12;

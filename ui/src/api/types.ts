@@ -15373,7 +15373,7 @@ export interface components {
             fees: boolean;
             /**
              * Format: int32
-             * @description This many of the dearest places cost nothing, and have no fees. Several showtimes share them in proportion.
+             * @description This many of the dearest places cost nothing, and have no fees.
              * @default 0
              */
             free_places: number;

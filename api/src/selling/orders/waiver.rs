@@ -12,7 +12,7 @@ pub(crate) struct WaiverJson {
     /// Shown to staff and on the guest list.
     #[schema(value_type = String, max_length = 200, examples("Press"))]
     reason: Box<str>,
-    /// This many of the dearest places cost nothing, and have no fees. Several showtimes share them in proportion.
+    /// This many of the dearest places cost nothing, and have no fees.
     free_places: u32,
     /// Whether all fees are waived.
     fees: bool,

@@ -1,7 +1,6 @@
 //! What staff give away with an order or a reservation at the box office: some of its places, or its fees.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -18,32 +17,9 @@ use crate::{limits, rules_version};
 pub struct Waiver {
     /// Such as "Press". Buyers do not see it. For an order that is complimentary as a whole, only this is set.
     pub reason: Box<str>,
-    /// This many of the dearest places cost nothing, so the teachers go free and not the pupils. Several showtimes
-    /// share them in proportion to their places.
+    /// This many of the dearest places cost nothing, so the teachers go free and not the pupils.
     pub free_places: u32,
     pub waives_fees: bool,
-}
-
-/// The dearest places come first, and the showtimes take turns in proportion to their places.
-fn in_order_of_freeing<'d>(state: &State, drafts: &'d mut [PartDraft]) -> Vec<&'d mut Unit> {
-    let is_shared = state.follows(rules_version::SHARED_FREE_PLACES);
-    let mut units = Vec::new();
-    let mut places: BTreeMap<_, usize> = BTreeMap::new();
-    for PartDraft { part, units: own, .. } in drafts {
-        let group = is_shared.then_some(part.showtime);
-        *places.entry(group).or_default() += own.len();
-        units.extend(own.iter_mut().map(|unit| (group, unit)));
-    }
-    units.sort_by_key(|(_, unit)| Reverse(unit.price - unit.terms.best_amount()));
-    let mut turns: BTreeMap<_, usize> = BTreeMap::new();
-    let mut with_turns = Vec::with_capacity(units.len());
-    for (group, unit) in units {
-        let turn = turns.entry(group).or_default();
-        *turn += 1;
-        with_turns.push((*turn, places.get(&group).copied().unwrap_or(0), unit));
-    }
-    with_turns.sort_by(|(nth, of, _), (other_nth, other_of, _)| (nth * other_of).cmp(&(other_nth * of)));
-    with_turns.into_iter().map(|(.., unit)| unit).collect()
 }
 
 impl Waiver {
@@ -58,7 +34,9 @@ impl Waiver {
             return Err(Violation::PackageWithFreePlaces.into());
         }
         let mut drafts = PartDraft::all(state, parts);
-        for (nth, unit) in (0..).zip(in_order_of_freeing(state, &mut drafts)) {
+        let mut tickets = PartDraft::tickets(&mut drafts);
+        tickets.sort_by_key(|(unit, _)| Reverse(unit.price - unit.terms.best_amount()));
+        for (nth, (unit, _)) in (0..).zip(tickets) {
             (unit.terms.is_free, unit.terms.waives_fees) = (nth < self.free_places, self.waives_fees);
         }
         for draft in &mut drafts {

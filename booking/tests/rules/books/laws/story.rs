@@ -317,10 +317,7 @@ impl Story {
         }
         // Of tickets that are equally dear, any may be the free one.
         let mut dearest_first: Vec<_> = fair.iter_mut().zip(&order.tickets).filter(|_| has_waiver).collect();
-        // It is on the date that has most of them, which is that of the first hold.
-        let is_elsewhere = |fair: &Fair| self.house.has_terms() && showtime(fair.date) != order.parts[0].showtime;
-        dearest_first
-            .sort_by_key(|(fair, ticket)| (is_elsewhere(fair), Reverse(fair.price()), charged(&order, ticket.id)));
+        dearest_first.sort_by_key(|(fair, ticket)| (Reverse(fair.price()), charged(&order, ticket.id)));
         for (nth, (fair, _)) in (0..).zip(dearest_first) {
             (fair.is_free, fair.has_no_fees) = (nth < waiver.free_places, waiver.waives_fees);
         }
