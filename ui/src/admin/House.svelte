@@ -184,7 +184,8 @@
       {#if may('block') && (chosen.size || house.areas.length)}
         <form class="stack" onsubmit={block}>
           {#if free.length}<p class="num" translate="no">{ranges.slice(0, NAMED_MAX).join(' · ')}{ranges.length > NAMED_MAX ? ' …' : ''}</p>{/if}
-          {#each house.areas as area (area.id)}
+          <!-- Until the first count, nothing would seem to be free, and the form would refuse every number. -->
+          {#each version ? house.areas : [] as area (area.id)}
             {@const left = version >= 0 ? (house.areaFree[area.index] ?? 0) : 0}
             <label class="field"><span>{area.name}</span><input class="few" type="number" min="0" max={left} step="1" bind:value={standing[area.id]} /><span class="hint">{tell('sale.free', { n: left })}</span></label>
           {/each}
