@@ -9,7 +9,8 @@
 
   let { section, filter, suffix }: { section: Section; filter: Filter; suffix: string } = $props();
   const id = $props.id();
-  const columns = $derived(columnsOf(section.rows));
+  // Staff sell nothing online, so by person that column would only have their refunds and exchanges.
+  const columns = $derived(columnsOf(section.rows).filter((column) => column !== 'online' || filter.by !== 'person'));
   const format = (column: Column, value: number) => (isCount(column) ? count(value) : amountIn(section.currency)(column === 'refunded' ? -value : value));
   const ROOMY_MAX = 8;
 </script>
