@@ -79,7 +79,7 @@ pub mod http {
         }
     }
     pub mod reasons {
-        pub use crate::http::reasons::readable;
+        pub use crate::http::reasons::{OF_API, code, readable};
     }
     pub mod router {
         pub use crate::http::router::{ROUTES, ROW_COUNT, RouteMatch, parameters};

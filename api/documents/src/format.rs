@@ -10,6 +10,11 @@ use crate::money::format_decimal;
 use crate::showtime_view::ShowtimeView;
 use crate::time::{self, ambiguous_time_suffix};
 
+/// A rate in basis points as a number of per cent, without trailing zeros.
+pub(crate) fn percentage(rate: u32) -> String {
+    format!("{}.{:02}", rate / 100, rate % 100).trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
 /// The ticket texts and formats of one language.
 #[derive(Debug, Clone, Copy)]
 pub struct Formatter {
@@ -20,6 +25,12 @@ impl Formatter {
     /// The formatter for a BCP 47 language tag, or the English one if the language is not supported.
     pub fn for_language(language: Option<&str>) -> Self {
         Self { texts: translations::for_language(language).tickets }
+    }
+
+    /// Formats a rate in basis points.
+    pub fn format_percent(self, rate: u32) -> String {
+        let formats = &self.texts.formats;
+        fill(formats.percent, &[("number", &percentage(rate).replace('.', formats.decimal_point))])
     }
 
     /// Formats a seat's section, row and number as they appear on the venue's signs.
@@ -215,5 +226,11 @@ mod tests {
         assert_eq!(formatted(1_792_891_800_000, "Europe/Vienna"), "Sunday, 25 October 2026, 02:30 GMT+1");
         assert_eq!(formatted(1_792_895_400_000, "Europe/Vienna"), "Sunday, 25 October 2026, 03:30");
         assert_eq!(formatted(1_792_895_400_000, "Factory"), "Sunday, 25 October 2026, 02:30 UTC");
+    }
+
+    #[test]
+    fn percentages_read_as_on_the_pages() {
+        let written = ["en", "de", "tr"].map(|language| Formatter::for_language(Some(language)).format_percent(810));
+        assert_eq!(written, ["8.1%", "8,1\u{a0}%", "%8,1"]);
     }
 }

@@ -78,10 +78,9 @@ impl Locale {
         text
     }
 
-    /// Formats a rate in basis points as a percentage.
+    /// Formats a rate in basis points as spreadsheet programs read it in every language.
     pub fn rate(self, rate: u32) -> String {
-        let number = format!("{}.{:02}", rate / 100, rate % 100);
-        format!("{}%", number.trim_end_matches('0').trim_end_matches('.').replace('.', self.decimal_separator))
+        format!("{}%", crate::format::percentage(rate).replace('.', self.decimal_separator))
     }
 
     /// Formats a row as a line of CSV.

@@ -50,7 +50,7 @@ impl Exports {
         let running: Vec<_> = all.iter().filter(|(_, one)| one.is_running()).collect();
         if running.len() >= RUNNING_MAX || running.iter().any(|(of, _)| **of == organization) {
             let detail = "another export is running; try again when it has finished";
-            return Err(Kind::Conflict.detail(detail).with("reason", "export-running"));
+            return Err(Kind::Conflict.detail(detail).with_reason("export-running"));
         }
         let progress = Arc::<Progress>::default();
         all.insert(organization, progress.clone());

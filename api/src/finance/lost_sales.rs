@@ -378,7 +378,7 @@ pub(crate) async fn decide(
 /// The 404 that tells a buyer what a restore has done to their order. It has no personal data, so any token will do.
 /// The right one could not be told from others if the order's holds are unknown.
 pub(crate) fn explain_missing(state: &State, id: OrderId) -> Option<Problem> {
-    let explain = |reason: &str, detail: &'static str| Kind::NotFound.detail(detail).with("reason", reason);
+    let explain = |reason: &str, detail: &'static str| Kind::NotFound.detail(detail).with_reason(reason);
     if let Some(sale) = state.lost_sale(id).filter(|sale| sale.order.is_some()) {
         let reason = if sale.is_dismissed { "after-backup" } else { "lost-sale" };
         let problem = explain(reason, "a restore from a backup has lost this order, and the box office knows of it");

@@ -15,6 +15,7 @@ use booking::selling::orders::TicketPlace;
 use booking::selling::packages::{DateFault, DateRefusal};
 use booking::{Rejection, Resource, limits};
 use raft::CommandResult;
+use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 use crate::http::rate_limits::RateLimitStatus;
@@ -254,11 +255,22 @@ impl Problem {
     /// A 409 for a request that cannot succeed until an upgrade is complete. It is not a 503, because every other node
     /// would respond alike, and a proxy would take one node after another out of service.
     pub(crate) fn upgrading(detail: &'static str) -> Self {
-        Kind::Conflict.detail(detail).with_reason("UpgradeInProgress")
+        Kind::Conflict.detail(detail).with_reason("upgrade-in-progress")
     }
 
-    pub(crate) fn with_reason(self, reason: &str) -> Self {
-        self.with("reason", reasons::code(reason))
+    /// Adds one of the reasons that the API gives without asking the rules.
+    pub(crate) fn with_reason(self, code: &str) -> Self {
+        debug_assert!(reasons::OF_API.contains(&code), "list `{code}`, so that the pages get a text for it");
+        self.with("reason", code)
+    }
+
+    /// Adds the reason of a rule, and the values that its sentence names.
+    fn with_rule(self, name: &str, why: &impl Serialize) -> Self {
+        let problem = self.with("reason", reasons::code(name));
+        match reasons::values(why) {
+            Some(values) => problem.with("values", values),
+            None => problem,
+        }
     }
 
     fn wrong_answer(event: EventId, question: &str, ticket: Option<u16>, why: &str) -> Self {
@@ -335,18 +347,18 @@ impl Problem {
                 Self::wrong_answer(*event, question, *ticket, why)
             }
             Rejection::BadAnswer { event, question, ticket, why } => {
-                Self::wrong_answer(*event, question, *ticket, &why.to_string()).with_reason(why.name())
+                Self::wrong_answer(*event, question, *ticket, &why.to_string()).with_rule(why.name(), why)
             }
             Rejection::Conflicting(why @ booking::command::rejection::Conflict::InvoiceIncomplete { missing }) => {
-                Kind::Conflict.detail(why.to_string()).with_reason(why.name()).with("missing", missing.fields())
+                Kind::Conflict.detail(why.to_string()).with_rule(why.name(), &()).with("missing", missing.fields())
             }
             Rejection::Conflicting(why @ booking::command::rejection::Conflict::SalesClosed) => {
-                Kind::NotOnSale.detail(why.to_string()).with_reason(why.name())
+                Kind::NotOnSale.detail(why.to_string()).with_rule(why.name(), why)
             }
-            Rejection::Conflicting(why) => Kind::Conflict.detail(why.to_string()).with_reason(why.name()),
-            Rejection::Violating(why) => Kind::RuleViolated.detail(why.to_string()).with_reason(why.name()),
+            Rejection::Conflicting(why) => Kind::Conflict.detail(why.to_string()).with_rule(why.name(), why),
+            Rejection::Violating(why) => Kind::RuleViolated.detail(why.to_string()).with_rule(why.name(), why),
             Rejection::BadPlan(why) => {
-                Kind::InvalidPlan.detail(why.to_string()).with("pointer", "").with_reason(why.name())
+                Kind::InvalidPlan.detail(why.to_string()).with("pointer", "").with_rule(why.name(), why)
             }
             Rejection::TooManyForBuyer { showtime, max, has } => Self::too_many_for_buyer(*showtime, *max, *has),
             Rejection::PackageDate(refusal) => Self::package_date(refusal, plan),
@@ -358,7 +370,7 @@ impl Problem {
         let seats = seats_json(&refusal.places.iter().filter_map(number).collect::<Vec<_>>(), plan);
         let problem = match refusal.fault {
             DateFault::Taken => Kind::SeatsTaken.problem().with("seats", seats),
-            DateFault::NoSubstitute => Kind::SeatsTaken.problem().with("seats", seats).with_reason("NoSubstitute"),
+            DateFault::NoSubstitute => Kind::SeatsTaken.problem().with("seats", seats).with_reason("no-substitute"),
             DateFault::TooFew(free) => Kind::NotEnoughPlaces.problem().with("free", free),
         };
         problem.with("showtime", refusal.showtime.to_string())

@@ -3,8 +3,33 @@
 
 use std::borrow::Cow;
 
+use serde::Serialize;
+use serde_json::Value;
+
+/// The codes of the reasons that no rule gives.
+pub const OF_API: &[&str] = &[
+    "after-backup",
+    "country-not-served",
+    "export-running",
+    "lost-sale",
+    "lost-sale-refunded",
+    "month-changed",
+    "month-not-ready",
+    "no-substitute",
+    "password-required",
+    "reason-required",
+    "swaps-changed",
+    "upgrade-in-progress",
+];
+
+/// The fields of a reason by their names, if it has any.
+pub(crate) fn values(why: &impl Serialize) -> Option<Value> {
+    let Ok(Value::Object(variant)) = serde_json::to_value(why) else { return None };
+    variant.into_iter().next().map(|(_, fields)| fields)
+}
+
 /// Converts the released name of a reason to its code: `HoldReleased` becomes `hold-released`.
-pub(crate) fn code(name: &str) -> String {
+pub fn code(name: &str) -> String {
     let mut code = String::new();
     for character in name.chars() {
         if character.is_ascii_uppercase() && !code.is_empty() {

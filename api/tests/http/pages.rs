@@ -102,7 +102,7 @@ async fn pages_have_their_content_in_the_html_and_escape_it() {
     ] {
         assert!(content(&html).contains(part), "{part} is not in {html}");
     }
-    assert!(content(&page(&node, &path, "fr, de-AT").await).contains("1. Januar 2099"));
+    assert!(content(&page(&node, &path, "it, de-AT").await).contains("1. Januar 2099"));
     if ::pages::FILES.is_empty() {
         return;
     }

@@ -33,10 +33,10 @@ fn find_matches_only_exact_codes() {
 }
 
 #[test]
-fn french_has_its_own_tables_and_english_messages() {
+fn a_missing_section_falls_back_to_english() {
     let french = for_language(Some("fr"));
     assert_eq!((french.tables.language, french.tables.finance.invoice), ("fr", "Facture"));
-    assert_eq!((french.messages.language, french.messages.greeting), ("en", ENGLISH.messages.greeting));
+    assert_eq!((french.example.language, std::ptr::eq(french.example, ENGLISH.example)), ("en", true));
 }
 
 #[test]

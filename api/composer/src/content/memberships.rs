@@ -6,7 +6,6 @@ use booking::selling::memberships::notices::{MemberMessage, MemberNews};
 use booking::selling::memberships::schemes::Benefits;
 use booking::selling::memberships::{Membership, MembershipState};
 use documents::format::Formatter;
-use documents::spreadsheet::Locale;
 use translations::{Messages, fill};
 
 use super::{Banner, Card, EmailContent, OrderContext, texts_and_formatter};
@@ -16,7 +15,7 @@ fn benefit_lines(benefits: &Benefits, texts: &Messages, formatter: Formatter) ->
     let (own, tickets) = (&texts.membership, benefits.tickets_per_showtime.to_string());
     let discount = benefits.discount.map(|discount| {
         let (text, amount) = match discount {
-            Discount::Share(rate) => (own.discount, Locale::for_language(Some(texts.language)).rate(rate)),
+            Discount::Share(rate) => (own.discount, formatter.format_percent(rate)),
             Discount::Amount(money) => (own.discount, formatter.format_money(money)),
             Discount::Fixed(money) => (own.fixed_price, formatter.format_money(money)),
         };

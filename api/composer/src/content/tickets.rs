@@ -9,7 +9,6 @@ use booking::selling::orders::lines;
 use booking::selling::orders::{Order, Ticket};
 use documents::receipt;
 use documents::receipt::{EXCHANGE_FEE, PRICE_DIFFERENCE, Receipt, TIER_FEES};
-use documents::spreadsheet::Locale;
 use documents::ticket::Printable;
 use translations::fill;
 
@@ -221,8 +220,8 @@ impl OrderContext<'_> {
         // Such lines may have another rate than the tickets.
         let name = |tax: &receipt::Tax| {
             let name = if *tax.name == *receipt::VAT && has_lines { self.texts.lines.vat } else { &tax.name };
-            let rate = Locale::for_language(Some(self.texts.language)).rate(tax.basis_points);
-            if has_lines { format!("{name} {rate}") } else { name.to_owned() }
+            let rate = self.formatter.format_percent(tax.basis_points);
+            if has_lines && !name.contains('%') { format!("{name} {rate}") } else { name.to_owned() }
         };
         taxes.map(|tax| (label(&name(&tax)), self.format_money(tax.amount))).collect()
     }

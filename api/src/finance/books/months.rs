@@ -125,11 +125,11 @@ pub(crate) async fn close(
     let advice: Vec<&str> = obstacles.map(|check| check.kind.advice()).collect();
     if !advice.is_empty() {
         let detail = format!("{month} cannot be closed yet: {}", advice.join("; "));
-        return Err(Kind::Conflict.detail(detail).with_reason("MonthNotReady"));
+        return Err(Kind::Conflict.detail(detail).with_reason("month-not-ready"));
     }
     if entries.is_some_and(|seen| seen != report.checks.entries) {
         let detail = "something has been posted in this month since: check its figures and close it again";
-        return Err(Kind::Conflict.detail(detail).with_reason("MonthChanged"));
+        return Err(Kind::Conflict.detail(detail).with_reason("month-changed"));
     }
     let result = app.propose(&request, organization, CloseMonth { organization, report }).await?;
     result.accepted()?;

@@ -55,7 +55,7 @@ fn require_reason(why: &BTreeSet<Unusual>) -> Result<(), Problem> {
     }
     let problem = Kind::RuleViolated.detail("this refund is unusual, so give a reason for it");
     Err(problem
-        .with("reason", "reason-required")
+        .with_reason("reason-required")
         .with("pointer", "/reason")
         .with("unusual", serde_json::json!(UnusualJson::all(why))))
 }

@@ -53,5 +53,5 @@ pub(crate) fn require(app: &App, caller: &Caller, headers: &HeaderMap) -> Result
     if is_confirmed || !caller.is_on_page(headers) {
         return Ok(());
     }
-    Err(Kind::RoleRequired.detail("enter your password again to do this").with("reason", "password-required"))
+    Err(Kind::RoleRequired.detail("enter your password again to do this").with_reason("password-required"))
 }

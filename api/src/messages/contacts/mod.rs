@@ -119,7 +119,7 @@ pub(crate) fn parse_phone(
         (phone::parse(input, country).ok_or_else(|| violation(pointer, detail))?, &app.config.sms_countries);
     if !phone::is_in_countries(&number, countries) {
         let detail = format!("text messages are sent only to numbers that start with {}", countries.join(", "));
-        return Err(violation(pointer, detail).with("reason", "country-not-served"));
+        return Err(violation(pointer, detail).with_reason("country-not-served"));
     }
     Ok(number)
 }

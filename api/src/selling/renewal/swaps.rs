@@ -197,7 +197,7 @@ pub(crate) async fn create(
     } else if plan.is_some_and(|seen| seen != round.plan) {
         return Err(Kind::Conflict
             .detail("the result has changed since the preview: look at it again")
-            .with_reason("SwapsChanged"));
+            .with_reason("swaps-changed"));
     }
     (round.applied, round.closed) = (true, true);
     // A chain names the versions of its rights, so it cannot be applied twice.

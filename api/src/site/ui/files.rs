@@ -44,11 +44,13 @@ pub struct File {
     pub cache_control: &'static str,
 }
 
-/// The URLs of files to preload: `pages` by the first segment of a page's path, and `words` (translations) by language.
+/// The URLs of files to preload: `pages` by the first segment of a page's path, `words` (translations) by language, and
+/// `page_words` by both.
 #[derive(Default, Deserialize)]
 pub struct PreloadManifest {
     pages: BTreeMap<String, Vec<String>>,
     words: BTreeMap<String, Vec<String>>,
+    page_words: BTreeMap<String, BTreeMap<String, Vec<String>>>,
 }
 
 /// The embedded files, with their `ETags`, media types and caching rules computed once.
@@ -109,8 +111,11 @@ impl Files {
     /// on a phone.
     pub fn preload_links(&self, path: &str, headers: &HeaderMap) -> String {
         let first_segment = path.trim_start_matches('/').split('/').next().unwrap_or_default();
-        let translations = languages(headers).find_map(|language| self.preloads.words.get(&language));
-        let preloads = [translations.or_else(|| self.preloads.words.get("en")), self.preloads.pages.get(first_segment)];
+        let PreloadManifest { pages, words, page_words } = &self.preloads;
+        let language = languages(headers).find(|language| words.contains_key(language));
+        let language = language.as_deref().unwrap_or("en");
+        let own_words = page_words.get(first_segment).and_then(|files| files.get(language));
+        let preloads = [words.get(language), pages.get(first_segment), own_words];
         let link = |file: &String| {
             let styles = media_type(file).starts_with("text/css");
             let kind = if styles { "preload\" as=\"style" } else { "modulepreload" };

@@ -374,7 +374,7 @@ async fn joins_per_address_are_limited_and_raise_the_proof_difficulty() {
 #[tokio::test]
 async fn a_browser_without_scripts_queues_on_a_page_that_refreshes_itself() {
     let room = QueueFixture::new(json!({ "enabled": true })).await;
-    let (_, text) = room.plain_page("GET", "", &[("accept-language", "fr, de;q=0.8")], "").await;
+    let (_, text) = room.plain_page("GET", "", &[("accept-language", "it, de;q=0.8")], "").await;
     assert!(text.contains("<button>Anstellen</button>"), "{text}");
     assert_eq!(room.plain_page("POST", "", &[("sec-fetch-site", "cross-site")], "").await.0.status, 403);
     let (joined, text) = room.plain_page("POST", "", &[], "").await;

@@ -21,6 +21,8 @@ macro_rules! reasons {
         }
 
         impl $kind {
+            pub const NAMES: &[&str] = &[$(reasons!(@name $name $($released)?)),+];
+
             /// The released name of the variant, from which the API derives its `reason` code. It never changes.
             pub fn name(&self) -> &'static str {
                 match self {

@@ -30,7 +30,8 @@ fn compressed_files_are_sent_only_to_clients_that_accept_them() {
 #[test]
 fn page_preloads_its_chunks_and_the_first_supported_language() {
     let manifest = serde_json::from_str(
-        r#"{"pages": {"s": ["/a/seats.js", "/a/seats.css"]}, "words": {"en": ["/a/en.js"], "de": ["/a/de.js"]}}"#,
+        r#"{"pages": {"s": ["/a/seats.js", "/a/seats.css"]}, "words": {"en": ["/a/en.js"], "de": ["/a/de.js"]},
+            "page_words": {"s": {"de": ["/a/de.seats.js"]}}}"#,
     );
     let files = Files { preloads: manifest.unwrap(), ..Files::new(&[]) };
     let links = |path, accept_language: &str| {
@@ -41,7 +42,10 @@ fn page_preloads_its_chunks_and_the_first_supported_language() {
     let link = |kind, file| format!("<link rel=\"{kind}\" crossorigin href=\"/a/{file}\">");
     let (module, style) = ("modulepreload", "preload\" as=\"style");
     let seats = link(module, "seats.js") + &link(style, "seats.css");
-    assert_eq!(links("/s/sht_1", "fr-CA, de-AT;q=0.9, en;q=0.8"), link(module, "de.js") + &seats);
+    assert_eq!(
+        links("/s/sht_1", "fr-CA, de-AT;q=0.9, en;q=0.8"),
+        link(module, "de.js") + &seats + &link(module, "de.seats.js")
+    );
     assert_eq!(links("/s/sht_1", "ü"), link(module, "en.js") + &seats);
     assert_eq!(links("/", ""), link(module, "en.js"));
 }
