@@ -172,3 +172,7 @@ pub const PRESALE_LIMITS: u32 = 12;
 pub const GIFT_REFUNDS_AS_MONEY: u32 = 12;
 /// The refunds that the provider has refused during a dispute are sent again when it is won.
 pub const REFUNDS_AFTER_DISPUTES: u32 = 12;
+/// Free places that are equally dear go to an order's showtimes in turns.
+pub const FREE_PLACES_IN_TURNS: u32 = 12;
+/// A buyer is told that they owe for an order because the credit that paid for it has gone back to its owner.
+pub const RESTORED_CREDIT_NOTICE: u32 = 12;

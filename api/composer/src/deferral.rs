@@ -69,6 +69,7 @@ impl Deferrable {
                 order,
                 transfers::TransferMessage::DueSoon
                 | transfers::TransferMessage::Outstanding
+                | transfers::TransferMessage::CreditRestored
                 | transfers::TransferMessage::Reduced
                 | transfers::TransferMessage::Ended,
             ) => Self::for_order(state, *order),

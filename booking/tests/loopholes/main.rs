@@ -38,6 +38,8 @@ struct Outcome {
     findings: Findings,
     /// The most that the exceptions to law 1 have saved, in cents.
     largest_gain: i64,
+    /// The first moves that have led to it.
+    way_to_gain: Vec<Move>,
     /// The names of the commands that were accepted.
     commands: BTreeSet<&'static str>,
 }
@@ -58,7 +60,9 @@ fn search(house: &'static House, rules: u32, steps: usize, has_enough: impl Fn(&
                 outcome.commands.extend(&after.sent);
                 match honest::check(house, &holdings) {
                     Ok(gain) => {
-                        outcome.largest_gain = outcome.largest_gain.max(gain);
+                        if gain > outcome.largest_gain {
+                            (outcome.largest_gain, outcome.way_to_gain) = (gain, path.clone());
+                        }
                         frontier.extend(seen.insert(holdings).then_some(path));
                     }
                     Err(breach) => {
@@ -71,8 +75,8 @@ fn search(house: &'static House, rules: u32, steps: usize, has_enough: impl Fn(&
             }
         }
     }
-    let (name, states, gain) = (house.name, seen.len(), outcome.largest_gain);
-    println!("{name}: {steps} steps, {tried} moves tried, {states} states, largest gain {gain}");
+    let (name, states, gain, way) = (house.name, seen.len(), outcome.largest_gain, &outcome.way_to_gain);
+    println!("{name}: {steps} steps, {tried} moves tried, {states} states, largest gain {gain} after {way:?}");
     outcome
 }
 
@@ -141,9 +145,8 @@ fn a_presale_code_keeps_its_limit() {
 #[test]
 fn a_ticket_that_stays_keeps_only_its_share_of_a_price_for_two() {
     assert_found_under_rules_11(&houses::PAIRS, &["buy"]);
-    // Beside a seat at the front, one at the back pays a third. Further steps can lower that, but never to nothing.
-    let gain = assert_none(&houses::PAIRS, 3).largest_gain;
-    assert!((houses::PAIR_PRICE * 2 / 3..houses::PAIR_PRICE).contains(&gain), "{gain}");
+    // Beside a seat at the front, one at the back pays a third. It keeps that share when it moves to the front.
+    assert_eq!(assert_none(&houses::PAIRS, 4).largest_gain, houses::PAIR_PRICE * 2 / 3);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Tells buyers what is left of their credit, and of the gift vouchers that they have paid with.
 
+use booking::finance::books::ledger::PostingKind;
 use booking::finance::gift_vouchers::Gift;
 use booking::finance::gift_vouchers::credit::code_ending;
 use booking::finance::gift_vouchers::gift_changes::GiftState;
@@ -33,6 +34,15 @@ impl OrderContext<'_> {
             ],
             ..Card::default()
         })
+    }
+
+    /// What the chargeback of another order has taken from a voucher as soon as a refund had gone to it.
+    pub(super) fn taken_at_once(&self, gift: GiftId, refund: RefundId) -> i64 {
+        let (entries, own) = (|| self.state.gift_entries(gift), PostingKind::Credited(self.order.id, refund));
+        let index = entries().find(|entry| entry.kind == own).map(|entry| entry.id.index);
+        let is_other = |kind| matches!(kind, PostingKind::Credited(order, _) if order != self.order.id);
+        let at_once = entries().filter(|entry| Some(entry.id.index) == index && is_other(entry.kind));
+        at_once.map(|entry| entry.spent.max(0)).sum()
     }
 
     /// A card for each of the buyer's vouchers that a refund has gone to.

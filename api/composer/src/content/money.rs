@@ -109,6 +109,15 @@ impl OrderContext<'_> {
                 let content = self.base_content(self.texts.bank_transfer.outstanding, &[("amount", &amount)]);
                 return Some(self.with_bank_details(EmailContent { cards, ..content }, transfer));
             }
+            (TransferMessage::CreditRestored, _) => {
+                let amount = self.format_money(Some(self.state.still_to_pay(order)).filter(|amount| *amount > 0)?);
+                let text = self.texts.bank_transfer.credit_restored;
+                let content = EmailContent { cards, ..self.base_content(text, &[("amount", &amount)]) };
+                return Some(match BankTransfer::for_order(self.state, order) {
+                    Some(transfer) => self.with_bank_details(content, transfer),
+                    None => content,
+                });
+            }
             (TransferMessage::Returning, _) if unused > 0 => {
                 return Some(self.base_content(self.texts.bank_transfer.returned, &[("received", &received)]));
             }
@@ -238,9 +247,14 @@ impl OrderContext<'_> {
             parts().flat_map(|part| self.state.refund_gift_credits(self.order.id, part.id, written_at_ms(message)))
         {
             let is_hidden = tender.gift.is_some_and(|id| self.state.hides_code_from_buyer(&self.order, id));
+            let taken = tender.gift.map_or(0, |gift| self.taken_at_once(gift, id));
             let code = if is_hidden { code_ending(&tender.reference) } else { tender.reference.into_string() };
             let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&code))];
-            lines.push(fill(texts.to_gift_voucher, &values));
+            lines.push(if taken > 0 {
+                fill(texts.to_disputed_credit, &[&values[..], &[("taken", &*self.format_money(taken))]].concat())
+            } else {
+                fill(texts.to_gift_voucher, &values)
+            });
             returned.push(-tender.amount);
         }
         let is_withheld = |gift: &GiftId| self.state.withheld_credit(*gift) > 0;

@@ -101,6 +101,39 @@ async fn credit_that_was_spent_before_a_chargeback_is_a_debt_to_do_until_it_is_w
 }
 
 #[tokio::test]
+async fn a_refund_onto_credit_that_a_chargeback_takes_at_once_promises_nothing_to_spend() {
+    let shop = Shop::start(Arc::new(SystemClock)).await;
+    let (Shop { node, fixture }, (_, _, order)) = (&shop, paid_order(&shop).await);
+    let payment = paying(&json!({"method": "gift", "reference": refund_as_credit(node, &order).await}));
+    let sale = json!({"holds": [id(&hold(node, &fixture.showtime, "1-2").await)], "payment": payment,
+        "buyer": {"name": "Bea", "email": "bea@example.org"}});
+    let second = node.staff("POST", "/api/v1/orders", &sale).await.expect(201);
+    dispute(node, &order, DisputeState::Lost).await;
+    node.staff("POST", &format!("/api/v1/orders/{}/refunds", id(&second)), &json!({})).await.expect(201);
+    let mails = notices(node, "Your refund").await;
+    let (_, text) = mails.iter().find(|(to, _)| to.contains("bea@example.org")).unwrap();
+    assert!(text.contains("taken €46.50 off it") && !text.contains("You can spend it"), "{text}");
+}
+
+#[tokio::test]
+async fn a_buyer_is_told_of_their_debt_when_credit_goes_back_to_its_owner() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    let beas = sell(&node, &fixture, &["1-1"], "bea").await;
+    let (bea, code) = (beas["customer"].as_str().unwrap(), refund_as_credit(&node, &beas).await);
+    let buyer = json!({"name": "Al", "email": "al@example.org"});
+    let al = id(&node.staff("POST", "/api/v1/customers", &buyer).await.expect(201));
+    let merge = format!("/api/v1/customers/{al}/merges/{bea}");
+    node.staff("PUT", &merge, &Value::Null).await.expect(200);
+    let sale = json!({"holds": [id(&hold(&node, &fixture.showtime, "1-2").await)], "customer": al, "buyer": buyer,
+        "payment": paying(&json!({"method": "gift", "reference": code}))});
+    node.staff("POST", "/api/v1/orders", &sale).await.expect(201);
+    node.staff("POST", &format!("{merge}/undo"), &json!({"restore_credit": true})).await.expect(200);
+    let (to, text) = &notices(&node, "Your order still needs paying").await[0];
+    assert!(to.contains("al@example.org") && text.contains("Please pay €46.50"), "{to}: {text}");
+}
+
+#[tokio::test]
 async fn undoing_a_merge_shows_what_was_booked_and_spent_and_puts_it_right() {
     let node = Node::start().await;
     let fixture = Fixture::build(&node).await;

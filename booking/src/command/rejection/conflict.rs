@@ -308,4 +308,5 @@ reasons! {
     NoTicketsToPickUp => "the order has no valid tickets that could wait at the box office",
     PresaleTicketsKept => "tickets were bought in this subscription's presale, so it can only be cancelled for the end \
         of the season",
+    MemberJoinsByTransfer => "this address belongs to a member: use the member's link, or pay by card",
 }

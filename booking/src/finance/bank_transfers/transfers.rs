@@ -16,6 +16,7 @@ use crate::ids::{CreditId, OrderId, OrganizationId, ShowtimeId};
 use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
 use crate::rules_version;
+use crate::selling::memberships::buying;
 use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::lines;
 use crate::selling::orders::{Order, OrderPart, OrderState, OrderStep, Payment, add_step, answers, change, ownership};
@@ -47,6 +48,8 @@ pub enum TransferMessage {
     Outstanding,
     /// One of the order's showtimes was cancelled, and the order goes on without it.
     Reduced,
+    /// Somebody else's credit had paid for the order, and staff have given it back to them.
+    CreditRestored,
 }
 
 impl Order {
@@ -100,6 +103,10 @@ pub(crate) fn check(state: &State, draft: &OrderDraft<'_>, now_ms: u64) -> Resul
     let transfer = state
         .transfer_deadlines(organization, total.currency, parts, now_ms)
         .ok_or(Conflict::BankTransferNotOffered)?;
+    // An unpaid order counts against the allowance, and this one would do so for days.
+    if state.follows(rules_version::BENEFIT_CONDITIONS) && buying::takes_from_member(state, draft) {
+        return Err(Conflict::MemberJoinsByTransfer.into());
+    }
     let newest = state.orders_in_memory_of_address(&buyer.email).take(limits::ORDERS_SCANNED_MAX);
     let unpaid = newest.filter(|order| order.organization == organization && order.awaits_transfer());
     if unpaid.count() >= limits::TRANSFERS_PER_BUYER_MAX {

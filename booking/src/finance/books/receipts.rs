@@ -116,7 +116,23 @@ impl State {
         } else {
             ReceiptKind::Refund
         };
-        Some(self.with_items(self.receipt(kind, &ids)?, order, PostingKind::Refund(order.id, refund.id)))
+        let (id, paid) = self.completing_posting(&ids)?;
+        let receipt = Receipt { posting: id, by: paid.by, till: paid.till, ..self.receipt(kind, &ids)? };
+        Some(self.with_items(receipt, order, PostingKind::Refund(order.id, refund.id)))
+    }
+
+    /// The last of a refund's postings, apart from those with which a chargeback has later taken its credit back. A
+    /// receipt that has been handed out keeps its number and its time.
+    fn completing_posting(&self, ids: &[PostingId]) -> Option<(PostingId, &Posting)> {
+        let is_set_off =
+            |id: &PostingId| self.posting(*id).is_some_and(|one| matches!(one.kind, PostingKind::ChargebackSetOff(..)));
+        let is_credit =
+            |id: &PostingId| self.posting(*id).is_some_and(|one| matches!(one.kind, PostingKind::Credited(..)));
+        let moves_credit = |ids: &[PostingId]| ids.iter().any(is_set_off) && ids.iter().any(is_credit);
+        let mut commands = ids.chunk_by(|one, next| one.index == next.index);
+        let first = commands.next()?;
+        let id = *commands.rfind(|ids| !moves_credit(ids)).unwrap_or(first).last()?;
+        Some((id, self.posting(id)?))
     }
 
     /// A receipt for the sum of some postings and their corrections; `None` if they come to nothing.

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::gift_changes::{GiftOrigin, GiftState};
 use super::{Gift, shop};
 use crate::command::{Actor, NewGift};
+use crate::finance::bank_transfers::transfers::{self, TransferMessage};
 use crate::finance::books::items::ItemKind;
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind, post};
 use crate::finance::books::tenders::{Method, Tender};
@@ -158,6 +159,9 @@ pub(crate) fn restore(state: &mut State, cx: &mut Context, by: Actor, order: &Or
     let posting = Posting::new(PostingKind::CreditRestored(order.id), by, order.total.currency);
     post(state, cx, order.organization, cx.now_ms, Posting { tenders: tenders.collect(), ..posting });
     change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, by, OrderStep::CreditRestored));
+    if state.follows(rules_version::RESTORED_CREDIT_NOTICE) {
+        transfers::notify(state, cx, order.id, TransferMessage::CreditRestored);
+    }
 }
 
 pub(crate) fn set_customer(state: &mut State, cx: &mut Context, id: GiftId, customer: Option<CustomerId>) {

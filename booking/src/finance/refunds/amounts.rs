@@ -79,6 +79,11 @@ pub(crate) fn amount_with_lines(
     amount_with(state, order, tickets, fees, &returned, lines)
 }
 
+pub(super) fn price_without_fees(state: &State, order: &Order, ticket: &Ticket) -> Option<i64> {
+    let (part, line) = order.part_of(ticket).zip(ticket.line(order))?;
+    Some(state.prices_of(part.showtime, part.places.prices)?.without_fees(line.price - line.discount))
+}
+
 fn amount_with(
     state: &State,
     order: &Order,
@@ -91,12 +96,8 @@ fn amount_with(
     let mut sum: i64 = lines.iter().map(|line| line.amount).sum();
     for ticket in tickets {
         let Some((part, line)) = order.parts.get(usize::from(ticket.part)).zip(ticket.line(order)) else { continue };
-        let each = if fees.are_kept() && !ticket_fees.contains(&ticket.id) {
-            let prices = state.prices_of(part.showtime, part.places.prices);
-            prices.map_or(0, |prices| prices.without_fees(line.price - line.discount))
-        } else {
-            line.unit_total()
-        };
+        let keeps_fees = fees.are_kept() && !ticket_fees.contains(&ticket.id);
+        let each = if keeps_fees { price_without_fees(state, order, ticket).unwrap_or(0) } else { line.unit_total() };
         sum = sum.saturating_add(if part.places.complimentary { 0 } else { each });
     }
     sum += charges.values().sum::<i64>();

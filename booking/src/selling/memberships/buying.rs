@@ -8,12 +8,14 @@ use serde::{Deserialize, Serialize};
 use super::notices::{self, MemberNews};
 use super::uses::Allowances;
 use super::{Membership, MembershipOrigin, MembershipState, benefits, schemes};
+use crate::catalogue::prices::terms::MemberTerms;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{ActivateMembership, NewMembership};
 use crate::customers::linking::{self, EnteredBy};
 use crate::finance::money::Currency;
 use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId};
 use crate::selling::holds::Hold;
+use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::lines::{OrderLine, Product};
 use crate::selling::orders::{Buyer, Order, OrderPart, OrderState, placing};
 use crate::state::{Context, State};
@@ -81,6 +83,19 @@ pub(crate) fn join(
     let customer =
         buyer.and_then(|(organization, buyer, named)| named.or_else(|| linking::known(state, organization, buyer)));
     Allowances::new(state, customer).take(parts, |terms| own().any(|sold| terms.membership == Some(sold.id)))
+}
+
+/// Whether an order that joins would take from the allowance of somebody who is a member already. Anybody can type a
+/// member's address, so only a hold for that customer shows that they are the buyer.
+pub(crate) fn takes_from_member(state: &State, draft: &OrderDraft<'_>) -> bool {
+    let Some(customer) = linking::known(state, draft.organization, draft.buyer) else { return false };
+    let is_shared = |terms: MemberTerms| {
+        terms.used().is_some()
+            && state.running_memberships(customer, state.now_ms()).any(|one| one.scheme == terms.scheme)
+    };
+    let holds = draft.parts.iter().filter_map(|part| state.hold(part.hold));
+    let unproven = holds.filter(|hold| hold.beneficiary().joining.is_some() && hold.beneficiary().customer.is_none());
+    unproven.flat_map(|hold| hold.places.member_terms()).any(|(terms, _)| is_shared(terms))
 }
 
 /// Brings the memberships of an order into line with it. `former` is the customer that it has just been taken from.

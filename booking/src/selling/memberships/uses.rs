@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::schemes::Benefits;
-use super::{Membership, MembershipState};
 use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::prices::terms::{Benefit, MemberTerms};
 use crate::command::rejection::{Conflict, Rejection};
@@ -151,11 +150,7 @@ impl<'a> Allowances<'a> {
     pub(crate) fn left(&self, terms: &MemberTerms, showtime: ShowtimeId, benefit: Benefit) -> i64 {
         let (state, sharer) = (self.state, self.sharer(terms));
         let own = sharer.customer.into_iter().flat_map(|id| state.memberships_of_customer(id));
-        // Anybody can begin to join with a member's address, which must not use up that member's allowance.
-        let is_unpaid = |one: &Membership| one.state == MembershipState::Pending;
-        let is_member = terms.membership.and_then(|id| state.membership(id)).is_some_and(|one| !is_unpaid(one));
-        let counts_unpaid = !is_member || !state.follows(rules_version::BENEFIT_CONDITIONS);
-        let sharing = own.filter(|one| one.scheme == terms.scheme && (counts_unpaid || !is_unpaid(one)));
+        let sharing = own.filter(|one| one.scheme == terms.scheme);
         let ids: BTreeSet<_> = sharing.map(|one| one.id).chain(terms.membership).collect();
         let counts =
             ids.into_iter().flat_map(|id| state.use_counts().map(|counts| counts.0.get(&(id, showtime, benefit))));

@@ -1,6 +1,7 @@
 //! What staff give away with an order or a reservation at the box office: some of its places, or its fees.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -22,6 +23,22 @@ pub struct Waiver {
     pub waives_fees: bool,
 }
 
+/// Among places that are equally dear the showtimes take turns, so a school has free teachers on each of its nights.
+fn dearest_first<'d>(state: &State, drafts: &'d mut [PartDraft]) -> impl Iterator<Item = &'d mut Unit> + use<'d> {
+    let step = u32::from(state.follows(rules_version::FREE_PLACES_IN_TURNS));
+    let (mut turns, mut ranked) = (BTreeMap::new(), Vec::new());
+    for PartDraft { part, units, .. } in drafts {
+        for unit in units {
+            let price = unit.price - unit.terms.best_amount();
+            let turn = turns.entry((part.showtime, price)).or_insert(0);
+            *turn += step;
+            ranked.push(((Reverse(price), *turn), unit));
+        }
+    }
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, unit)| unit)
+}
+
 impl Waiver {
     /// Gives the parts these terms in place of an earlier waiver. A free place keeps its price and has it all as a
     /// discount, for the reports.
@@ -34,9 +51,7 @@ impl Waiver {
             return Err(Violation::PackageWithFreePlaces.into());
         }
         let mut drafts = PartDraft::all(state, parts);
-        let mut tickets = PartDraft::tickets(&mut drafts);
-        tickets.sort_by_key(|(unit, _)| Reverse(unit.price - unit.terms.best_amount()));
-        for (nth, (unit, _)) in (0..).zip(tickets) {
+        for (nth, unit) in (0..).zip(dearest_first(state, &mut drafts)) {
             (unit.terms.is_free, unit.terms.waives_fees) = (nth < self.free_places, self.waives_fees);
         }
         for draft in &mut drafts {

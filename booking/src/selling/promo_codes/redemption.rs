@@ -227,13 +227,15 @@ pub(crate) fn for_order(
     let details = &voucher.details;
     let is_eligible = |part: &OrderPart| can_take(state, details, part);
     let in_currency = holds.iter().all(|hold| accepts_currency(details, hold.places.currency));
-    let companions = Companions::default().with_parts(state, parts);
+    // The holds were priced without the code, which may make a companion's paid ticket free.
+    let may_free =
+        matches!(details.discount, Some((_, Per::Ticket))) && state.follows(rules_version::BENEFIT_CONDITIONS);
+    let before = may_free.then(|| Companions::default().with_parts(state, parts));
     if details.discount.is_none() || !in_currency || !discount_together(state, &voucher, true, parts, is_eligible) {
         return Err(Rejection::VoucherInvalid);
     }
-    // The holds were priced without the code, which may have made a companion's paid ticket free.
-    if matches!(details.discount, Some((_, Per::Ticket))) && state.follows(rules_version::BENEFIT_CONDITIONS) {
-        Companions::default().with_parts(state, parts).check(state, &companions)?;
+    if let Some(before) = before {
+        Companions::default().with_parts(state, parts).check(state, &before)?;
     }
     check_uses_left(&voucher)
 }

@@ -116,6 +116,20 @@ fn a_dispute_that_is_won_frees_the_credit_and_an_appeal_gives_it_back_as_credit(
 }
 
 #[test]
+fn a_refunds_receipt_keeps_its_number_and_time_when_a_chargeback_takes_its_credit() {
+    let (mut office, id) = with_credit(RULES_VERSION);
+    let postings = |office: &BoxOffice| -> Vec<PostingId> {
+        office.fixture.state.order_receipts(&office.latest(id)).iter().map(|receipt| receipt.posting).collect()
+    };
+    let printed = postings(&office);
+    for state in [Lost, Won] {
+        office.advance(DAY_MS);
+        office.dispute(id, TICKET_PRICE, state);
+        assert_eq!((postings(&office), printed.len()), (printed.clone(), 2));
+    }
+}
+
+#[test]
 fn credit_that_is_chosen_after_a_chargeback_comes_only_with_an_appeal() {
     let mut office = BoxOffice::new();
     let order = office.bought_online(1);

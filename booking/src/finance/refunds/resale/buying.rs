@@ -68,6 +68,17 @@ pub(crate) fn count_by_showtime(state: &State, parts: &[OrderPart]) -> BTreeMap<
     counts
 }
 
+impl Taken {
+    fn is_sold_by(&self, state: &State, customer: Option<CustomerId>) -> bool {
+        let current = |id: Option<CustomerId>| Some(state.customer(id?)?.id);
+        current(customer).is_some_and(|id| current(*self.seller.customer) == Some(id))
+    }
+}
+
+fn refuse_own(state: &State, parts: &[OrderPart], is_refused: impl Fn(&Taken) -> bool) -> Result<(), Rejection> {
+    if taken_returns(state, places_of(parts)).iter().any(is_refused) { Err(Conflict::OwnReturn.into()) } else { Ok(()) }
+}
+
 /// Checks that a new order takes no return of its own customer where that would gain them something: an evening is
 /// repaid at another price than it sells for, and credit would come back as money.
 pub(crate) fn check_not_bought_back(
@@ -76,25 +87,18 @@ pub(crate) fn check_not_bought_back(
     parts: &[OrderPart],
     spends_credit: bool,
 ) -> Result<(), Rejection> {
-    let current = |id| state.customer(id).map(|found| found.id);
-    let gains = |one: &Taken| {
-        one.seller.customer.and_then(current) == current(customer)
-            && (spends_credit || one.seller.share_of(&one.ticket).is_some())
-    };
-    if taken_returns(state, places_of(parts)).iter().any(gains) { Err(Conflict::OwnReturn.into()) } else { Ok(()) }
+    let gains = |one: &Taken| spends_credit || one.seller.share_of(&one.ticket).is_some();
+    refuse_own(state, parts, |one| one.is_sold_by(state, Some(customer)) && gains(one))
 }
 
 /// Checks that an exchange repays no return of the same customer. That would refund the ticket that they give up at
 /// another showtime, although nobody has bought anything.
 pub(crate) fn check_not_own(state: &State, order: &Order, old: &[Ticket], new: &[OrderPart]) -> Result<(), Rejection> {
-    let customer = |order: &Order| Some(state.customer((*order.customer)?)?.id);
-    let is_own =
-        |seller: &Order| seller.id == order.id || customer(order).is_some_and(|id| customer(seller) == Some(id));
+    let is_own = |one: &Taken| one.seller.id == order.id || one.is_sold_by(state, *order.customer);
     let grows = |showtime: ShowtimeId| {
         let given = old.iter().filter(|ticket| order.part_of(ticket).is_some_and(|part| part.showtime == showtime));
         let taken: u32 = new.iter().filter(|part| part.showtime == showtime).map(|part| part.places.count()).sum();
         taken as usize > given.count()
     };
-    let repays_own = taken_returns(state, places_of(new)).iter().any(|one| is_own(&one.seller) && grows(one.showtime));
-    if repays_own { Err(Conflict::OwnReturn.into()) } else { Ok(()) }
+    refuse_own(state, new, |one| is_own(one) && grows(one.showtime))
 }

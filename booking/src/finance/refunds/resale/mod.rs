@@ -84,6 +84,14 @@ impl Returns {
     pub(crate) fn places_at(&self, showtime: ShowtimeId) -> impl Iterator<Item = TicketPlace> {
         self.starting_at(showtime, TicketPlace::Seat(0), false).map(|(_, place, ..)| place)
     }
+
+    fn counts_at(&self, showtime: ShowtimeId) -> BTreeMap<TicketPlace, u32> {
+        let mut counts = BTreeMap::new();
+        for place in self.places_at(showtime) {
+            *counts.entry(place).or_default() += 1;
+        }
+        counts
+    }
 }
 
 fn free_count(inventory: &Inventory, place: TicketPlace) -> u32 {
@@ -100,11 +108,9 @@ fn is_sold_out(state: &State, showtime: &Showtime, place: TicketPlace) -> bool {
     let Some(tier) = tier_of(place) else { return false };
     let categories = (0..).zip(&showtime.tier_of_category).filter(|(_, of)| **of == Some(tier));
     let free: u32 = categories.map(|(category, _)| inventory.free_general_places(category)).sum();
-    let mut returned: BTreeMap<TicketPlace, u32> = BTreeMap::new();
-    for place in state.returns().places_at(showtime.id).filter(|place| tier_of(*place) == Some(tier)) {
-        *returned.entry(place).or_default() += 1;
-    }
-    free <= returned.into_iter().map(|(place, count)| count.min(free_count(inventory, place))).sum()
+    let returned =
+        state.returns().counts_at(showtime.id).into_iter().filter(|(place, _)| tier_of(*place) == Some(tier));
+    free <= returned.map(|(place, count)| count.min(free_count(inventory, place))).sum()
 }
 
 /// A subscriber could not choose the date, so they need not wait until it is on sale or sold out.

@@ -8,9 +8,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{buying, find_ticket, free_count, notify_once, take_back};
-use crate::catalogue::plans::attribute;
+use crate::catalogue::plans::{Plan, attribute};
 use crate::command::change::Change;
 use crate::command::{Actor, RefundOrder};
+use crate::finance::refunds::amounts::price_without_fees;
 use crate::finance::refunds::{Fees, NewRefund, RefundCause, Selection, record_refund, validate};
 use crate::ids::{OrderId, RefundId, ShowtimeId, TicketId};
 use crate::messages::{self, MessageKind};
@@ -80,6 +81,12 @@ fn give_to_seller(state: &mut State, cx: &mut Context, id: TicketId) {
     }
 }
 
+fn move_return(state: &mut State, cx: &mut Context, plan: &Plan, (order, ticket): (OrderId, &Ticket), to: TicketPlace) {
+    change(state, cx, order, |order, now_ms| {
+        reseating::apply_move(order, now_ms, Actor::Node, plan, ticket.id, to);
+    });
+}
+
 /// Takes the latest of the returns that exceed the showtime's gain out of `taken`, and moves each to a vacated place,
 /// if possible in the same tier.
 fn pass_on(
@@ -103,10 +110,7 @@ fn pass_on(
     for (order, ticket) in passed {
         let alike = vacated.iter().position(|place| tier(*place) == tier(ticket.place));
         let Some(at) = alike.or((!vacated.is_empty()).then_some(0)) else { break };
-        let to = vacated.remove(at);
-        change(state, cx, order.id, |order, now_ms| {
-            reseating::apply_move(order, now_ms, Actor::Node, &plan, ticket.id, to);
-        });
+        move_return(state, cx, &plan, (order.id, &ticket), vacated.remove(at));
         if ticket.resale.as_ref().is_some_and(|resale| resale.is_wanted_back) {
             give_to_seller(state, cx, ticket.id);
         }
@@ -136,10 +140,7 @@ fn pass_evenings_on(state: &mut State, cx: &mut Context, id: ShowtimeId, taken: 
     let is_evening = |(order, ticket): &Returned| order.share_of(ticket).is_some();
     let plan = state.inventory(id).filter(|_| taken.iter().any(is_evening)).map(|inventory| inventory.plan().clone());
     let Some(plan) = plan else { return };
-    let mut claimed: BTreeMap<TicketPlace, u32> = BTreeMap::new();
-    for place in state.returns().places_at(id) {
-        *claimed.entry(place).or_default() += 1;
-    }
+    let mut claimed = state.returns().counts_at(id);
     for (_, ticket) in &*taken {
         claimed.entry(ticket.place).and_modify(|count| *count -= 1);
     }
@@ -153,9 +154,7 @@ fn pass_evenings_on(state: &mut State, cx: &mut Context, id: ShowtimeId, taken: 
         let (order, ticket) = one;
         *claimed.entry(to).or_default() += 1;
         if to != ticket.place {
-            change(state, cx, order.id, |order, now_ms| {
-                reseating::apply_move(order, now_ms, Actor::Node, &plan, ticket.id, to);
-            });
+            move_return(state, cx, &plan, (order.id, &ticket), to);
         }
         wanted_back.extend(ticket.resale.as_ref().filter(|resale| resale.is_wanted_back).map(|_| ticket.id));
     }
@@ -226,9 +225,4 @@ impl State {
         }
         repaid
     }
-}
-
-fn price_without_fees(state: &State, order: &Order, ticket: &Ticket) -> Option<i64> {
-    let (part, line) = order.part_of(ticket).zip(ticket.line(order))?;
-    Some(state.prices_of(part.showtime, part.places.prices)?.without_fees(line.price - line.discount))
 }

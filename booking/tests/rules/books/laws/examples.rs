@@ -463,3 +463,14 @@ fn a_reservation_covers_the_whole_sale_or_nothing() {
     let order = house.order(CLERK, 0, vec![matinee, second], None).unwrap();
     assert_eq!(house.paid(order), 2 * 640 + 2 * 1_500);
 }
+
+#[test]
+fn a_group_that_comes_on_two_nights_has_free_places_on_both() {
+    let mut house = house(&[[40; 2], [40; 2]]);
+    let holds = [0, 1].map(|date| house.held(CLERK, date, &[SEAT, SEAT, KID, KID], None).unwrap());
+    let waiver = Waiver { reason: "School".into(), free_places: 2, waives_fees: false };
+    let id = house.order(CLERK, 0, holds.into(), Some(waiver)).unwrap();
+    let order = house.office.latest(id);
+    let free: Vec<_> = order.tickets.iter().filter(|ticket| order.is_comp(ticket)).map(|ticket| ticket.part).collect();
+    assert_eq!((free, whole_euros(house.paid(id))), (vec![0, 1], 2 * 40 + 4 * 16));
+}

@@ -6,10 +6,11 @@ use booking::catalogue::ShowtimeState;
 use booking::catalogue::plans::attribute::WHEELCHAIR;
 use booking::catalogue::prices::calculation::Discount;
 use booking::catalogue::prices::{Per, TicketType};
-use booking::command::rejection::Violation;
-use booking::command::{ExchangeTickets, PlaceHold, PlaceOrder, SeatType, SetResale};
+use booking::command::rejection::{Conflict, Violation};
+use booking::command::{ExchangeTickets, NewLines, NewMembership, PlaceHold, PlaceOrder, SeatType, SetResale};
 use booking::finance::refunds::choice::ChoiceDefault;
-use booking::ids::{HoldId, OrderId, PlanId, ShowtimeId, TicketId, VenueId};
+use booking::ids::{HoldId, MembershipId, OrderId, PlanId, ShowtimeId, TicketId, VenueId};
+use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::memberships::schemes::Benefits;
 use booking::selling::orders::{Order, Ticket, TicketPlace};
 use booking::{Actor, Added, Rejection};
@@ -17,6 +18,7 @@ use booking::{Actor, Added, Rejection};
 use super::{ACCESS, FRIENDS, FRIENDS_TICKET, JOINING, member, person};
 use crate::books::choice::call_off;
 use crate::books::exchanges::{FRIDAY, valid};
+use crate::books::transfers::BY_TRANSFER;
 use crate::books::{BoxOffice, SHOW, TICKET_PRICE, euros};
 use crate::fixture::{self, RowSpec, SHOP, empty_hold, plain_order, plan};
 
@@ -248,12 +250,28 @@ fn a_code_at_the_checkout_does_not_take_a_companions_paid_ticket_away() {
 }
 
 #[test]
-fn an_unpaid_order_with_a_members_address_leaves_their_allowance() {
+fn joining_again_with_a_members_address_neither_doubles_their_allowance_nor_blocks_it_for_days() {
     let mut office = BoxOffice::with_friends();
+    office.enable_transfers(25);
     let ada = member(office.grant("ada", FRIENDS));
+    let by_transfer = |who, name| {
+        let mut office = office.clone();
+        let (hold, _) = office.hold_for(who, SHOW, 2).unwrap();
+        let memberships = vec![NewMembership { id: MembershipId(1), scheme: FRIENDS, is_gift: false }];
+        let lines = Added(Some(NewLines { memberships, ..NewLines::default() }.into()));
+        let order = plain_order(OrderId(office.next_id()), vec![hold], person(name), BY_TRANSFER);
+        office.as_buyer(PlaceOrder { lines, ..order }).map(drop)
+    };
+    assert_eq!(by_transfer(JOINING, "ada"), Err(Conflict::MemberJoinsByTransfer.into()));
+    assert_eq!(by_transfer(JOINING, "bea"), Ok(()));
+    assert_eq!(by_transfer(Beneficiary { customer: ada.customer, ..JOINING }, "ada"), Ok(()));
+
     let (hold, _) = office.hold_for(JOINING, SHOW, 2).unwrap();
-    office.order_unpaid("ada", &[hold], Some(false)).unwrap();
-    assert_eq!(office.hold_for(ada, SHOW, 2).unwrap().1, 2 * FRIENDS_TICKET);
+    let unpaid = office.order_unpaid("ada", &[hold], Some(false)).unwrap();
+    assert_eq!(office.clone().hold_for(ada, SHOW, 2).unwrap().1, 2 * TICKET_PRICE);
+    office.advance(3 * 3_600_000);
+    assert_eq!(office.book("ada", SHOW, 2).total.amount, 2 * FRIENDS_TICKET);
+    assert_eq!(valid(&office.capture(unpaid.id, unpaid.total.amount).unwrap()).len(), 0);
 }
 
 #[test]

@@ -6,8 +6,8 @@ use booking::catalogue::ShowtimeState;
 use booking::catalogue::prices::TicketType;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
-    CancelSubscription, HoldPackage, OfferChoice, PlaceHold, RefundShowtime, SeatType, SetResale, TransferTicket,
-    UndoTransfer,
+    CancelSubscription, ChangeCustomer, CustomerChange, HoldPackage, OfferChoice, PlaceHold, RefundShowtime, SeatType,
+    SetResale, TransferTicket, UndoTransfer,
 };
 use booking::finance::books::invoices::TaxRounding;
 use booking::finance::books::report::GroupBy;
@@ -181,6 +181,19 @@ fn a_presale_seat_needs_its_subscription() {
 
     assert_eq!(before_ordering.cancel_now(&order), Ok(PRICE));
     assert_eq!(before_ordering.order_as("ada", hold), Err(Rejection::NotOnSale { from_ms: Some(SHOW_START_MS) }));
+}
+
+#[test]
+fn a_presale_seat_needs_the_subscription_of_a_merged_customer() {
+    let mut office = BoxOffice::with_continuing_package();
+    let order = office.subscribe(&[1]);
+    office.buy_single("other", 2, 7).unwrap();
+    let id = office.fixture.state.customer_by_email(SHOP, "other@example.org").unwrap().id;
+    let change = CustomerChange::Merge(order.customer.unwrap());
+    office.apply(ChangeCustomer { organization: SHOP, id, change }.into_command()).unwrap();
+    let hold = office.hold_in_presale();
+    office.order_as("other", hold).unwrap();
+    assert_eq!(office.cancel_now(&order), Err(Conflict::PresaleTicketsKept.into()));
 }
 
 #[test]
