@@ -21,7 +21,7 @@ if (stale.length > 0) {
 }
 
 export default defineConfig(
-  globalIgnores(['dist', 'screenshots', ...exempt.map((line) => line.slice(1))]),
+  globalIgnores(['dist', 'screenshots', 'texts.d.ts', ...exempt.map((line) => line.slice(1))]),
   js.configs.recommended,
   ts.configs.recommended,
   svelte.configs.recommended,

@@ -4,15 +4,15 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
-import { awaitedTexts } from './build/awaited-texts.ts';
 import { TARGET } from './build/browsers.mjs';
 import { devProxy } from './build/dev-proxy.ts';
+import { texts } from './build/texts/plugin.mjs';
 
 const closed = createHash('sha256').update(readFileSync(new URL('public/closed.html', import.meta.url))).digest('hex');
 const demo = process.env.USHER ?? 'http://127.0.0.1:8080';
 
 export default defineConfig({
-  plugins: [svelte(), awaitedTexts(), devProxy(demo)],
+  plugins: [svelte(), texts(), devProxy(demo)],
   define: { CLOSED_VERSION: JSON.stringify(closed.slice(0, 8)) },
   build: {
     target: TARGET,

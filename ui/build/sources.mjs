@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
-const SOURCES = ['build', 'index.html', 'package-lock.json', 'package.json', 'public', 'src', 'vite.config.ts'];
+const SOURCES = ['build', 'index.html', 'locales', 'package-lock.json', 'package.json', 'public', 'src', 'vite.config.ts'];
 
 const collect = (at) => (statSync(at).isDirectory() ? readdirSync(at).flatMap((name) => collect(join(at, name))) : [at]);
 

@@ -4,10 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { TARGET } from './browsers.mjs';
+import { compiled, languages } from './texts/locales.mjs';
+import { modules } from './texts/plugin.mjs';
 
 const root = new URL('..', import.meta.url).pathname;
 const folder = join(root, 'src/widget');
-const json = (file) => JSON.parse(readFileSync(join(root, 'src', file), 'utf8'));
 
 /** Refusals of orders and promo codes, which the widget never asks for. */
 const UNREACHABLE = /^problem\.(amount-too-small|too-many-for-buyer|voucher|no-wheelchair)/;
@@ -15,10 +16,11 @@ const UNREACHABLE = /^problem\.(amount-too-small|too-many-for-buyer|voucher|no-w
 /** Keeps the pages' texts whose key is in the finished script, whole or as a prefix such as `live.${status}`. */
 const texts = {
   name: 'texts',
+  ...modules(() => 'undefined'),
   renderChunk(code) {
-    const isUsed = (key) => code.includes(`"${key.replace('#one', '')}"`) || code.includes(`\`${key.split('.')[0]}.\${`);
-    const of = (language) => ({ ...Object.fromEntries(Object.entries(json(`i18n/${language}.json`)).filter(([key]) => isUsed(key) && !UNREACHABLE.test(key))), ...json(`widget/${language}.json`) });
-    return code.replace('WIDGET_WORDS', () => JSON.stringify({ en: of('en'), de: of('de'), tr: of('tr') }));
+    const isUsed = (key) => code.includes(`"${key.split('#')[0]}"`) || code.includes(`\`${key.split('.')[0]}.\${`);
+    const of = (language) => ({ ...Object.fromEntries(Object.entries(compiled(language, 'base')).filter(([key]) => isUsed(key) && !UNREACHABLE.test(key))), ...compiled(language, 'widget') });
+    return code.replace('WIDGET_WORDS', () => JSON.stringify(Object.fromEntries(languages().map((language) => [language, of(language)]))));
   },
 };
 

@@ -3,10 +3,9 @@ import { mount } from 'svelte';
 import '../src/app.css';
 import '../src/seats/seats.css';
 import '../src/admin/admin.css';
-import { loadStaffWords } from '../src/admin/words';
+import 'texts:admin';
 import { loadWords } from '../src/i18n/words.svelte';
 import Gallery from './Gallery.svelte';
 
 await loadWords();
-await loadStaffWords();
 mount(Gallery, { target: document.getElementById('app') as HTMLElement });

@@ -5,7 +5,7 @@ import App from './App.svelte';
 import { meta, nodes, ownerAtFirst } from './api/client';
 import { keepNodes } from './api/kept';
 import { standBy } from './api/storage';
-import { loadWords, setHasMailServer } from './i18n/words.svelte';
+import { loadWords, setHasMailServer, usherTexts } from './i18n/words.svelte';
 import { wear } from './parts/brand.svelte';
 import { followTranslation } from './parts/translated';
 import { here, routeOf } from './router.svelte';
@@ -14,6 +14,7 @@ import { reloadIfUpgraded } from './upgrade';
 
 async function start(): Promise<void> {
   addEventListener('vite:preloadError', reloadIfUpgraded);
+  Object.assign(globalThis, { usherTexts });
   setHasMailServer(!meta('no-mail').length);
   followTranslation(document.body);
   // In the house's own looks from the first moment, if the page brought them: nothing jumps.

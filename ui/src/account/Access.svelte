@@ -4,7 +4,7 @@
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:account';
 
   const work = new Work();
   let [email, password, now, next] = $state(['', '', '', '']);

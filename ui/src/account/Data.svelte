@@ -5,7 +5,7 @@
   import { downloadJson } from '../parts/download';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:account';
 
   let { gone }: { gone: () => Promise<void> } = $props();
   let password = $state('');

@@ -6,7 +6,7 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { canBeUsed, make } from './passkeys';
-  import { tell } from './words';
+  import { tell } from 'texts:account';
 
   let { account, changed }: { account: Schemas['Account']; changed: () => Promise<void> } = $props();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

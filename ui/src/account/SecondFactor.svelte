@@ -5,7 +5,7 @@
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:account';
 
   let { account, changed }: { account: Schemas['Account']; changed: () => Promise<void> } = $props();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -1,16 +1,14 @@
 <!-- The frame of the pages for staff: signing in, the navigation, finding, and which page is shown. -->
 <script module lang="ts">
   import './admin.css';
+  import 'texts:admin';
   import { device } from '../api/storage';
   import { noteFiles } from '../pages/keep-offline';
-  import { loadFrameWords } from './frame/words';
-  import { loadStaffWords } from './words';
 
   noteFiles();
   document.documentElement.classList.add('office');
   const density = device.get('usher.density');
   if (density) document.documentElement.dataset.density = density;
-  await Promise.all([loadStaffWords(), loadFrameWords()]);
 </script>
 
 <script lang="ts">

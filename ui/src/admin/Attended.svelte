@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../api/client';
   import { language } from '../i18n/words.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { of }: { of: Schemas['Attendance'] } = $props();
   const n = (value: number) => new Intl.NumberFormat(language()).format(value);

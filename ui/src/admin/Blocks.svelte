@@ -8,10 +8,10 @@
   import Confirm from './Confirm.svelte';
   import ReleaseTime from './house/ReleaseTime.svelte';
   import { type Places, placesInBlock } from './house/selection';
-  import { word } from './house/words';
+  import { word } from 'texts:admin-house';
   import Refusal from './Refusal.svelte';
   import { may } from './session.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { showtime, zone, version, areas, blocks = $bindable(), onreleased, onrun, ontime }: { showtime: string; zone: string; version: number; areas: Area[]; blocks: Schemas['Block'][]; onreleased: () => void; onrun: (part: Places) => void; ontime: (part: Places) => void } = $props();
   /** Changes of the house come faster than lists need be read. */

@@ -5,7 +5,7 @@
   import { Work } from '../parts/work.svelte';
   import Refusal from './Refusal.svelte';
   import { repeat } from './repeat.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { showtime, editable = false }: { showtime: string; editable?: boolean } = $props();
   const EVERY_MS = 10_000;

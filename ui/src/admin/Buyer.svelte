@@ -4,7 +4,7 @@
   import { say } from '../i18n/words.svelte';
   import { Work } from '../parts/work.svelte';
   import Refusal from './Refusal.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { order, onsaved }: { order: Schemas['Order']; onsaved: (now: Schemas['Order']) => void } = $props();
   const work = new Work();

@@ -8,7 +8,7 @@
   import Refusal from './Refusal.svelte';
   import { repeat } from './repeat.svelte';
   import { may } from './session.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { showtime, hasChoice, choice }: { showtime: string; hasChoice: boolean; choice: Snippet } = $props();
   const LOOK_EVERY_MS = 2_000;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { reader } from './reader';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   /** `old`: whether tickets from another ticket system are among them, with codes of any kind. */
   let { old = false, oncode, onend }: { old?: boolean; oncode: (text: string) => void; onend: () => void } = $props();

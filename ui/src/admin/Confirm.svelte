@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import Filled from '../parts/Filled.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   type Props = { title: string; /** For a dialog that may open above another. */ titleId?: string; does: string; /** What stands for `{amount}` on the button. */ amount?: string; busy?: boolean; ready?: boolean; grave?: boolean; children: Snippet; onyes: () => void; onno: () => void };
   let { title, titleId = 'confirm-title', does, amount, busy = false, ready = true, grave = false, children, onyes, onno }: Props = $props();

@@ -33,7 +33,7 @@
   import { organization } from './session.svelte';
   import { allowSound, signal } from './signal';
   import { ticketNumberOf } from './ticket-number';
-  import { type StaffKey, tell } from './words';
+  import { type Key as StaffKey, tell } from 'texts:admin';
 
   let { id }: { id: string } = $props();
   const COUNT_EVERY_MS = 2_000;

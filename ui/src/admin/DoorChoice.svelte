@@ -9,7 +9,7 @@
   import Head from './frame/Head.svelte';
   import { type Listed, OVER_MS } from './programme';
   import Refusal from './Refusal.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   const SHOWN = 12;
   let all: Pick<Listed, 'id' | 'title' | 'starts_at' | 'zone' | 'timed_entry'>[] | undefined = $state.raw();

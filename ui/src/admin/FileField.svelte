@@ -1,7 +1,7 @@
 <!-- A file input that looks like the other buttons and speaks the page's language. -->
 <script lang="ts">
   import type { HTMLInputAttributes } from 'svelte/elements';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   type Props = HTMLInputAttributes & { label: string; hint?: string; error?: string };
   let { label, hint, error, ...input }: Props = $props();

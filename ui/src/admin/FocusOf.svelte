@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../api/client';
   import { Work } from '../parts/work.svelte';
   import Refusal from './Refusal.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   type Crop = { name?: string; ratio: number };
   /** With `onset` the page saves it when the time has come. */

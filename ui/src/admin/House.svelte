@@ -25,14 +25,14 @@
   import Guests from './house/Guests.svelte';
   import Selecting from './house/Selecting.svelte';
   import { type BlockChange, blockedAmong, toggled } from './house/selection';
-  import { word } from './house/words';
+  import { word } from 'texts:admin-house';
   import { LiveHouse } from './live-house.svelte';
   import { shown } from './programme';
   import Refusal from './Refusal.svelte';
   import TierCounts from './TierCounts.svelte';
   import { may } from './session.svelte';
   import SeatLegend from './SeatLegend.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { id }: { id: string } = $props();
   /** Seats of a block; the interface takes no more. */

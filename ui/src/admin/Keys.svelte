@@ -9,7 +9,7 @@
   import Refusal from './Refusal.svelte';
   import { operates } from './session.svelte';
   import Copy from './books/Copy.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { id: _ }: { id: string } = $props();
   type Scope = Schemas['Scope'];

@@ -5,10 +5,10 @@
   import { every } from '../api/every';
   import { date } from '../i18n/format';
   import { Work } from '../parts/work.svelte';
-  import { word } from './orders/words';
+  import { word } from 'texts:admin-orders';
   import Refusal from './Refusal.svelte';
   import { may } from './session.svelte';
-  import { type StaffKey, tell } from './words';
+  import { type Key as StaffKey, tell } from 'texts:admin';
 
   let { order, valid }: { order: string; valid: boolean } = $props();
   const params = $derived({ path: { order } });

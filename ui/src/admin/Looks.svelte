@@ -8,7 +8,7 @@
   import { Work } from '../parts/work.svelte';
   import Links from './branding/Links.svelte';
   import Preview from './branding/Preview.svelte';
-  import { word } from './branding/words';
+  import { word } from 'texts:admin-branding';
   import FocusOf from './FocusOf.svelte';
   import Head from './frame/Head.svelte';
   import Refusal from './Refusal.svelte';
@@ -16,7 +16,7 @@
   import SellerFields from './seller/SellerFields.svelte';
   import { organization } from './session.svelte';
   import FileField from './FileField.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { id: _ }: { id: string } = $props();
   const TEXTS = ['help', 'accessibility', 'terms', 'privacy'] as const;

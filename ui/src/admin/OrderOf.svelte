@@ -23,7 +23,7 @@
   import AddExtras from './lines/AddExtras.svelte';
   import AdditionsDue from './lines/AdditionsDue.svelte';
   import DonateInstead from './lines/DonateInstead.svelte';
-  import { word as linesWord } from './lines/words';
+  import { word as linesWord } from 'texts:admin-lines';
   import Admitted from './orders/Admitted.svelte';
   import { chargebackOwed, giftToSetOff } from './orders/balance';
   import Balance from './orders/Balance.svelte';
@@ -51,7 +51,7 @@
   import Tickets from './orders/Tickets.svelte';
   import Transfer from './orders/Transfer.svelte';
   import TransferTicket from './orders/TransferTicket.svelte';
-  import { word } from './orders/words';
+  import { word } from 'texts:admin-orders';
   import Refusal from './Refusal.svelte';
   import Reseat from './Reseat.svelte';
   import { may } from './session.svelte';
@@ -60,7 +60,7 @@
   import { Justification } from './unusual/justification.svelte';
   import Reason from './unusual/Reason.svelte';
   import Resold from './unusual/Resold.svelte';
-  import { type StaffKey, tell } from './words';
+  import { type Key as StaffKey, tell } from 'texts:admin';
 
   let { id }: { id: string } = $props();
   const STEPS_SHOWN = 6;

@@ -14,11 +14,11 @@
   import Waiting from './frame/Waiting.svelte';
   import { toPayOut, transferDue } from './orders/owed';
   import Table from './orders/Table.svelte';
-  import { word } from './orders/words';
+  import { word } from 'texts:admin-orders';
   import { Paged } from './paged.svelte';
   import Refusal from './Refusal.svelte';
   import { credentials, may } from './session.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { id: _ }: { id: string } = $props();
   const STATES = ['pending', 'paid', 'partly_refunded', 'refunded', 'cancelled', 'failed'] as const;

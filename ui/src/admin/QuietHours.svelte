@@ -4,7 +4,7 @@
   import { client, given } from '../api/client';
   import { Work } from '../parts/work.svelte';
   import Refusal from './Refusal.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { organization }: { organization: string } = $props();
   const path = $derived({ params: { path: { organization } } });

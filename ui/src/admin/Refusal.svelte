@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Problem } from '../api/problem';
   import { say, sayIf } from '../i18n/words.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
   import Exact from '../parts/Exact.svelte';
 
   let { problem, retry }: { problem: Problem; retry?: () => void } = $props();

@@ -14,7 +14,7 @@
   import Exact from '../parts/Exact.svelte';
   import Refusal from './Refusal.svelte';
   import { type Guest, movesOf, stepsOf } from './reseat';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   type Ticket = Schemas['Ticket'];
   let { tickets, name, ondone, onno }: { tickets: Ticket[]; name: string; ondone: () => void; onno: () => void } = $props();

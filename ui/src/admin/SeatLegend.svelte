@@ -1,6 +1,6 @@
 <!-- What the shapes on the seat map mean. -->
 <script lang="ts">
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   const STATES = ['free', 'held', 'sold', 'blocked', 'selected'] as const;
   let { labels = {} }: { labels?: Partial<Record<(typeof STATES)[number], string>> } = $props();

@@ -3,7 +3,7 @@
   import Title from '../parts/Title.svelte';
   import { here } from '../router.svelte';
   import { ended, who } from './session.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   const way = () => `/account?next=${encodeURIComponent(here.path)}`;
   // Whoever comes new has nothing to read first.

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
   import { language } from '../i18n/words.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { showtime, version }: { showtime: string; version: number } = $props();
   const READ_EVERY_MS = 700;

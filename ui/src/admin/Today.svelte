@@ -17,12 +17,12 @@
   import { type Sales, SalesOfToday } from './programme/sales';
   import { isPaymentSkipped } from './programme/skipped.svelte';
   import { isOver, standing } from './programme/ways';
-  import { word } from './programme/words';
+  import { word } from 'texts:admin-programme';
   import Refusal from './Refusal.svelte';
   import { repeat } from './repeat.svelte';
   import { may, operates } from './session.svelte';
   import { Chores } from './todo/chores.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { id: _ }: { id: string } = $props();
   /** Showtimes after today's; those of today are all shown. */

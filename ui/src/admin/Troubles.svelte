@@ -8,7 +8,7 @@
   import { failureText } from './orders/failure';
   import Refusal from './Refusal.svelte';
   import { repeat } from './repeat.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   const EVERY_MS = 10_000;
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -13,7 +13,7 @@
   import Refusal from './Refusal.svelte';
   import { repeat } from './repeat.svelte';
   import { credentials, may } from './session.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin';
 
   let { id }: { id: string } = $props();
   const READ_EVERY_MS = 4_000;

@@ -1,6 +1,6 @@
 //! What an operator sees of the cluster: what nodes are called, and what changed since one looked last.
 import type { Schemas } from '../api/client';
-import type { HealthKey } from './health/words';
+import type { Key as HealthKey } from 'texts:admin-health';
 
 type Cluster = Schemas['Cluster'];
 export type Change = { at: string; key: HealthKey; values: Record<string, string | number> };

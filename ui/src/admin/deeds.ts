@@ -2,7 +2,7 @@
 import type { Schemas } from '../api/client';
 import { word } from './audit/words';
 import { ROLES } from './rights';
-import { tell } from './words';
+import { tell } from 'texts:admin';
 
 export type Deed = Schemas['Deed'];
 type Action = Deed['action'];

@@ -1,7 +1,10 @@
 // The staff pages have one word for each thing; docs/glossary.md lists the English ones.
 import { expect, test } from 'vitest';
 
-const files = import.meta.glob<Record<string, string>>('./**/*.json', { eager: true, import: 'default' });
+const files = import.meta.glob<Record<string, string>>('../../locales/*/admin*.json', {
+  eager: true,
+  import: 'default',
+});
 
 const TERMS: [language: string, term: string, synonyms: RegExp][] = [
   ['en', 'customer', /\bbuyer/i],
@@ -43,7 +46,7 @@ const FIGURES = {
 
 const textsIn = (language: string): [key: string, text: string][] =>
   Object.entries(files)
-    .filter(([file]) => file.endsWith(`${language}.json`))
+    .filter(([file]) => file.includes(`/${language}/`))
     .flatMap(([, words]) => Object.entries(words));
 
 test.each(['en', 'de', 'tr'])('in %s, each figure has one label that no other figure has', (language) => {

@@ -7,7 +7,7 @@
   import { type BasketItem, basketItems, extendHold, syncBasket } from './store.svelte';
   import type { TimedBasket } from './timed';
   import Timer from './Timer.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   /** The seating plan has the window to itself, and nothing may lie on it. */
   let { isAlone }: { isAlone: boolean } = $props();

@@ -7,7 +7,7 @@
   import Questions from '../parts/Questions.svelte';
   import type { Details } from './details.svelte';
   import type { EventFields } from './questions';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   type Props = { details: Details; questions: EventFields[]; namesEvents: boolean; onsubmit: () => void };
   let { details = $bindable(), questions, namesEvents, onsubmit }: Props = $props();

@@ -28,7 +28,7 @@
   import { markOrdered } from './store.svelte';
   import Summary from './Summary.svelte';
   import { isEmpty } from './wanted.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   type Props = {
     contents: BasketContents;

@@ -1,7 +1,7 @@
 <!-- Names the performances that have dropped out of the order, for a buyer who has scrolled past them. -->
 <script lang="ts">
   import type { Line } from './contents.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   let { lines }: { lines: Line[] } = $props();
 

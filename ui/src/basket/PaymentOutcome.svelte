@@ -9,7 +9,7 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import SendLinks from '../parts/SendLinks.svelte';
   import Title from '../parts/Title.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   let { token, buying }: { token: string; buying: 'tickets' | 'gift' | 'lines' } = $props();
   const [ASK_FIRST_MS, ASK_LAST_MS] = [700, 8_000];

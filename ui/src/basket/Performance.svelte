@@ -16,7 +16,7 @@
   import { byNumber, inWords, rowsOf, seatNotes } from '../show/rows';
   import type { BasketContents, Line } from './contents.svelte';
   import { type HeldTicket, priceOf, ticketsTotal } from './tickets';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   let { line, contents }: { line: Line; contents: BasketContents } = $props();
   const id = $props.id();

@@ -8,7 +8,7 @@
   import { codeIn } from '../paying/codes';
   import type { BasketContents, Line } from './contents.svelte';
   import type { Quote } from './quote.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   /** `redeemGift` is offered a code that is no promo code, and says whether it was a gift voucher's. */
   type Props = {

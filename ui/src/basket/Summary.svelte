@@ -11,7 +11,7 @@
   import { adjustments, repeatedCodes } from './adjustments';
   import type { SummaryRow } from './quote.svelte';
   import { ticketsTotal } from './tickets';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   type Props = {
     rows: SummaryRow[];

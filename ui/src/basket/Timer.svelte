@@ -11,7 +11,7 @@
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import type { TimedBasket, TimedHold } from './timed';
-  import { tell } from './words';
+  import { tell } from 'texts:basket';
 
   /** `isElsewhere` is for pages other than the basket's own. */
   type Props = { basket: TimedBasket; mayWarn?: boolean; isElsewhere?: boolean; children?: Snippet };

@@ -1,25 +1,30 @@
 // A page may bring its own texts while the visitor changes the language.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { addWords, loadWords, sayIf } from './words.svelte';
 
-const loaders = (key: string, englishIsLoaded?: Promise<void>) => ({
-  en: () => Promise.resolve(englishIsLoaded).then(() => ({ default: { [key]: 'English' } })),
-  de: () => Promise.resolve({ default: { [key]: 'Deutsch' } }),
-  tr: () => Promise.resolve({ default: { [key]: 'Türkçe' } }),
-});
+const delays = vi.hoisted(() => new Map<string, Promise<void>>());
+vi.mock('virtual:languages', () => ({
+  LANGUAGES: { en: 'English', de: 'Deutsch' },
+  STAFF_LANGUAGES: ['en'],
+  async importTexts(language: string, name: string) {
+    await delays.get(`${language}/${name}`);
+    return { default: { [name]: language } };
+  },
+}));
 
 test('texts that are added while a language loads come in that language', async () => {
   await loadWords('en');
-  await Promise.all([loadWords('de'), addWords(loaders('during'))]);
-  expect(sayIf('during')).toBe('Deutsch');
+  await Promise.all([loadWords('de'), addWords('during')]);
+  expect(sayIf('during')).toBe('de');
 });
 
 test('texts that arrive late do not bring the previous language back', async () => {
   await loadWords('en');
   let arrive!: () => void;
-  const added = addWords(loaders('late', new Promise((resolve) => (arrive = resolve))));
+  delays.set('en/late', new Promise((resolve) => (arrive = resolve)));
+  const added = addWords('late');
   await loadWords('de');
   arrive();
   await added;
-  expect(sayIf('late')).toBe('Deutsch');
+  expect(sayIf('late')).toBe('de');
 });

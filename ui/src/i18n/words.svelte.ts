@@ -1,25 +1,25 @@
 //! What the pages say, in the visitor's language: texts by key, with counts and values put in. Only one language is loaded.
 //! Deliberately not here: money and dates (see `format`).
+import { importTexts, LANGUAGES, STAFF_LANGUAGES } from 'virtual:languages';
 import { device } from '../api/storage';
-import type english from './en.json';
+import type english from '../../locales/en/base.json';
 
-/** Each text's name; those that count have a name with `#` for one and for many. */
-export type Key = keyof typeof english;
-type Words = Record<Key, string>;
+export { LANGUAGES };
+/** A key of `LANGUAGES`. */
+export type Language = string;
 
-export const LANGUAGES = { en: 'English', de: 'Deutsch', tr: 'Türkçe' } as const;
-export type Language = keyof typeof LANGUAGES;
+type Counted<Written> = Written extends `${infer Name}_${Intl.LDMLPluralRule}` ? Name : Written;
+/** The keys of a file of texts, without the suffixes of their plural forms. */
+export type KeyOf<File> = Exclude<Counted<keyof File & string>, `${string}#no-mail`>;
+export type Key = KeyOf<typeof english>;
+export type Values = Record<string, string | number>;
+/** As `compile` in `build/texts/locales.mjs` writes them. */
+type Words = Record<string, string>;
 
-/** Texts of a language, in a piece of their own. */
-export type Loader = () => Promise<{ default: unknown }>;
-/** The pages' own texts, and those that `addWords` has added. */
-const sources: Record<Language, Loader>[] = [{
-  en: () => import('./en.json'),
-  de: () => import('./de.json'),
-  tr: () => import('./tr.json'),
-}];
+/** The files of texts that are in use. */
+const names = new Set(['base']);
 
-const state = $state({ language: 'en' as Language, words: {} as Partial<Words>, hasMailServer: true });
+const state = $state({ language: 'en' as Language, words: {} as Words, hasMailServer: true });
 /** Made once: the list of seats asks for a thousand texts at a time. */
 let plural = new Intl.PluralRules('en');
 let number = new Intl.NumberFormat('en');
@@ -32,37 +32,31 @@ export const hasMailServer = (): boolean => state.hasMailServer;
 export const setHasMailServer = (has: boolean): void => { state.hasMailServer = has; };
 
 /** Uses these texts from now on. */
-export function setWords(known: Language, words: Partial<Words>): void {
+export function setWords(known: Language, words: Words): void {
   state.words = words;
   plural = new Intl.PluralRules(known);
   number = new Intl.NumberFormat(known);
   state.language = known;
 }
 
+const wordsOf = async (known: Language, name: string): Promise<Words> =>
+  (await importTexts(name.startsWith('admin') && !STAFF_LANGUAGES.includes(known) ? 'en' : known, name)).default;
+
 /** Loads a language's texts: the one that `public/theme.js` found, or a chosen one, which is remembered. */
 export async function loadWords(chosen?: Language): Promise<void> {
   const wanted = chosen ?? document.documentElement.lang;
-  const known: Language = wanted in LANGUAGES ? (wanted as Language) : 'en';
-  const loaded = await Promise.all(sources.map((of) => of[known]()));
+  const known = Object.hasOwn(LANGUAGES, wanted) ? wanted : 'en';
+  const loaded = await Promise.all([...names].map((name) => wordsOf(known, name)));
   // Texts that were added meanwhile are still in the previous language.
-  if (sources[loaded.length]) return loadWords(chosen);
-  setWords(known, Object.assign({}, ...loaded.map((of) => of.default)) as Words);
+  if (names.size > loaded.length) return loadWords(chosen);
+  setWords(known, Object.assign({}, ...loaded));
   document.documentElement.lang = known;
   if (chosen) device.set('usher.language', chosen);
 }
 
-/** A text with `{name}` replaced. With `n`, the form for so many: `key#one` if the language has it for this number. */
-export function say(key: Key, values: Values = {}): string {
-  const { words } = state;
-  let text: string | undefined = words[key];
-  if (typeof values.n === 'number' && plural.select(values.n) === 'one') {
-    text = words[`${key}#one` as Key] ?? text;
-  }
-  if (!state.hasMailServer) text = words[`${key}#no-mail` as Key] ?? text;
-  return put(text ?? key, values);
-}
+/** A text with `{name}` replaced. With `n`, it has the form for so many. */
+export const say = (key: Key, values?: Values): string => sayIf(key, values) ?? key;
 
-type Values = Record<string, string | number>;
 const put = (text: string, values: Values): string =>
   text.replace(/\{(\w+)\}/g, (whole, name: string) => {
     const value = values[name] ?? whole;
@@ -71,12 +65,23 @@ const put = (text: string, values: Values): string =>
 
 /** A text whose name comes from the server, such as a problem's code; nothing if there is none. */
 export function sayIf(key: string, values: Values = {}): string | undefined {
-  const text = (state.words as Record<string, string>)[key];
+  const { words } = state;
+  const { n } = values;
+  if (!state.hasMailServer && words[`${key}#no-mail`]) key += '#no-mail';
+  const text = (typeof n === 'number' && (words[`${key}#${n}`] ?? words[`${key}#${plural.select(n)}`])) || words[key];
   return text && put(text, values);
 }
 
-/** Adds texts to those that are there, in this language and in those that are chosen later. */
-export async function addWords(loaders: Record<Language, Loader>): Promise<void> {
-  sources.push(loaders);
-  Object.assign(state.words, (await loaders[state.language]()).default);
+const added = new Set<string>();
+
+/** Adds a file's texts to those that are there, in this language and in those that are chosen later. */
+export async function addWords(name: string): Promise<void> {
+  if (added.has(name)) return;
+  names.add(name);
+  Object.assign(state.words, await wordsOf(state.language, name));
+  added.add(name);
 }
+
+/** A build wraps each `import()` that needs texts in this, with their names: see `build/texts/plugin.mjs`. */
+export const usherTexts = async <Module>(module: Promise<Module>, needed: string): Promise<Module> =>
+  (await Promise.all([module, ...needed.split(' ').map(addWords)]))[0];

@@ -12,7 +12,7 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { lastDay, receivedAt } from './dates';
-  import { tell } from './words';
+  import { tell } from 'texts:legal';
 
   type Props = { id: string; token: string; onunknown: () => void };
   let { id, token, onunknown }: Props = $props();

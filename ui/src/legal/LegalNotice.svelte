@@ -6,7 +6,7 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { here } from '../router.svelte';
   import { loadAllProfiles, loadProfile } from './seller';
-  import { tell } from './words';
+  import { tell } from 'texts:legal';
 
   const id = $derived(new URLSearchParams(here.query).get('of') ?? meta('house')[0]);
   const profiles = $derived.by(async () => {

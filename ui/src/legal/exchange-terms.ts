@@ -3,7 +3,7 @@ import type { Schemas } from '../api/client';
 import { money } from '../i18n/format';
 import { language } from '../i18n/words.svelte';
 import { noticePeriod, type SoldEvent } from './refund-rules';
-import { tell } from './words';
+import { tell } from 'texts:legal';
 
 function sentences(rule: Schemas['ExchangeRule'], currency: string): string[] {
   const { until_minutes_before_start: minutes, any_event, max = 1, free = 0, fee = 0, lower_price = 'refund' } = rule;

@@ -4,7 +4,7 @@
   import { money } from '../i18n/format';
   import Filled from '../parts/Filled.svelte';
   import { lineName } from './lines';
-  import { tell } from './words';
+  import { tell } from 'texts:lines';
 
   let { extras }: { extras: Schemas['FollowingExtra'][] } = $props();
 </script>

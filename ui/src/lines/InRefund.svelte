@@ -5,7 +5,7 @@
   import Filled from '../parts/Filled.svelte';
   import { chargedLines, lineName, refundedLines } from './lines';
   import { goingWith } from './status';
-  import { tell } from './words';
+  import { tell } from 'texts:lines';
 
   type Props = { order: Schemas['Order']; tickets: string[]; lines: Schemas['RefundedLine'][] | undefined };
   let { order, tickets, lines }: Props = $props();

@@ -10,7 +10,7 @@
   import { wear } from '../parts/brand.svelte';
   import Filled from '../parts/Filled.svelte';
   import Section from './Section.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:lines';
 
   type Order = Schemas['Order'];
   type Props = {

@@ -6,7 +6,7 @@
   import Filled from '../parts/Filled.svelte';
   import { lineName, linesOf } from './lines';
   import { statusOf } from './status';
-  import { tell } from './words';
+  import { tell } from 'texts:lines';
 
   type Props = {
     order: Schemas['Order'];

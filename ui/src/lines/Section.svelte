@@ -7,7 +7,7 @@
   import List from './List.svelte';
   import { statusOf } from './status';
   import { headingOf } from './title';
-  import { tell } from './words';
+  import { tell } from 'texts:lines';
 
   let { open, order }: { open: OpenOrder; order: Schemas['Order'] } = $props();
   const withdrawal = $derived(giftLineOf(order)?.gift?.withdrawal);

@@ -2,10 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Schemas } from '../api/client';
 import { loadWords } from '../i18n/words.svelte';
 import { chargedLines, giftLineOf, hasOnlyLines, lineName, refundedLines, showsLines } from './lines';
-import de from './de.json';
-import en from './en.json';
 import { goingWith, statusOf } from './status';
-import tr from './tr.json';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const line = (more: Partial<Schemas['OrderLine']> = {}): Schemas['OrderLine'] => ({
@@ -63,10 +60,4 @@ test('extras that were bought later go only with the last ticket for their perfo
   const whole = order({ tickets, additions });
   expect(goingWith(whole, ['a'])).toEqual([]);
   expect(goingWith(whole, ['a', 'b']).map(lineName)).toEqual(['2 × Wine']);
-});
-
-test.each([de, tr])('every language has the same texts and values', (words) => {
-  const shape = (all: Record<string, string>) =>
-    Object.entries(all).map(([key, text]) => [key, text.match(/\{\w+\}/g)?.sort()]);
-  expect(shape(words)).toEqual(shape(en));
 });

@@ -5,7 +5,7 @@
   import Title from '../parts/Title.svelte';
   import { Work } from '../parts/work.svelte';
   import { here } from '../router.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:marketing';
 
   let { id: _ }: { id: string } = $props();
   const token = $derived(here.hash.slice(1));

@@ -7,7 +7,7 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { CHANNELS } from './channels';
-  import { tell } from './words';
+  import { tell } from 'texts:marketing';
 
   const work = new Work();
   let records: Schemas['OwnCustomerRecord'][] = $state.raw([]);

@@ -3,7 +3,7 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { type About, canNotify, notifies, turnOff, turnOn } from './browser';
-  import { tell } from './words';
+  import { tell } from 'texts:messages';
 
   let { about, headers }: { about: About; headers: Record<string, string> } = $props();
   const work = new Work();

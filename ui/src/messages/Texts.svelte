@@ -1,6 +1,6 @@
 <!-- Whether the buyer is told by text message as well. -->
 <script lang="ts">
-  import { tell } from './words';
+  import { tell } from 'texts:messages';
 
   let { wanted = $bindable(), wrong }: { wanted: boolean; wrong: string | undefined } = $props();
 </script>

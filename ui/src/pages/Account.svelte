@@ -1,10 +1,4 @@
 <!-- One's account: signing in, asking for a link, following it, one's sessions, second factor and data. -->
-<script module lang="ts">
-  import { loadAccountWords } from '../account/words';
-
-  await loadAccountWords();
-</script>
-
 <script lang="ts">
   import { withCampaign } from '../api/campaign';
   import { client, given, type Schemas } from '../api/client';
@@ -24,7 +18,7 @@
   import Passkeys from '../account/Passkeys.svelte';
   import { canBeUsed, sign } from '../account/passkeys';
   import SecondFactor from '../account/SecondFactor.svelte';
-  import { tell } from '../account/words';
+  import { tell } from 'texts:account';
   import { Work } from '../parts/work.svelte';
   import TicketList from './tickets/TicketList.svelte';
 

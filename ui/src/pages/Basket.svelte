@@ -12,7 +12,7 @@
   import { adoptFromLink, basketItems } from '../basket/store.svelte';
   import Timer from '../basket/Timer.svelte';
   import { isEmpty, WANTED } from '../basket/wanted.svelte';
-  import { tell } from '../basket/words';
+  import { tell } from 'texts:basket';
   import { list } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import { brand, home, wear } from '../parts/brand.svelte';

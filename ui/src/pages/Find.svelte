@@ -6,7 +6,7 @@
   import Title from '../parts/Title.svelte';
   import { go, here } from '../router.svelte';
   import TicketList from './tickets/TicketList.svelte';
-  import { tell } from './tickets/words';
+  import { tell } from 'texts:tickets';
 
   let { id: _ }: { id: string } = $props();
   const signedIn = checkSignedIn();

@@ -29,7 +29,6 @@
   import { learnNeedFromBasket, loadOwnHolds } from './seats/own-holds';
   import Picker from './seats/Picker.svelte';
   import { savedSelection, Selection } from './seats/selection.svelte';
-  import { loadSeatWords } from './seats/words';
 
   let { id }: { id: string } = $props();
 
@@ -93,7 +92,6 @@
         given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan: showtime.plan ?? '' } } })),
         sale?.event ?? given(client.GET('/api/v1/events/{event}', { params: { path: { event: showtime.event } } })),
         loadAccess(showtime, own.hold),
-        loadSeatWords(),
       ]);
       event = of;
       void wear(of.organization);

@@ -9,7 +9,7 @@
   import { readOffer, readOffers } from '../subscriptions/offer';
   import OfferList from '../subscriptions/OfferList.svelte';
   import OfferPage from '../subscriptions/OfferPage.svelte';
-  import { tell } from '../subscriptions/words';
+  import { tell } from 'texts:subscriptions';
 
   let { id }: { id: string } = $props();
   let attempts = $state(0);

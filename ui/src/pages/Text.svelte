@@ -3,7 +3,7 @@
   import { say, sayIf, type Key } from '../i18n/words.svelte';
   import { brand, houseName, inLanguage, phone, sellerLine } from '../parts/brand.svelte';
   import Title from '../parts/Title.svelte';
-  import { tell } from './texts/words';
+  import { tell } from 'texts:help';
 
   let { id }: { id: string } = $props();
   const title = $derived(say((id === 'none' ? 'notfound.title' : `nav.${id}`) as Key));

@@ -7,7 +7,7 @@
   import { say } from '../i18n/words.svelte';
   import ConfirmWithdrawal from '../legal/ConfirmWithdrawal.svelte';
   import { receivedAt } from '../legal/dates';
-  import { tell } from '../legal/words';
+  import { tell } from 'texts:legal';
   import { brand, ofHouse, sellerLine, wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';

@@ -8,7 +8,7 @@
   import { language } from '../i18n/words.svelte';
   import { exchangeTerms } from '../legal/exchange-terms';
   import { groupByRefundRule, noticePeriod, pastDeadline, type SoldShowtime } from '../legal/refund-rules';
-  import { tell } from '../legal/words';
+  import { tell } from 'texts:legal';
   import { brand } from './brand.svelte';
 
   type Props = {

@@ -14,7 +14,7 @@
   import { renewalLink } from '../router.svelte';
   import { labelsLine } from './describe';
   import { hasEnded, nextEvening, type SeasonTicket } from './nights';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   type At = Schemas['CancellationTime'];
   type Figures = Schemas['SubscriptionCancellation'];

@@ -16,7 +16,7 @@
   import { seatNotes } from '../show/rows';
   import { placesLine, typeOf, whenOf } from './describe';
   import { type Evening, nextEvening, type SeasonTicket } from './nights';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   type Props = { open: OpenOrder; tickets: SeasonTicket[]; href: string | undefined; now: number };
   let { open, tickets, href, now }: Props = $props();

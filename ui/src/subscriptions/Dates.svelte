@@ -5,7 +5,7 @@
   import Poster from '../parts/Poster.svelte';
   import { whenOf } from './describe';
   import type { Offer } from './offer';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { dates, about }: { dates: Offer['dates']; about?: Snippet<[Offer['dates'][number]]> } = $props();
 </script>

@@ -5,7 +5,7 @@
   import Exact from '../parts/Exact.svelte';
   import { byNumber, seatNotes } from '../show/rows';
   import { placesLine, typeOf, whenOf } from './describe';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { hold }: { hold: Schemas['Hold'] } = $props();
   const { seats = [], dates = [] } = $derived(hold.package ?? {}) as Partial<NonNullable<typeof hold.package>>;

@@ -4,7 +4,7 @@
   import { renewalLink } from '../router.svelte';
   import { deadline } from './describe';
   import type { SeasonTicket } from './nights';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { renewal, zone }: { renewal: NonNullable<SeasonTicket['renewal']>; zone: string } = $props();
   const isOpen = $derived(renewal.state === 'open');

@@ -8,7 +8,7 @@
   import { posterFile } from '../pages/order/put-aside';
   import PassOn from '../pages/pass/PassOn.svelte';
   import TakeBack from '../pages/pass/TakeBack.svelte';
-  import { tell as tellTickets } from '../pages/tickets/words';
+  import { tell as tellTickets } from 'texts:tickets';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
@@ -16,7 +16,7 @@
   import { seatNotes } from '../show/rows';
   import { labelsLine, placesLine, whenOf } from './describe';
   import { type Evening, type Night, soldSeats } from './nights';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   type Order = Schemas['Order'];
   type Form = 'pass' | 'give' | 'refund' | 'extras';

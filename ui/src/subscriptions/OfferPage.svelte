@@ -17,7 +17,7 @@
   import Perks from './Perks.svelte';
   import { refundRule, renewalRule } from './rules';
   import Wall from './Wall.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { offer }: { offer: Offer } = $props();
   /** A longer description stands below the dates. */

@@ -3,7 +3,7 @@
   import Exact from '../parts/Exact.svelte';
   import { datesLine, priceLine, savingLine } from './describe';
   import { includedDates, offerLink, readOffers } from './offer';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { event }: { event: string } = $props();
   // The event's page is complete without them.

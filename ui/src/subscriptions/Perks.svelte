@@ -5,7 +5,7 @@
   import { list } from '../i18n/format';
   import { includedDates, type Offer } from './offer';
   import { exchangeRule, returnRule } from './rules';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { offer }: { offer: Offer } = $props();
   /** Without a rule of its own, a subscription follows those of its events. */

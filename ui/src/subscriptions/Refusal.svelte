@@ -5,7 +5,7 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { placesLine, whenOf } from './describe';
   import type { Offer } from './offer';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { problem, offer }: { problem: Problem; offer: Offer } = $props();
   const date = $derived(offer.dates.find(({ showtime }) => showtime === problem.showtime));

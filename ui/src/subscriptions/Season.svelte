@@ -14,7 +14,7 @@
   import Invitation from './Invitation.svelte';
   import NightRow from './NightRow.svelte';
   import { allowanceOf, countToCome, hasEnded, nightsOf } from './nights';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   type Order = Schemas['Order'];
   type Props = {

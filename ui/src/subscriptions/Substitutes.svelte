@@ -4,7 +4,7 @@
   import Filled from '../parts/Filled.svelte';
   import { placesLine } from './describe';
   import { includedDates, type Offer } from './offer';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { selection, sale }: { selection: Selection; sale: { offer: Offer; substituted: number[] } } = $props();
   const affected = $derived(selection.lines.filter(({ seat = -1 }) => sale.substituted.includes(seat)));

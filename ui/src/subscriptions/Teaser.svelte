@@ -3,7 +3,7 @@
   import { say } from '../i18n/words.svelte';
   import { readOffers } from './offer';
   import OfferList from './OfferList.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { organization }: { organization: string | undefined } = $props();
   const SHOWN = 3;

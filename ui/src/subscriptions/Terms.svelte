@@ -3,7 +3,7 @@
   import type { Schemas } from '../api/client';
   import type { Offer } from './offer';
   import { exchangeRule, refundRule, renewalRule, returnRule } from './rules';
-  import { tell } from './words';
+  import { tell } from 'texts:subscriptions';
 
   let { hold, offer }: { hold: Schemas['Hold']; offer: Offer } = $props();
   const changed = $derived(

@@ -4,7 +4,7 @@ import { date, dayAndTime, dayKey, list, money, time } from '../i18n/format';
 import { inLanguage } from '../parts/brand.svelte';
 import { inWords } from '../show/rows';
 import { headline, includedDates, type Offer } from './offer';
-import { tell } from './words';
+import { tell } from 'texts:subscriptions';
 
 type Dated = { starts_at: string; zone: string };
 

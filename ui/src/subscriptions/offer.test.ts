@@ -1,12 +1,6 @@
 import { expect, test } from 'vitest';
 import { ownPlaces } from '../seats/cart';
 import { bandsOf, headline, mostReturns, type Offer, postersOf, savingOf, tiersOfOffer } from './offer';
-import renewDe from './renewal/renew-de.json';
-import renewEn from './renewal/renew-en.json';
-import renewTr from './renewal/renew-tr.json';
-import de from './season-de.json';
-import en from './season-en.json';
-import tr from './season-tr.json';
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
 const price = (tier: string, current: number, single: number, more: object = {}) =>
@@ -76,15 +70,4 @@ test('a subscription’s own places are those of its season tickets, not its fir
     places: [{ id: 'A1', ticket_type: 'child' }],
     areas: [{ area: 'lawn', quantity: 2, ticket_type: null }],
   });
-});
-
-test.each([
-  [de, en],
-  [tr, en],
-  [renewDe, renewEn],
-  [renewTr, renewEn],
-])('a translation has every text with its values', (words, english) => {
-  const values = (all: object) =>
-    Object.entries(all).map(([key, text]) => [key, ...(String(text).match(/\{\w+\}/g) ?? []).sort()]);
-  expect(values(words)).toEqual(values(english));
 });

@@ -2,7 +2,7 @@
 import type { Schemas } from '../api/client';
 import { exchangeTerms } from '../legal/exchange-terms';
 import { mostReturns, type Offer } from './offer';
-import { tell } from './words';
+import { tell } from 'texts:subscriptions';
 
 /** A subscriber gets nothing back for a cheaper seat, whatever the rule says for single tickets. */
 export const exchangeRule = (rule: Schemas['ExchangeRule'], { prices }: Offer): string =>

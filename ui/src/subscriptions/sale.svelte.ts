@@ -9,7 +9,7 @@ import { SeasonFeed } from './feed';
 import { includedDates, type Offer, postersOf, readOffer, tiersOfOffer } from './offer';
 import Refusal from './Refusal.svelte';
 import Substitutes from './Substitutes.svelte';
-import { tell } from './words';
+import { tell } from 'texts:subscriptions';
 
 export class SeasonSale {
   /** The seats that are out of use on some date, and get a substitute then. */

@@ -8,10 +8,10 @@
   import Head from '../frame/Head.svelte';
   import { merge } from '../merge';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { type App, bodyOf, type Draft, draftOf, EMPTY, type Wrong } from './app';
   import Secret from './Secret.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-apps';
 
   let { id }: { id: string } = $props();
   const isNew = $derived(id === 'new');

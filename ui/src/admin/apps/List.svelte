@@ -7,9 +7,9 @@
   import { every } from '../../api/every';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import type { App } from './app';
-  import { word } from './words';
+  import { word } from 'texts:admin-apps';
 
   const work = new Work();
   let apps: App[] | undefined = $state.raw();

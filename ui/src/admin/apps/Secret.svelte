@@ -2,7 +2,7 @@
 <script lang="ts">
   import { copy } from '../../parts/copy';
   import type { App } from './app';
-  import { word } from './words';
+  import { word } from 'texts:admin-apps';
 
   let { app }: { app: App } = $props();
   let copied = $state('');

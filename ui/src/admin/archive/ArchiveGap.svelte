@@ -3,7 +3,7 @@
   import { date } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { localZone } from '../books/format';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { archive } from './gap.svelte';
 
   const day = (at: string) => date(at, localZone, { dateStyle: 'medium' });

@@ -10,12 +10,12 @@
   import { type Shown, shown } from '../programme';
   import Head from '../frame/Head.svelte';
   import Performances from '../house/Performances.svelte';
-  import { word as house } from '../house/words';
+  import { word as house } from 'texts:admin-house';
   import NoMailServer from '../outbox/NoMailServer.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import ChooseEvent from './ChooseEvent.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-audience';
 
   let { id }: { id: string } = $props();
   const LOOK_EVERY_MS = 2_000;

@@ -8,7 +8,7 @@
   import { groupBy } from '../orders/groups';
   import { every, type Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-audience';
 
   const work = new Work();
   let next: Listed[] | undefined = $state.raw();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadStaffWords } from '../words';
+import 'texts:admin';
 import { describe } from './changes';
 import './words';
 
@@ -14,6 +14,5 @@ test.each([
   [{ field: 'extensions', before: { number: 0 } }, 'Extensions', '0 → –'],
   [{ field: 'new_field' }, 'new field', undefined],
 ])('a change is put into words: %j', async (change, label, values) => {
-  await loadStaffWords();
   expect(describe(change, 'UTC')).toEqual({ label, values });
 });

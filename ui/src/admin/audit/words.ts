@@ -1,9 +1,8 @@
 //! Audit log entries about the desk and the books, loaded with the log.
-import { addWords, type Key, say } from '../../i18n/words.svelte';
-import type { StaffKey } from '../words';
-import type english from './en.json';
-
-await addWords({ en: () => import('./en.json'), de: () => import('./de.json'), tr: () => import('./tr.json') });
+import { type Key as BaseKey, say, type Values } from '../../i18n/words.svelte';
+import type { Key as StaffKey } from 'texts:admin';
+import 'texts:admin-audit';
+import type { Key } from 'texts:admin-audit';
 
 /** Takes the keys of the other entries too, which are among the texts of all staff pages. */
-export const word = (key: keyof typeof english | StaffKey, values: Record<string, string | number> = {}): string => say(key as unknown as Key, values);
+export const word = (key: Key | StaffKey, values?: Values): string => say(key as BaseKey, values);

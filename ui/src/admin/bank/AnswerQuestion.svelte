@@ -9,7 +9,7 @@
   import Confirm from '../Confirm.svelte';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   type Credit = Schemas['BankCredit'];
   type Question = Schemas['BankCreditQuestion'];

@@ -5,7 +5,7 @@
   import { say } from '../../i18n/words.svelte';
   import { transferDue } from '../orders/owed';
   import Table from '../orders/Table.svelte';
-  import { word } from '../orders/words';
+  import { word } from 'texts:admin-orders';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
 

@@ -9,13 +9,13 @@
   import { has } from '../fold';
   import { transferDue } from '../orders/owed';
   import State from '../orders/State.svelte';
-  import { word as orders } from '../orders/words';
+  import { word as orders } from 'texts:admin-orders';
   import { nameOf } from '../owners';
   import Refusal from '../Refusal.svelte';
   import { candidates, isFoundBy, suggestionFor } from './credits';
   import { readAtLeast } from './lists';
   import Suggestion from './Suggestion.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   type Order = Schemas['Order'];
   let { credit, chosen = $bindable() }: { credit: Schemas['BankCredit']; chosen: Order | undefined } = $props();

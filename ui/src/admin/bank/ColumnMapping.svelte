@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import Exact from '../../parts/Exact.svelte';
   import { isComplete, type Role, ROLES, withRole } from './columns';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   type Props = {
     columns: Schemas['BankColumns'];

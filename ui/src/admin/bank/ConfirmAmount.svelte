@@ -7,7 +7,7 @@
   import Confirm from '../Confirm.svelte';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   type Credit = Schemas['BankCredit'];
   type Props = { credit: Credit; ondone: (credit: Credit) => void; onrefused: () => void; onno: () => void };

@@ -7,11 +7,11 @@
   import { Work } from '../../parts/work.svelte';
   import { calendarDay } from '../books/format';
   import Confirm from '../Confirm.svelte';
-  import { word as correctionWord } from '../corrections/words';
+  import { word as correctionWord } from 'texts:admin-corrections';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { signedAmount } from './lists';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   type Credit = Schemas['BankCredit'];
   type Props = {

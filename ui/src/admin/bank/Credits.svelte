@@ -22,7 +22,7 @@
   import Suggestion from './Suggestion.svelte';
   import { TONES } from './tones';
   import { may } from '../session.svelte';
-  import { type BankKey, word } from './words';
+  import { type Key as BankKey, word } from 'texts:admin-bank';
 
   type Credit = Schemas['BankCredit'];
   let { open }: { open: boolean } = $props();

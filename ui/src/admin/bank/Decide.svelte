@@ -16,7 +16,7 @@
   import { type Decision, inFours, openDoubt, suggestionFor, undecided } from './credits';
   import Doubt from './Doubt.svelte';
   import StillPays from './StillPays.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   /** `onrefused` is for when somebody else may have decided first. */
   type Props = { credit: Schemas['BankCredit']; decision: Decision; ondone: (credit: Schemas['BankCredit']) => void; onrefused: () => void; onno: () => void };

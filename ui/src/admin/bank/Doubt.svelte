@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import Filled from '../../parts/Filled.svelte';
   import { calendarDay } from '../books/format';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   let { line }: { line: Pick<Schemas['BankCredit'], 'doubt' | 'reverses'> } = $props();
 </script>

@@ -10,7 +10,7 @@
   import Refusal from '../Refusal.svelte';
   import { signedAmount, totals } from './lists';
   import StillPays from './StillPays.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   /** `onclose` is told how many credits were ignored, which is fewer than all after a refusal or "Go back". */
   let { credits, onclose }: { credits: Schemas['BankCredit'][]; onclose: (ignored: number) => void } = $props();

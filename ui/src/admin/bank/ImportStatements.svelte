@@ -6,7 +6,7 @@
   import ImportSummary from './ImportSummary.svelte';
   import { statementQueue } from './queue.svelte';
   import StatementPreview from './StatementPreview.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   /** `currency` is that of the bank account. */
   let { currency }: { currency: string } = $props();

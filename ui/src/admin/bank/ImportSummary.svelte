@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { calendarDay } from '../books/format';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   type Warning = Schemas['BankWarning'];
   let { summary, isPreview = false }: { summary: Schemas['BankImport']; isPreview?: boolean } = $props();

@@ -9,7 +9,7 @@
   import { signedAmount, totals } from './lists';
   import Suggestion from './Suggestion.svelte';
   import { TONES } from './tones';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   /** `total` counts the file's credits, of which a preview lists only so many. */
   let { lines, total }: { lines: Schemas['BankPreviewLine'][]; total: number } = $props();

@@ -10,9 +10,9 @@
   import Refusal from '../Refusal.svelte';
   import { role } from '../session.svelte';
   import { currencies, usualCurrency } from '../till/currencies';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { inFours } from './credits';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   const work = new Work();
   let account: Schemas['BankAccount'] | undefined = $state();

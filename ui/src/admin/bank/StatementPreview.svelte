@@ -12,7 +12,7 @@
   import { totals } from './lists';
   import PreviewLines from './PreviewLines.svelte';
   import { importStatement, MEGABYTES_MAX, previewStatement } from './statements';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   type Props = {
     file: File;

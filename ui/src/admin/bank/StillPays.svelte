@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import Filled from '../../parts/Filled.svelte';
   import { calendarDay } from '../books/format';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   let { reverses }: { reverses: NonNullable<Schemas['BankCredit']['reverses']> } = $props();
   const names = $derived(reverses.orders.map((order) => order.buyer || order.booking_reference).join(', '));

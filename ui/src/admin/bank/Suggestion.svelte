@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import Filled from '../../parts/Filled.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   let { suggestion }: { suggestion: Schemas['BankCreditSuggestion'] } = $props();
   const { booking_reference: reference, buyer, invoice, recorded } = $derived(suggestion);

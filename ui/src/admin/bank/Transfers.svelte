@@ -6,14 +6,14 @@
   import { Work } from '../../parts/work.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Awaited from './Awaited.svelte';
   import Credits from './Credits.svelte';
   import { inFours } from './credits';
   import ImportStatements from './ImportStatements.svelte';
   import { statementQueue } from './queue.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-bank';
 
   let { view }: { view: string } = $props();
   const TABS = ['open', 'awaited', 'credits'] as const;

@@ -4,7 +4,7 @@
   import type { Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
   import { mistakeIn, withScheme } from './web-address';
-  import { word } from './words';
+  import { word } from 'texts:admin-branding';
 
   let { links = $bindable() }: { links: NonNullable<Schemas['Brand']['links']> } = $props();
   const LINKS_MAX = 6;

@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
   import Logo from '../../parts/Logo.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-branding';
 
   let { brand, phone }: { brand: Schemas['Brand']; phone: string } = $props();
   const logo = $derived(brand.logo?.files?.[0]);

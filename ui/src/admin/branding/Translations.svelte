@@ -10,9 +10,9 @@
   import { type Listed, pages, toCome } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { type Edit, type Name, namesOf, patchOf, translationOf, type Translations } from './names';
-  import { word } from './words';
+  import { word } from 'texts:admin-branding';
 
   let { id: _ }: { id: string } = $props();
   const NEXT_MAX = 200;

@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest';
-import de from './de.json';
-import en from './en.json';
 import { namesOf, patchOf } from './names';
-import tr from './tr.json';
 
 test('each name is listed once, and translated names that are no longer used come last', () => {
   const price = { amount: 100, currency: 'EUR' };
@@ -30,8 +27,4 @@ test('only changes are sent, and an emptied field removes its translation', () =
     { language: 'en', text: 'constructor', value: '' },
   ];
   expect(patchOf({ de: { Old: 'Alt', Child: 'Kind' } }, edits)).toEqual({ de: { Old: null }, tr: { Child: 'Çocuk' } });
-});
-
-test('every language has all texts', () => {
-  for (const words of [de, tr]) expect(Object.keys(words)).toEqual(Object.keys(en));
 });

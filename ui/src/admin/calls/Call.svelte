@@ -7,7 +7,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { outcomesInWords } from './outcomes';
   import Phone from './Phone.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-calls';
 
   type Props = { call: Schemas['Call']; zone: string; ontick?: ((box: HTMLInputElement) => void) | undefined };
   let { call, zone, ontick }: Props = $props();

@@ -10,7 +10,7 @@
   import { repeat } from '../repeat.svelte';
   import Call from './Call.svelte';
   import { changeInWords, OUTCOMES } from './outcomes';
-  import { word } from './words';
+  import { word } from 'texts:admin-calls';
 
   let { shown }: { shown: Shown } = $props();
   const EVERY_MS = 15_000;

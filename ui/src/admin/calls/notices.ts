@@ -4,7 +4,7 @@ import { dayShort } from '../../i18n/format';
 import type { Listed } from '../programme';
 import { isChoosing } from '../programme/needs';
 import { changeInWords, outcomesInWords } from './outcomes';
-import { word } from './words';
+import { word } from 'texts:admin-calls';
 
 export type Notice = { kind: 'ring' | 'choosing'; date: Listed; text: string; more: string[]; does: string };
 

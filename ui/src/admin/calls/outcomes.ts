@@ -1,7 +1,7 @@
 import type { Schemas } from '../../api/client';
 import { dayShort, time } from '../../i18n/format';
 import { say } from '../../i18n/words.svelte';
-import { word } from './words';
+import { word } from 'texts:admin-calls';
 
 export const OUTCOMES = [
   'undecided',

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { appliesTo, type Form, KINDS, newForm } from './form';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   let { selected, onask }: { selected: Schemas['Showtime'][]; onask: (form: Form) => void } = $props();
   const events = $derived([...new Set(selected.map((one) => one.event))]);

@@ -7,7 +7,7 @@
   import Refusal from '../Refusal.svelte';
   import Preview from './Preview.svelte';
   import { type Edit, type Row, rowsForPlan } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   type Props = { showtimes: Schemas['Showtime'][]; ondone: (changed: Row[]) => unknown; onclose: () => void };
   let { showtimes, ondone, onclose }: Props = $props();

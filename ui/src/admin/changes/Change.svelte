@@ -4,7 +4,7 @@
   import { cluster } from '../../api/clock';
   import { money } from '../../i18n/format';
   import { LIMITS } from '../dates/patches';
-  import { word as datesWord } from '../dates/words';
+  import { word as datesWord } from 'texts:admin-dates';
   import PresaleFields from '../presales/Fields.svelte';
   import Capacity from './Capacity.svelte';
   import { choiceOf, newChoice } from './choice';
@@ -13,7 +13,7 @@
   import { concerned, editsOf, type Form, MINUTES_MAX } from './form';
   import Preview from './Preview.svelte';
   import type { Row } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   type Props = {
     form: Form;

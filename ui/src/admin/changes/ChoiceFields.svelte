@@ -2,7 +2,7 @@
 <script lang="ts">
   import { cluster } from '../../api/clock';
   import { type ChoiceDraft, choiceOf } from './choice';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   let { draft = $bindable(), isPostponed }: { draft: ChoiceDraft; isPostponed: boolean } = $props();
   const isValid = $derived(!!choiceOf(draft, cluster.now()));

@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { download } from '../../parts/download';
   import Exact from '../../parts/Exact.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   type Props = {
     customers: Schemas['ChangeCustomers'];

@@ -1,7 +1,7 @@
 <!-- Confirms what took effect at once. The undo bar speaks for the rest. -->
 <script lang="ts">
   import type { Row } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   let { rows }: { rows: Row[] } = $props();
   const n = $derived(rows.filter((row) => !row.delayed).length);

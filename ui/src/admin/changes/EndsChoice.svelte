@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import type { Edit } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   type Props = { showtimes: Schemas['Showtime'][]; edits: Edit[]; isReplaced: boolean };
   let { showtimes, edits, isReplaced }: Props = $props();

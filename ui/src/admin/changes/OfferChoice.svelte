@@ -10,7 +10,7 @@
   import { may } from '../session.svelte';
   import { type ChoiceDraft, choiceOf, newChoice } from './choice';
   import ChoiceFields from './ChoiceFields.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   let { showtime, ondone }: { showtime: Schemas['Showtime']; ondone: () => unknown } = $props();
   const work = new Work();

@@ -3,7 +3,7 @@
   import { time } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { kindOf, pending } from './pending.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   let { id }: { id: string } = $props();
   const waiting = $derived(pending.showtimes[id]);

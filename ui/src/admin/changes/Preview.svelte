@@ -3,14 +3,14 @@
   import { onMount, type Snippet, untrack } from 'svelte';
   import type { Schemas } from '../../api/client';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Customers from './Customers.svelte';
   import { pending } from './pending.svelte';
   import { Review } from './review.svelte';
   import { changesSchedule, type Edit, type Row, ROWS_MAX } from './rows';
   import Rows from './Rows.svelte';
   import Totals from './Totals.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   type Props = {
     title: string;

@@ -8,7 +8,7 @@
   import { word as auditWord } from '../audit/words';
   import type { Review } from './review.svelte';
   import { canInclude, type Row, statusOf, when } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   type Props = { row: Row; review: Review; showsTitle: boolean; detail?: Snippet<[Row]> };
   let { row, review, showsTitle, detail }: Props = $props();

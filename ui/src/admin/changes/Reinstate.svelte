@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import Change from './Change.svelte';
   import { type Form, newForm } from './form';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   let { showtime, ondone }: { showtime: Schemas['Showtime']; ondone: () => unknown } = $props();
   let form: Form | undefined = $state();

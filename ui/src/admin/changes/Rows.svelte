@@ -4,7 +4,7 @@
   import PreviewRow from './PreviewRow.svelte';
   import type { Review } from './review.svelte';
   import { canInclude, type Row } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   let { review, showsTitles, detail }: { review: Review; showsTitles: boolean; detail?: Snippet<[Row]> } = $props();
   const FIRST_ROWS = 50;

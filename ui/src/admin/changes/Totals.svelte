@@ -4,7 +4,7 @@
   import { locale, money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   let { preview, hasChoice }: { preview: Schemas['ChangePreview']; hasChoice: boolean } = $props();
   const { showtimes: rows, customers } = $derived(preview);

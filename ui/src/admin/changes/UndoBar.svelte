@@ -11,7 +11,7 @@
   import { repeat } from '../repeat.svelte';
   import { kindOf, pending } from './pending.svelte';
   import { when } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-changes';
 
   type Change = Schemas['PendingChange'];
   let { address }: { address: string } = $props();

@@ -10,7 +10,7 @@
   import { amountOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import type { Till } from '../till/till';
-  import { word } from './words';
+  import { word } from 'texts:admin-corrections';
 
   type Props = { till: Till; posting: string; ondone: () => void; onno: () => void };
   let { till, posting, ondone, onno }: Props = $props();

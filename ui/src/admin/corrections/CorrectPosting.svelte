@@ -16,7 +16,7 @@
   import { amountOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import { balanceChange, cashChange, mistakesOf, type Posting, type Tender } from './effect';
-  import { word } from './words';
+  import { word } from 'texts:admin-corrections';
 
   /** `balance` is what the buyer owes on the posting's order; it is negative if a refund is to be paid out. */
   type Props = { posting: Posting; balance?: number | undefined; ondone: () => void; onno: () => void };

@@ -8,7 +8,7 @@
   import CorrectPosting from './CorrectPosting.svelte';
   import { isLockedByClosing, mistakesOf, type Posting } from './effect';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-corrections';
 
   type Props = { postings: readonly Posting[]; balance?: number; oncorrected: () => void };
   let { postings, balance, oncorrected }: Props = $props();

@@ -5,7 +5,7 @@
   import Refusal from '../Refusal.svelte';
   import type { Posting } from './effect';
   import Postings from './Postings.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-corrections';
 
   let { till, oncorrected }: { till: string; oncorrected: () => void } = $props();
   let postings: Posting[] = $state.raw([]);

@@ -1,7 +1,7 @@
 <!-- A customer's access needs, if there are any. -->
 <script lang="ts">
   import type { Details } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { customer }: { customer: Details } = $props();
 </script>

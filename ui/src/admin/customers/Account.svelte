@@ -3,7 +3,7 @@
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { amounts, type Profile } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { customer }: { customer: Profile } = $props();
   const { totals, credit } = $derived(customer);

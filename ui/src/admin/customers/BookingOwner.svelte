@@ -4,7 +4,7 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { type Booking, type Names, SIDES } from './unmerge';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { booking, names, onmove }: { booking: Booking; names: Names; onmove: () => void } = $props();
   const { id, kind, booking_reference, title, starts_at, zone, total, owner } = $derived(booking);

@@ -4,7 +4,7 @@
   import { additionsTo, type Answer, type Caller, type Channel, channelsOf, getsRecord, typedContact } from './caller';
   import ConsentQuestion from './ConsentQuestion.svelte';
   import { type Profile, readCustomer } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { caller, onanswers }: { caller: Caller; onanswers: (answers: Answer[]) => void } = $props();
   const id = $derived(caller.customer);

@@ -6,7 +6,7 @@
   import Refusal from '../Refusal.svelte';
   import { contactLine, type Customer, customerName } from './customer';
   import NameField from './NameField.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   type Props = {
     title: string;

@@ -7,7 +7,7 @@
   import AccessNeeds from './AccessNeeds.svelte';
   import Badges from './Badges.svelte';
   import { customerName, type Profile, readCustomer } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { id, onremove, children }: { id: string; onremove?: () => void; children?: Snippet<[Profile]> } = $props();
   // The customer is read again only if the id differs, not whenever the object that holds it is replaced.

@@ -4,7 +4,7 @@
   import type { Schemas } from '../../api/client';
   import type { Answer, Channel } from './caller';
   import { localDay } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   type Props = {
     channel: Channel;

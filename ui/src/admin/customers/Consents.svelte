@@ -8,7 +8,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { pathOf, type Profile } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -10,7 +10,7 @@
   import CustomerRights from '../renewal/CustomerRights.svelte';
   import { may } from '../session.svelte';
   import SeasonTickets from '../subscriptions/SeasonTickets.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import AccessNeeds from './AccessNeeds.svelte';
   import Account from './Account.svelte';
   import Badges from './Badges.svelte';
@@ -24,7 +24,7 @@
   import Merge from './Merge.svelte';
   import PersonalData from './PersonalData.svelte';
   import Visits from './Visits.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { id }: { id: string } = $props();
   const DUPLICATES_SHOWN = 2;

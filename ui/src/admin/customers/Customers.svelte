@@ -10,14 +10,14 @@
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import type { Customer } from './customer';
   import Edit from './Edit.svelte';
   import FilterFields from './FilterFields.svelte';
   import { FILTERS, type Filters, filtersOf, listAddress, queryOf } from './filters';
   import Segments from './Segments.svelte';
   import Table from './Table.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { id: _ }: { id: string } = $props();
   const PAUSE_MS = 150;

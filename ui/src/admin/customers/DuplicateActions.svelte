@@ -5,7 +5,7 @@
   import Refusal from '../Refusal.svelte';
   import { type Customer, pairOf, type Profile } from './customer';
   import Merge from './Merge.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { customer, other, ondone }: { customer: Customer; other: Customer; ondone: (kept?: Profile) => unknown } =
     $props();

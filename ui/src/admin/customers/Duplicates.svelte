@@ -5,10 +5,10 @@
   import { Work } from '../../parts/work.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { contactLine, customerName, type Profile } from './customer';
   import DuplicateActions from './DuplicateActions.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();

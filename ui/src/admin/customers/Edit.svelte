@@ -10,7 +10,7 @@
   import { type Details, pathOf, type Profile } from './customer';
   import { changedFields, formOf, patchOf } from './form';
   import UpdateBookings from './UpdateBookings.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   /** `onstale` reads `customer` and `etag` again. */
   type Props = {

@@ -9,7 +9,7 @@
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
   import { type FilterName, FILTERS, type Filters } from './filters';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { filters, onchange }: { filters: Filters; onchange: (change: Filters) => void } = $props();
   type Choice = [value: string, label: string];

@@ -12,7 +12,7 @@
   import { localDay, type Profile } from './customer';
   import { type Entry, historyOf } from './history';
   import UndoMerge from './UndoMerge.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
   const orders = new Paged<Schemas['Order']>();

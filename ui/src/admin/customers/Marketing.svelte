@@ -5,7 +5,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { changeSettings, readSettings, type Settings } from './settings';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();

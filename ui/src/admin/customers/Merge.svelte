@@ -8,10 +8,10 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { amounts, contactLine, type Customer, customerName, pairOf, type Profile } from './customer';
   import { formOf } from './form';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   type Props = { pair: [Customer, Customer]; ondone: (kept: Profile) => unknown; onno: () => void };
   let { pair, ondone, onno }: Props = $props();

@@ -4,7 +4,7 @@
   import { say } from '../../i18n/words.svelte';
   import Badges from './Badges.svelte';
   import { contactLine, type Customer, customerName, findCustomers } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   /** With `isSearch`, only an existing customer will do, so the field says if there is none. */
   type Props = {

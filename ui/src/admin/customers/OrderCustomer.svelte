@@ -4,7 +4,7 @@
   import Choose from './Choose.svelte';
   import Chosen from './Chosen.svelte';
   import type { Customer } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: () => Promise<void> } = $props();
   let isChoosing = $state(false);

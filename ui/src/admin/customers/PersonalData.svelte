@@ -7,11 +7,11 @@
   import Confirm from '../Confirm.svelte';
   import AlsoErased from '../privacy/AlsoErased.svelte';
   import OpenMoney from '../privacy/OpenMoney.svelte';
-  import { loadPrivacyWords, tell } from '../privacy/words';
+  import { tell } from 'texts:admin-privacy';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
   import { customerName, type Profile, readCustomer } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { customer, onerased }: { customer: Profile; onerased: () => void } = $props();
   const work = new Work();
@@ -27,7 +27,6 @@
     });
   const erase = (preview: boolean) =>
     work.do(async () => {
-      await loadPrivacyWords();
       const request = {
         params: { path: { organization: organization() ?? '' } },
         body: { customer: customer.id, preview },

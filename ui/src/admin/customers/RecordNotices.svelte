@@ -2,9 +2,9 @@
 <script lang="ts">
   import { list } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { type RecordUpdate, recordUpdates } from './record-updates.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   /** `onback` is called when a notice has gone, and the focus with it. */
   let { onback }: { onback?: () => void } = $props();

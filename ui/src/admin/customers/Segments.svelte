@@ -9,7 +9,7 @@
   import { may } from '../session.svelte';
   import { LAPSING_DAYS, listAddress, queryOf, SEGMENTS } from './filters';
   import { changeSettings, readSettings } from './settings';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { query }: { query: string } = $props();
   const work = new Work();

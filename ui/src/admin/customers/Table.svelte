@@ -5,7 +5,7 @@
   import { calendarDay } from '../books/format';
   import Badges from './Badges.svelte';
   import { type Customer, customerName, startOf } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { customers, showsLastDays }: { customers: Customer[]; showsLastDays: boolean } = $props();
   const allowed = ({ consents }: Customer) =>

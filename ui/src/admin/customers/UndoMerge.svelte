@@ -12,7 +12,7 @@
   import BookingOwner from './BookingOwner.svelte';
   import { customerName, pairOf, type Profile } from './customer';
   import { type Names, opposite, type Preview } from './unmerge';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   type Props = {
     customer: Profile;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { changesContact, countBookings } from './bookings';
   import type { Details } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   type Props = { customer: string; patch: Partial<Details>; checked: boolean };
   let { customer, patch, checked = $bindable() }: Props = $props();

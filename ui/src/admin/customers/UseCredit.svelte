@@ -5,7 +5,7 @@
   import { creditParts } from '../paying/credit';
   import type { Payment } from '../paying/payment.svelte';
   import type { Profile } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   let { customer, payment, onused }: { customer: Profile; payment: Payment; onused: () => void } = $props();
   const parts = $derived(creditParts(customer.credit, payment.terms.due(), payment.parts));

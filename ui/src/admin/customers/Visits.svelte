@@ -10,7 +10,7 @@
   import { outcomesInWords } from '../calls/outcomes';
   import { saleItem, timeLeft } from '../desk/items.svelte';
   import { localDay, type Profile, startOf } from './customer';
-  import { word } from './words';
+  import { word } from 'texts:admin-customers';
 
   /** `children` go between the two lists. */
   let { customer, children }: { customer: Profile; children: Snippet } = $props();

@@ -5,7 +5,7 @@ import { lineName, linesOf } from '../../lines/lines';
 import { outcomesInWords } from '../calls/outcomes';
 import { singlePerformances, subscriptionsOf } from '../orders/groups';
 import { contactLine, customerName, type Profile, startOf } from './customer';
-import { word } from './words';
+import { word } from 'texts:admin-customers';
 
 export type Entry = {
   at: string;
@@ -35,7 +35,7 @@ const creditEntries = ({ credit_history }: Profile): Entry[] =>
   credit_history.map(({ at, kind, amount, gift_voucher, order, booking_reference, by_other }) => ({
     at,
     text: sayIf(`cus.history.credit.${kind}`) ?? word('cus.credit'),
-    more: by_other ? word('cus.history.credit.by_other') : undefined,
+    more: by_other ? word('cus.history.credit.by-other') : undefined,
     link: order
       ? { href: `/admin/order/${order}`, text: booking_reference ?? word('cus.history.order') }
       : { href: `/admin/gifts/${gift_voucher}`, text: say('gift') },

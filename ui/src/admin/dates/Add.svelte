@@ -24,7 +24,7 @@
   import When from './When.svelte';
   import { sharedPresales } from '../presales/rows';
   import { addDays, clocksMove, daysBetween, minutesBetween, momentOf, wallOf } from '../wall';
-  import { word } from './words';
+  import { word } from 'texts:admin-dates';
 
   type Props = { event: Schemas['Event']; dates: Listed[]; venues: Schemas['Venue'][]; others: Slot[]; currency: string; /** Whether the form is shown. */ opened?: boolean; onmade: (count: number, priced: boolean) => void };
   let { event, dates, venues, others, currency, opened = $bindable(), onmade }: Props = $props();

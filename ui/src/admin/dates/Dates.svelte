@@ -30,7 +30,7 @@
   import type { Showtime } from './series';
   import { draftsToSell, statusOf } from './status';
   import Steps from './Steps.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-dates';
 
   let { id }: { id: string } = $props();
   /** What is in nobody's way. */

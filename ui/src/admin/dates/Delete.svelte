@@ -6,7 +6,7 @@
   import { each } from '../plan/dates';
   import Refusal from '../Refusal.svelte';
   import type { Showtime } from './series';
-  import { word } from './words';
+  import { word } from 'texts:admin-dates';
 
   let { dates, ondone, onno }: { dates: Showtime[]; ondone: () => Promise<void>; onno: () => void } = $props();
   let busy = $state(false);

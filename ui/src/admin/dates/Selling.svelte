@@ -1,7 +1,7 @@
 <!-- How sales of dates go: when they end, how many tickets one may have, how long a basket waits, and single seats. -->
 <script lang="ts">
   import type { Selling } from './series';
-  import { word } from './words';
+  import { word } from 'texts:admin-dates';
 
   let { of = $bindable() }: { of: Selling } = $props();
 </script>

@@ -1,7 +1,7 @@
 <!-- The way from an event without dates to its first one on sale. It is gone once there is one. -->
 <script lang="ts">
   import type { Showtime } from './series';
-  import { word } from './words';
+  import { word } from 'texts:admin-dates';
 
   let { event, dates, at }: { event: string; dates: Pick<Showtime, 'state' | 'price_tiers'>[]; at: 'dates' | 'prices' } = $props();
   const STEPS = ['dates', 'prices', 'sale'] as const;

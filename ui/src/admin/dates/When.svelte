@@ -3,7 +3,7 @@
   import { date } from '../../i18n/format';
   import { type Weekday, WEEKDAYS } from './rules';
   import type { Form } from './series';
-  import { word } from './words';
+  import { word } from 'texts:admin-dates';
 
   let { form = $bindable() }: { form: Form } = $props();
   const RULES_MAX = 24;

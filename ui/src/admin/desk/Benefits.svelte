@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { discountText } from '../memberships/benefits';
-  import { word } from '../memberships/words';
+  import { word } from 'texts:admin-memberships';
   import { sumOf } from './basket';
   import type { Sale } from './sale.svelte';
 

@@ -12,7 +12,7 @@
   import Items from './Items.svelte';
   import type { SaleItem } from './items.svelte';
   import type { Sale } from './sale.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { sale, onremove }: { sale: Sale; onremove: (item: SaleItem) => void } = $props();
   type Line = { text: string; amount: number };

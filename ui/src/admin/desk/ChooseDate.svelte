@@ -16,16 +16,16 @@
   import TakeDonation from '../lines/TakeDonation.svelte';
   import { readSchemes } from '../memberships/read';
   import SellMembership from '../memberships/SellMembership.svelte';
-  import { word as paying } from '../paying/words';
+  import { word as paying } from 'texts:admin-paying';
   import Refusal from '../Refusal.svelte';
   import { isSoldAtDesk, readSubscriptions, type Subscription } from '../subscriptions/subscription';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { forCustomer } from './customer';
   import { nextDates } from './dates';
   import Items from './Items.svelte';
   import { saleItems, timeLeft } from './items.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   const [PAGE, TYPING_MS] = [20, 200];
   let title = $state('');

@@ -12,13 +12,13 @@
   import { OwnTill } from '../paying/till.svelte';
   import TillNote from '../paying/TillNote.svelte';
   import Setup from '../printing/Setup.svelte';
-  import { word as printing } from '../printing/words';
+  import { word as printing } from 'texts:admin-printing';
   import type { Shown } from '../programme';
   import Reserve from '../reservations/Reserve.svelte';
   import Dates from '../subscriptions/Dates.svelte';
   import { includedDates, isSoldAtDesk, type Subscription } from '../subscriptions/subscription';
-  import { word as subscriptions } from '../subscriptions/words';
-  import { tell } from '../words';
+  import { word as subscriptions } from 'texts:admin-subscriptions';
+  import { tell } from 'texts:admin';
   import { sumOf } from './basket';
   import { leaveSale } from './items.svelte';
   import { forCustomer, openFor, openRenewal, setBuyer } from './customer';
@@ -33,7 +33,7 @@
   import Seats from './Seats.svelte';
   import Step from './Step.svelte';
   import ToCollect from './ToCollect.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { live, house, shown, subscription }: { live: LiveHouse; house: House; shown: Shown; subscription?: Subscription | undefined } = $props();
   const { showtime, zone } = $derived(shown);

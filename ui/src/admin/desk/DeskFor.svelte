@@ -5,7 +5,7 @@
   import { LiveHouse } from '../live-house.svelte';
   import Refusal from '../Refusal.svelte';
   import { LiveSubscription } from '../subscriptions/live.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Counter from './Counter.svelte';
   import { discardSale, leftItems, resumeSale, timeLeft } from './items.svelte';
   import { wouldJoin } from './unfinished';

@@ -8,7 +8,7 @@
   import { GROUP_MAX } from './overrides';
   import { quotasLeft } from './quotas';
   import type { Sale } from './sale.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { sale, known }: { sale: Sale; known: boolean } = $props();
   const MOVES: Record<string, [number, number]> = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };

@@ -4,7 +4,7 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { placesIn } from './places';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { hold }: { hold: Schemas['Hold'] } = $props();
   const ROWS_NAMED = 6;

@@ -6,9 +6,9 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import type { Sale } from './sale.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { sale }: { sale: Sale } = $props();
   type Block = Schemas['Block'];

@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import type { SaleItem } from './items.svelte';
   import { placesIn, ticketsIn } from './places';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   /** `isItemised` shows the prices alone, for a bill that goes on with reductions and fees. */
   type Props = { items: SaleItem[]; isItemised?: boolean; onremove?: (item: SaleItem) => void };

@@ -17,20 +17,20 @@
   import PayOut from '../orders/PayOut.svelte';
   import { savePdf } from '../orders/pdf';
   import { RefundPreview } from '../orders/refund-preview.svelte';
-  import { word as orders } from '../orders/words';
+  import { word as orders } from 'texts:admin-orders';
   import { printer } from '../printing/printer.svelte';
   import { printTickets } from '../printing/tickets';
   import { printLastReceipt } from '../receipts/print';
-  import { word as receipts } from '../receipts/words';
+  import { word as receipts } from 'texts:admin-receipts';
   import Refusal from '../Refusal.svelte';
   import { saveCards } from '../subscriptions/cards';
   import { Justification } from '../unusual/justification.svelte';
   import Reason from '../unusual/Reason.svelte';
   import Resold from '../unusual/Resold.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { placesIn } from './places';
   import type { Sold } from './sale.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   /** Created again for each sale. `onback` is called when a dialog has closed. */
   let { sold, zone, onback }: { sold: Sold; zone: string; onback: () => void } = $props();

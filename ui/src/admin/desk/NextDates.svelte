@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import type { Listed, Shown } from '../programme';
   import { nextDates } from './dates';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   /** `free` is live, and unknown at first. */
   let { shown, free }: { shown: Shown; free: number | undefined } = $props();

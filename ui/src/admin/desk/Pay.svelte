@@ -10,7 +10,7 @@
   import NameField from '../customers/NameField.svelte';
   import UseCredit from '../customers/UseCredit.svelte';
   import Choose from '../lines/Choose.svelte';
-  import { word as linesWord } from '../lines/words';
+  import { word as linesWord } from 'texts:admin-lines';
   import type { Way } from '../paying/tenders';
   import Tenders from '../paying/Tenders.svelte';
   import { printer } from '../printing/printer.svelte';
@@ -28,7 +28,7 @@
   import Step from './Step.svelte';
   import { countLeftOut } from './together';
   import Waiver from './Waiver.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { sale, step, onover, onremoved, onreserve }: { sale: Sale; step: number; onover: () => void; onremoved: () => void; onreserve: () => void } = $props();
   const KEYS = { cash: 'C', register: 'C', card: 'K', gift: 'V', invoice: 'I', free: 'F' };

@@ -17,7 +17,7 @@
   import type { Sale } from './sale.svelte';
   import Slots from './Slots.svelte';
   import Step from './Step.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { sale, live, step }: { sale: Sale; live: LiveHouse; step: number } = $props();
   const { house } = $derived(sale.desk);

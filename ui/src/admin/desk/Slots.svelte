@@ -10,7 +10,7 @@
   import type { Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   /** `free` is the live count for the current slot, and unknown at first. */
   let { current, free }: { current: Schemas['Showtime']; free: number | undefined } = $props();

@@ -10,7 +10,7 @@
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import { placesIn, ticketsIn } from './places';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   type Reservation = Schemas['Reservation'];
   /** `wanted` is the hold of a reservation to collect at once. */

@@ -5,10 +5,10 @@
   import Head from '../frame/Head.svelte';
   import { whenOf } from '../house/run';
   import type { Shown } from '../programme';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Items from './Items.svelte';
   import { discardSale, resumeSale, saleItem, saleItems } from './items.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { shown }: { shown: Shown } = $props();
   let instead: HTMLElement | undefined = $state();

@@ -1,7 +1,7 @@
 <!-- What is given away with a sale, and why: all of it, some places, or the fees. -->
 <script lang="ts">
   import type { Sale } from './sale.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-desk';
 
   let { sale, tickets }: { sale: Sale; tickets: number } = $props();
   const REASONS = ['press', 'company', 'sponsor', 'leader', 'companion', 'goodwill'] as const;

@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import type { OfflineDoor } from '../offline-door.svelte';
   import { american, readings } from '../scanned';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { accessName } from './access';
   import { searchIn } from './search';
   import SeatLabel from './SeatLabel.svelte';

@@ -1,4 +1,4 @@
-import { tell } from '../words';
+import { tell } from 'texts:admin';
 
 /** "Wheelchair space", "Companion seat" or nothing. */
 export const accessName = (attributes: string[] = []): string =>

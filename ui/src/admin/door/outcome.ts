@@ -1,7 +1,7 @@
 // What the door shows after a scan, the same whether a node or the list on the device has decided.
 import type { Schemas } from '../../api/client';
 import type { DoorList } from '../door-list';
-import type { StaffKey } from '../words';
+import type { Key as StaffKey } from 'texts:admin';
 
 export type Outcome = {
   word: StaffKey;

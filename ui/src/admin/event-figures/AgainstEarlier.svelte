@@ -5,7 +5,7 @@
   import Plot from '../sales/Plot.svelte';
   import Twin from '../sales/Twin.svelte';
   import { compare, type Curve, daysOf, type Measure, soldBy, stageOf } from './curves';
-  import { word } from './words';
+  import { word } from 'texts:admin-event-figures';
 
   type Props = {
     own: Curve;

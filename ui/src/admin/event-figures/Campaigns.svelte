@@ -6,11 +6,11 @@
   import Chart from '../reports/Chart.svelte';
   import type { Section } from '../reports/figures';
   import { rowName } from '../reports/names';
-  import { word as reports } from '../reports/words';
+  import { word as reports } from 'texts:admin-reports';
   import { netTickets } from '../sales/pace';
   import Twin from '../sales/Twin.svelte';
   import { rank } from './campaigns';
-  import { word } from './words';
+  import { word } from 'texts:admin-event-figures';
 
   let { event, sections }: { event: string; sections: Section[] } = $props();
   const id = $props.id();

@@ -10,7 +10,7 @@
   import Campaigns from './Campaigns.svelte';
   import FirstTimers from './FirstTimers.svelte';
   import Nights from './Nights.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-event-figures';
 
   let { filter, events }: { filter: Filter; events: Schemas['Event'][] } = $props();
   const { event, compare, measure } = $derived(filter);

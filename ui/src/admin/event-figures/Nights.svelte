@@ -5,10 +5,10 @@
   import Exact from '../../parts/Exact.svelte';
   import { count, percent } from '../books/format';
   import Twin from '../sales/Twin.svelte';
-  import { word as sales } from '../sales/words';
+  import { word as sales } from 'texts:admin-sales';
   import Columns from './Columns.svelte';
   import { nightName } from './nights';
-  import { word } from './words';
+  import { word } from 'texts:admin-event-figures';
 
   type Night = Schemas['ShowtimeOccupancy'];
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Editing } from './editing.svelte';
   import type { Field, Fields } from './fields';
-  import { type EventKey, word } from './words';
+  import { type Key as EventKey, word } from 'texts:admin-event';
 
   let { editing, field, described }: { editing: Editing; field: Field; /** The other person's value in words. */ described?: string } = $props();
   /** A field's value in words. */

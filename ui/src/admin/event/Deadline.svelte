@@ -1,6 +1,6 @@
 <!-- A time before the performance, entered in days, hours or minutes. -->
 <script lang="ts">
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { minutes, onchange }: { minutes: number; onchange: (minutes: number) => void } = $props();
   const UNITS = [

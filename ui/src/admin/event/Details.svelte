@@ -8,7 +8,7 @@
   import type { Editing } from './editing.svelte';
   import { once } from './fields';
   import { LANGUAGES } from './languages';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { editing }: { editing: Editing } = $props();
   const TAGS_MAX = 50;

@@ -23,7 +23,7 @@
   import Tabs from './Tabs.svelte';
   import Texts from './Texts.svelte';
   import Venues from './Venues.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { id }: { id: string } = $props();
   /** How often it is looked whether somebody else changes the event. */

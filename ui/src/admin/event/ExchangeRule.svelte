@@ -3,7 +3,7 @@
   import { amountOf, textOf } from '../prices/amounts';
   import Deadline from './Deadline.svelte';
   import { EXCHANGES_MAX, type Fields, USUAL_EXCHANGES } from './fields';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   type Rule = NonNullable<Fields['exchanges']>;
   type Props = {

@@ -6,7 +6,7 @@
   import type { Editing } from './editing.svelte';
   import ExchangeRule from './ExchangeRule.svelte';
   import { type Fields, USUAL_EXCHANGES } from './fields';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   type Rule = NonNullable<Fields['exchanges']>;
   let { editing }: { editing: Editing } = $props();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Editing } from './editing.svelte';
   import type { Field } from './fields';
-  import { type EventKey, word } from './words';
+  import { type Key as EventKey, word } from 'texts:admin-event';
 
   let { editing }: { editing: Editing } = $props();
 </script>

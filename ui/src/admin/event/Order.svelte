@@ -1,7 +1,7 @@
 <!-- Moves one of a list up or down, or takes it out; the focus stays on the button. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   type Props = { name: string; first: boolean; last: boolean; onmove: (by: -1 | 1) => void; onremove: () => void };
   let { name, first, last, onmove, onremove }: Props = $props();

@@ -9,7 +9,7 @@
   import { moved, type Picture } from './fields';
   import { fit } from './fit';
   import Order from './Order.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { editing }: { editing: Editing } = $props();
   const MAX = 20;

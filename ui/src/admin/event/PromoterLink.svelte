@@ -6,7 +6,7 @@
   import Copy from '../books/Copy.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { event }: { event: string } = $props();
   const PATH = '/api/v1/events/{event}/promoter-link';

@@ -16,7 +16,7 @@
   import { missing } from './gaps';
   import Publishing from './Publishing.svelte';
   import { countUntaxed } from './untaxed';
-  import { type EventKey, word } from './words';
+  import { type Key as EventKey, word } from 'texts:admin-event';
 
   /** `plans`: whether there is a venue that dates could be made for. */
   let { editing, plans, dates = $bindable([]) }: { editing: Editing; plans: boolean; dates?: Schemas['Showtime'][] } = $props();

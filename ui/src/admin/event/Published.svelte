@@ -4,7 +4,7 @@
   import { now } from '../../api/now.svelte';
   import { when } from '../changes/rows';
   import { statusOf } from '../dates/status';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { event, dates }: { event: string; dates: Schemas['Showtime'][] } = $props();
   const withStatus = (status: string) => dates.filter((one) => statusOf(one, true, now()) === status);

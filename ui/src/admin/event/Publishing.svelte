@@ -12,7 +12,7 @@
   import { method } from '../payments/method';
   import Refusal from '../Refusal.svelte';
   import { countUntaxed } from './untaxed';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   type Props = {
     event: Pick<Schemas['Event'], 'id' | 'visibility'>;

@@ -6,7 +6,7 @@
   import type { Editing } from './editing.svelte';
   import { moved, type Question } from './fields';
   import Order from './Order.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { editing }: { editing: Editing } = $props();
   const MAX = 20;

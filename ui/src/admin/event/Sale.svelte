@@ -3,7 +3,7 @@
   import Both from './Both.svelte';
   import Deadline from './Deadline.svelte';
   import type { Editing } from './editing.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { editing }: { editing: Editing } = $props();
   const USUAL = { until_minutes_before_start: 1440, keep_fees: false };

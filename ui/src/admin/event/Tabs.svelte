@@ -1,7 +1,7 @@
 <!-- The pages about one event: its texts, its dates, its prices. -->
 <script lang="ts">
   import Mark from '../example/Mark.svelte';
-  import { tell } from '../frame/words';
+  import { tell } from 'texts:admin-frame';
 
   let { event, at }: { event: string; at: 'event' | 'dates' | 'prices' } = $props();
   const TABS = ['event', 'dates', 'prices'] as const;

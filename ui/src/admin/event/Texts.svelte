@@ -6,7 +6,7 @@
   import DescriptionPreview from './DescriptionPreview.svelte';
   import type { Editing } from './editing.svelte';
   import { marked } from './fields';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { editing }: { editing: Editing } = $props();
   let area: HTMLTextAreaElement | undefined = $state();

@@ -3,7 +3,7 @@
   import { addressLine } from '../../parts/address';
   import { client, given, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-event';
 
   let { dates }: { dates: Schemas['Showtime'][] } = $props();
   const NOTES = ['entrance', 'travel', 'access'] as const;

@@ -7,7 +7,7 @@
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import { example, look, remove } from './example.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-example';
 
   /** `ongone`: once nothing is left of it. */
   let { ongone }: { ongone: () => void } = $props();

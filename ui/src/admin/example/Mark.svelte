@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { example, isExample, look } from './example.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-example';
 
   let { id }: { id: string } = $props();
   onMount(() => void (example() ?? look()));

@@ -9,7 +9,7 @@
   import Exchange from './Exchange.svelte';
   import type { Exchanged } from './settlement.svelte';
   import { type OrderPage, Task } from './task.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-exchange';
 
   type Props = { order: Schemas['Order']; picked: Ticket[]; bands: Bands; page: OrderPage };
   let { order, picked, bands, page }: Props = $props();

@@ -5,7 +5,7 @@
   import { type Bands, groupBy, namesOf, type Ticket, typesFor, UNGROUPED_MAX } from '../orders/groups';
   import Dialog from './Dialog.svelte';
   import type { Exchanged } from './settlement.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-exchange';
 
   type Props = {
     order: Schemas['Order'];

@@ -8,10 +8,10 @@
   import { textOf } from '../prices/amounts';
   import { printer } from '../printing/printer.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Difference from './Difference.svelte';
   import { type Change, type Exchanged, Settlement } from './settlement.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-exchange';
 
   type Props = {
     order: Schemas['Order'];

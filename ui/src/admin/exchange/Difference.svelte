@@ -9,7 +9,7 @@
   import Reason from '../unusual/Reason.svelte';
   import Credit from './Credit.svelte';
   import type { Settlement } from './settlement.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-exchange';
 
   let { settlement = $bindable() }: { settlement: Settlement } = $props();
   const { preview, payment, amount, isCurrent } = $derived(settlement);

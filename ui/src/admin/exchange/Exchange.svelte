@@ -11,7 +11,7 @@
   import NewSeats from './NewSeats.svelte';
   import Performances from './Performances.svelte';
   import type { Exchanged } from './settlement.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-exchange';
 
   type Props = {
     order: Schemas['Order'];

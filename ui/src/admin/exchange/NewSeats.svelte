@@ -12,12 +12,12 @@
   import { chosenAt } from '../desk/finding';
   import Held from '../desk/Held.svelte';
   import { GROUP_MAX } from '../desk/overrides';
-  import { word as deskWord } from '../desk/words';
+  import { word as deskWord } from 'texts:admin-desk';
   import { LiveHouse } from '../live-house.svelte';
   import Refusal from '../Refusal.svelte';
   import type { NewHold } from './new-hold.svelte';
   import { nextType, type Seat } from './places';
-  import { word } from './words';
+  import { word } from 'texts:admin-exchange';
 
   let { target = $bindable(), oldTypes }: { target: NewHold; oldTypes: string[] } = $props();
   const live = new LiveHouse(untrack(() => target.showtime));

@@ -11,7 +11,7 @@
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { momentOf } from '../wall';
-  import { word } from './words';
+  import { word } from 'texts:admin-exchange';
 
   type Proposal = Schemas['ExchangeProposal'];
   type Props = {

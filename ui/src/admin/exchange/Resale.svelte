@@ -6,7 +6,7 @@
   import Confirm from '../Confirm.svelte';
   import { isOnResale, type Ticket } from '../orders/groups';
   import { type OrderPage, Task } from './task.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-exchange';
 
   let { order, picked, page }: { order: Schemas['Order']; picked: Ticket[]; page: OrderPage } = $props();
   const task = new Task(() => page);

@@ -7,8 +7,8 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
-  import { word as settings } from '../settings/words';
-  import { word } from './words';
+  import { word as settings } from 'texts:admin-settings';
+  import { word } from 'texts:admin-export';
 
   let { id: _ }: { id: string } = $props();
   const NAME = 'export.zip';

@@ -6,7 +6,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-extra';
 
   type Extra = Schemas['ExtraDate'];
   let { showtime, people, tickets }: { showtime: string; people: number; tickets: number } = $props();

@@ -16,7 +16,7 @@
   import EventChoice from './EventChoice.svelte';
   import { type Draft, draftOf, emptyDraft, type Fault, readDraft, VARIANTS_MAX } from './extra';
   import Field from './Field.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-extras';
 
   let { id }: { id: string } = $props();
   const isNew = $derived(id === 'new');

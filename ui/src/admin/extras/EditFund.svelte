@@ -10,7 +10,7 @@
   import { amountOf, textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import Field from './Field.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-extras';
 
   type Props = { fund: Schemas['Fund'] | undefined; currency: string; ondone: () => void; onno: () => void };
   let { fund, currency, ondone, onno }: Props = $props();

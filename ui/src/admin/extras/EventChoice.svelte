@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { has } from '../fold';
-  import { word } from './words';
+  import { word } from 'texts:admin-extras';
 
   type Props = { title: string; status: string; events: Schemas['Event'][]; chosen: string[] };
   let { title, status, events, chosen = $bindable() }: Props = $props();

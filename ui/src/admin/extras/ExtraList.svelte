@@ -8,7 +8,7 @@
   import Refusal from '../Refusal.svelte';
   import { readExtras } from './read';
   import { isUnratedExtra } from './unrated';
-  import { word } from './words';
+  import { word } from 'texts:admin-extras';
 
   const work = new Work();
   let extras: Schemas['Extra'][] | undefined = $state.raw();

@@ -11,7 +11,7 @@
   import { houseCurrency } from './currency';
   import EditFund from './EditFund.svelte';
   import { readFunds } from './read';
-  import { word } from './words';
+  import { word } from 'texts:admin-extras';
 
   let { id: _ }: { id: string } = $props();
   const link = `${location.origin}/donate?of=${organization()}`;

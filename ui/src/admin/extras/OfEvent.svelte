@@ -1,7 +1,7 @@
 <!-- On an event's page: the extras that it offers. A house without extras sees nothing. -->
 <script lang="ts">
   import { readExtras } from './read';
-  import { word } from './words';
+  import { word } from 'texts:admin-extras';
 
   let { event }: { event: string } = $props();
   const reading = readExtras().catch(() => []);

@@ -7,7 +7,7 @@
   import Refusal from '../Refusal.svelte';
   import { who } from '../session.svelte';
   import type { Purpose } from './confirmation.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-frame';
 
   let { purpose, onanswer }: { purpose: Purpose; onanswer: (token?: string) => void } = $props();
   const work = new Work();

@@ -3,7 +3,7 @@
   import { language } from '../../i18n/words.svelte';
   import { downloads, failedDownloads } from '../../parts/downloads.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Waiting from './Waiting.svelte';
 
   const megabytes = (bytes: number) =>

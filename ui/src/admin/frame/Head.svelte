@@ -4,7 +4,7 @@
   import Title from '../../parts/Title.svelte';
   import { here, routeOf } from '../../router.svelte';
   import { viewer } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { entryAt, TABS } from './menu';
   import { hrefOf } from './places';
 

@@ -4,7 +4,7 @@
   import Head from './Head.svelte';
   import { homeOf } from './menu';
   import { hrefOf, type Place } from './places';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-frame';
 
   let { place }: { place: Place } = $props();
 </script>

@@ -10,10 +10,10 @@
   import { type Listed, programme } from '../programme';
   import { may, organization, viewer } from '../session.svelte';
   import { settingsFor } from '../settings/list';
-  import { tell as tellStaff } from '../words';
+  import { tell as tellStaff } from 'texts:admin';
   import { entriesFor, TABS } from './menu';
   import { hrefOf } from './places';
-  import { type FrameKey, tell } from './words';
+  import { type Key as FrameKey, tell } from 'texts:admin-frame';
 
   type Hit = { href: string; name: string; more: string; also?: string };
   let { onclose }: { onclose: () => void } = $props();

@@ -6,11 +6,11 @@
   import Choices from '../../parts/Choices.svelte';
   import { here } from '../../router.svelte';
   import { houses, organization, ownName, role, signOut, viewer, who, workFor } from '../session.svelte';
-  import { tell as tellStaff } from '../words';
+  import { tell as tellStaff } from 'texts:admin';
   import { entriesFor, type Entry, entryAt, GROUPS } from './menu';
   import { hrefOf } from './places';
   import { letters, setLetters } from './shortcuts.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-frame';
 
   let { address, onfind }: { address: string; onfind: () => void } = $props();
   const THUMB = ['today', 'door', 'orders'];

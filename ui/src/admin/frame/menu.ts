@@ -1,6 +1,6 @@
 // The entries of the menu and their tabs. A new page becomes a tab or a setting, so that the menu fits on a tablet.
 import { hasRight } from '../rights';
-import type { StaffKey } from '../words';
+import type { Key as StaffKey } from 'texts:admin';
 import { type EntryName, mayOpen, placeAt, type Viewer } from './places';
 
 export const GROUPS = ['today', 'season', 'money', 'setup'] as const;

@@ -12,10 +12,10 @@
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import { may } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { printSheet } from './print';
   import Sheet from './Sheet.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-front-of-house';
 
   let { id }: { id: string } = $props();
   const EVERY_MS = 15_000;

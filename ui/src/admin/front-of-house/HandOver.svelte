@@ -5,7 +5,7 @@
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { setPickup } from './pickup';
-  import { word } from './words';
+  import { word } from 'texts:admin-front-of-house';
 
   type Props = { order: string; name: string; isCollected: boolean; onchange: (order: Schemas['Order']) => unknown };
   let { order, name, isCollected, onchange }: Props = $props();

@@ -4,7 +4,7 @@
   import { dayAndTime } from '../../i18n/format';
   import { whenOf } from '../house/run';
   import type { Shown } from '../programme';
-  import { word } from './words';
+  import { word } from 'texts:admin-front-of-house';
 
   let { title, shown, children }: { title: string; shown: Shown; children: Snippet } = $props();
   const printedAt = new Date(cluster.now()).toISOString();

@@ -9,7 +9,7 @@
   import { may } from '../session.svelte';
   import HandOver from './HandOver.svelte';
   import type { ListName, Party } from './lists';
-  import { word } from './words';
+  import { word } from 'texts:admin-front-of-house';
 
   type Props = { party: Party; list: ListName; shown: Shown; onchange: () => Promise<void> };
   let { party, list, shown, onchange }: Props = $props();

@@ -6,7 +6,7 @@
   import { may } from '../session.svelte';
   import HandOver from './HandOver.svelte';
   import { setPickup } from './pickup';
-  import { word } from './words';
+  import { word } from 'texts:admin-front-of-house';
 
   type Props = { order: Schemas['Order']; offersHandOver?: boolean; onchange: (order: Schemas['Order']) => void };
   let { order, offersHandOver = true, onchange }: Props = $props();

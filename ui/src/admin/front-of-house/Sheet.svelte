@@ -8,10 +8,10 @@
   import ReleaseTime from '../house/ReleaseTime.svelte';
   import { placesInBlock } from '../house/selection';
   import type { Shown } from '../programme';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { LISTS, listsOf } from './lists';
   import Party from './Party.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-front-of-house';
 
   type Props = { sheet: Schemas['FrontOfHouse']; shown: Shown; search?: string; onchange: () => Promise<void> };
   let { sheet, shown, search = '', onchange }: Props = $props();

@@ -8,7 +8,7 @@
   import Confirm from '../Confirm.svelte';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-gifts';
 
   type Props = {
     gift: Schemas['GiftVoucher'];

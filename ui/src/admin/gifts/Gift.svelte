@@ -17,7 +17,7 @@
   import Printed from './Printed.svelte';
   import VoidGift from './VoidGift.svelte';
   import { may } from '../session.svelte';
-  import { type GiftsKey, word } from './words';
+  import { type Key as GiftsKey, word } from 'texts:admin-gifts';
 
   let { id, onchange }: { id: string; onchange: (id: string) => void } = $props();
   let asks: 'block' | 'unblock' | 'replace' | 'void' | undefined = $state();

@@ -9,11 +9,11 @@
   import Head from '../frame/Head.svelte';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Gift from './Gift.svelte';
   import Sell from './Sell.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-gifts';
 
   let { id }: { id: string } = $props();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -4,7 +4,7 @@
   import { date, money } from '../../i18n/format';
   import { houseName } from '../printing/tickets';
   import { usesOtherRegister } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-gifts';
 
   let { gift, paper }: { gift: Schemas['GiftVoucher']; paper: string } = $props();
 </script>

@@ -14,7 +14,7 @@
   import { amountOf } from '../prices/amounts';
   import { programme } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-gifts';
 
   let { ondone, onno }: { ondone: (gift: Schemas['GiftVoucher']) => void; onno: () => void } = $props();
   const DATES = 20;

@@ -12,8 +12,8 @@
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
   import { currencies } from '../till/currencies';
-  import { tell } from '../words';
-  import { word } from './words';
+  import { tell } from 'texts:admin';
+  import { word } from 'texts:admin-gifts';
 
   const SUGGESTIONS = 6;
   const link = `${location.origin}/gift/${organization()}`;

@@ -16,7 +16,7 @@
   import { OwnTill } from '../paying/till.svelte';
   import TillNote from '../paying/TillNote.svelte';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-gifts';
 
   type Props = {
     gift: Schemas['GiftVoucher'];

@@ -14,11 +14,11 @@
   import { backupStanding, when } from '../services/standing';
   import { ServiceStatus } from '../services/status.svelte';
   import Tag from '../services/Tag.svelte';
-  import { word as serviceWord } from '../services/words';
+  import { word as serviceWord } from 'texts:admin-services';
   import Nodes from './Nodes.svelte';
   import ServiceList from './ServiceList.svelte';
   import SetTime from './SetTime.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-health';
 
   let { id: _ }: { id: string } = $props();
   const EVERY_MS = 5_000;

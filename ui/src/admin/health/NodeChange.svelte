@@ -10,7 +10,7 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-health';
 
   type Props = Proposal & { nodes: Schemas['NodeHealth'][]; reload: () => Promise<void>; onclose: () => void };
   let { action, node, name, nodes, reload, onclose }: Props = $props();

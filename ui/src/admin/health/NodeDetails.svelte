@@ -9,7 +9,7 @@
   import Field from '../services/Field.svelte';
   import { when } from '../services/standing';
   import type { Proposal } from './NodeChange.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-health';
 
   let { propose }: { propose: (proposal: Proposal) => void } = $props();
   const EVERY_MS = 1_000;

@@ -4,7 +4,7 @@
   import { language } from '../../i18n/words.svelte';
   import NodeChange, { type NodeAction, type Proposal } from './NodeChange.svelte';
   import NodeDetails from './NodeDetails.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-health';
 
   type Node = Schemas['NodeHealth'];
   let { nodes, reload }: { nodes: Node[]; reload: () => Promise<void> } = $props();

@@ -5,10 +5,10 @@
   import { method } from '../payments/method';
   import { mailStanding, type Standing, when } from '../services/standing';
   import Tag from '../services/Tag.svelte';
-  import { word as serviceWord } from '../services/words';
+  import { word as serviceWord } from 'texts:admin-services';
   import { organization } from '../session.svelte';
-  import { tell } from '../words';
-  import { word } from './words';
+  import { tell } from 'texts:admin';
+  import { word } from 'texts:admin-health';
 
   type Props = {
     health: Schemas['ClusterHealth'];

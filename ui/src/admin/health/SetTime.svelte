@@ -6,7 +6,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { when } from '../services/standing';
-  import { word } from './words';
+  import { word } from 'texts:admin-health';
 
   type Effect = keyof Schemas['ClusterTimeEffects'];
   let { onclose }: { onclose: () => void } = $props();

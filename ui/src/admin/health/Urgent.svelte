@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { sayIf } from '../../i18n/words.svelte';
   import { repeat } from '../repeat.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-health';
 
   const EVERY_MS = 15_000;
   let titles: string[] = $state.raw([]);

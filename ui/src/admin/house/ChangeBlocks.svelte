@@ -12,11 +12,11 @@
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Performances from './Performances.svelte';
   import { type Performance, whenOf } from './run';
   import { type BlockChange, releaseMinutes } from './selection';
-  import { word } from './words';
+  import { word } from 'texts:admin-house';
 
   type Props = {
     current: Performance;

@@ -7,7 +7,7 @@
   import { Work } from '../../parts/work.svelte';
   import type { Shown } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-house';
 
   let { shown }: { shown: Shown } = $props();
   const work = new Work();

@@ -5,7 +5,7 @@
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
   import { type Performance, upcoming, whenOf } from './run';
-  import { word } from './words';
+  import { word } from 'texts:admin-house';
 
   type Props = { current: Performance; sameVenue?: boolean; onchange: (chosen: Performance[]) => void };
   let { current, sameVenue = false, onchange }: Props = $props();

@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { dayShort, time } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-house';
 
   let { block, zone }: { block: Schemas['Block']; zone: string } = $props();
   const at = $derived(block.releases_at);

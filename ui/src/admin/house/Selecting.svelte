@@ -4,7 +4,7 @@
   import type { House } from '../../seats/house';
   import type { LiveHouse } from '../live-house.svelte';
   import { type Point, seatsAt, seatsBetween, wholeRows } from './selection';
-  import { word } from './words';
+  import { word } from 'texts:admin-house';
 
   type Props = { house: House; live: LiveHouse; onselect: (seats: number[]) => void; children: Snippet };
   let { house, live, onselect, children }: Props = $props();

@@ -9,10 +9,10 @@
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import { may } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import List from './List.svelte';
   import Scanner from './Scanner.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-interval';
 
   let { id }: { id: string } = $props();
   const READ_EVERY_MS = 10_000;

@@ -1,7 +1,7 @@
 <!-- The link to a performance's extras, if it has any. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { hasExtras } from './has-extras';
 
   /** `of` tells the link from those of other performances on the page. */

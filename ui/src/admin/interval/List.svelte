@@ -11,7 +11,7 @@
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { collect, named } from './collect';
-  import { word } from './words';
+  import { word } from 'texts:admin-interval';
 
   type Party = Schemas['PartyWithExtras'];
   type Line = Schemas['ExtraToCollect'];

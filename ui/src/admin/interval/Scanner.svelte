@@ -12,9 +12,9 @@
   import Refusal from '../Refusal.svelte';
   import { american } from '../scanned';
   import { allowSound, signal } from '../signal';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { collect, collectScanned, named, type Scan } from './collect';
-  import { word } from './words';
+  import { word } from 'texts:admin-interval';
 
   let { showtime, zone, onchange }: { showtime: string; zone: string; onchange: () => void } = $props();
   const work = new Work();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { language } from '../../i18n/words.svelte';
   import { countries } from '../venues/venue';
-  import { word } from './words';
+  import { word } from 'texts:admin-invoices';
 
   let { value = $bindable(), required = false }: { value: string | null | undefined; required?: boolean } = $props();
   // Kosovo has no code in ISO 3166.

@@ -12,7 +12,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { credentials, may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-invoices';
 
   const list = new Paged((query) => given(client.GET('/api/v1/invoices', { params: { query } })));
   const work = new Work();

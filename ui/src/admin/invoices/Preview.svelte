@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { amountIn, taxRate } from '../books/format';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-invoices';
 
   let { preview }: { preview: Schemas['InvoicePreview'] } = $props();
   const DETAILS = [

@@ -8,7 +8,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import CountryField from './CountryField.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-invoices';
 
   const work = new Work();
   let settings: Schemas['InvoiceSettings'] | undefined = $state();

@@ -5,7 +5,7 @@
   import { readOnSale, readOpenFunds } from '../extras/read';
   import type { Offer } from './form';
   import SellAlone from './SellAlone.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-lines';
 
   let { order, performanceOf }: { order: Schemas['Order']; performanceOf: (showtime: string) => string } = $props();
   let offer: Offer | undefined = $state.raw();

@@ -4,7 +4,7 @@
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { inMoney, refundsDue } from '../orders/owed';
-  import { word } from './words';
+  import { word } from 'texts:admin-lines';
 
   let { additions }: { additions: Schemas['OrderAddition'][] } = $props();
   const read = ({ order }: Schemas['OrderAddition']) =>

@@ -7,7 +7,7 @@
   import { focusFirstField } from './focus';
   import { type Offer, readTyped, typedOf } from './form';
   import { totalOf, type WantedLine } from './wanted';
-  import { word } from './words';
+  import { word } from 'texts:admin-lines';
 
   type Props = { offer: Offer; lines: WantedLine[]; ondone: (lines: WantedLine[]) => void; onno: () => void };
   let { offer, lines: before, ondone, onno }: Props = $props();

@@ -1,7 +1,7 @@
 <!-- In a refund: the customer gives the money to a fund instead. -->
 <script lang="ts">
   import { readOpenFunds } from '../extras/read';
-  import { word } from './words';
+  import { word } from 'texts:admin-lines';
 
   let { fund = $bindable(), disabled }: { fund: string | null; disabled: boolean } = $props();
   const reading = readOpenFunds().catch(() => []);

@@ -8,7 +8,7 @@
   import { calendarDay } from '../books/format';
   import { textOf } from '../prices/amounts';
   import { GIFT, keyOf, MESSAGE, mostOf, type Offer, rowsOf, schemeRowsOf, type Typed } from './form';
-  import { word } from './words';
+  import { word } from 'texts:admin-lines';
 
   let { offer, typed = $bindable(), wrong }: { offer: Offer; typed: Typed; wrong: string[] } = $props();
   const id = $props.id();

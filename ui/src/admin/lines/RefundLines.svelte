@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import { lineName } from '../../lines/lines';
-  import { tell as linesWord } from '../../lines/words';
+  import { tell as linesWord } from 'texts:lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -13,16 +13,16 @@
   import InvoiceEffect from '../orders/InvoiceEffect.svelte';
   import { RefundPreview } from '../orders/refund-preview.svelte';
   import Returned from '../orders/Returned.svelte';
-  import { word as orders } from '../orders/words';
+  import { word as orders } from 'texts:admin-orders';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { Justification } from '../unusual/justification.svelte';
   import Reason from '../unusual/Reason.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import DonateInstead from './DonateInstead.svelte';
   import { refundableLines } from './refundable';
   import { isTakings } from './wanted';
-  import { word } from './words';
+  import { word } from 'texts:admin-lines';
 
   type Props = {
     order: Schemas['Order'];

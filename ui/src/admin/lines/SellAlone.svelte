@@ -22,7 +22,7 @@
   import { focusFirstField } from './focus';
   import { type Offer, readTyped, type Typed } from './form';
   import { bodyOf, joinedIn, obstacleOf, totalOf } from './wanted';
-  import { word } from './words';
+  import { word } from 'texts:admin-lines';
 
   type Props = {
     offer: Offer;

@@ -7,7 +7,7 @@
   import Refusal from '../Refusal.svelte';
   import type { Offer } from './form';
   import SellAlone from './SellAlone.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-lines';
 
   const reading = readOpenFunds().catch(() => []);
   const work = new Work();

@@ -6,7 +6,7 @@
   import type { Wait } from './plan';
   import { isSale, isUnbooked, listPlaces, orderOf, type Sale } from './sales';
   import { isMasked } from '../gifts/masked';
-  import { word } from './words';
+  import { word } from 'texts:admin-lost-sales';
 
   /** `hasExchange` says that the list has an exchange of this order. */
   let { sale, wait, hasExchange }: { sale: Sale; wait: Wait | undefined; hasExchange: boolean } = $props();

@@ -8,7 +8,7 @@
   import Refusal from '../Refusal.svelte';
   import Effects from './Effects.svelte';
   import { amountOf, decide, type Decision, labelOf, refundAmount, refundKey, restoreKey, type Sale } from './sales';
-  import { word } from './words';
+  import { word } from 'texts:admin-lost-sales';
 
   type Props = {
     sale: Sale;

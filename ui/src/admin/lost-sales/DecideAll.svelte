@@ -23,7 +23,7 @@
     type Sale,
     totals,
   } from './sales';
-  import { word } from './words';
+  import { word } from 'texts:admin-lost-sales';
 
   type Props = {
     sales: Sale[];

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Filled from '../../parts/Filled.svelte';
   import { type Decision, isSale, type Sale, totals } from './sales';
-  import { word } from './words';
+  import { word } from 'texts:admin-lost-sales';
 
   type Effect = Parameters<typeof word>[0];
   let { sales, decision }: { sales: Sale[]; decision: Decision } = $props();

@@ -29,7 +29,7 @@
   } from './sales';
   import Sources from './Sources.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-lost-sales';
 
   let { id }: { id: string } = $props();
   const EVERY_MS = 5_000;

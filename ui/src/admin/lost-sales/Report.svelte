@@ -3,7 +3,7 @@
   import { sayIf } from '../../i18n/words.svelte';
   import { count } from '../books/format';
   import type { Search } from './sales';
-  import { word } from './words';
+  import { word } from 'texts:admin-lost-sales';
 
   let { search }: { search: Search } = $props();
   const CHECKLIST = [

@@ -9,7 +9,7 @@
   import type { Wait } from './plan';
   import { amountOf, type Decision, isSale, isUnbooked, labelOf, listPlaces, restoreKey, type Sale } from './sales';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-lost-sales';
 
   type Props = {
     sale: Sale;

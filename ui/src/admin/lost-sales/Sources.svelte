@@ -6,7 +6,7 @@
   import Refusal from '../Refusal.svelte';
   import type { Search } from './sales';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-lost-sales';
 
   let { search, reload }: { search: Search; reload: () => Promise<void> } = $props();
   const work = new Work();

@@ -9,7 +9,7 @@
   import { houseCurrency } from '../extras/currency';
   import EventChoice from '../extras/EventChoice.svelte';
   import Field from '../extras/Field.svelte';
-  import { word as setup } from '../extras/words';
+  import { word as setup } from 'texts:admin-extras';
   import Head from '../frame/Head.svelte';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
@@ -28,7 +28,7 @@
     readDraft,
     TICKETS_MAX,
   } from './scheme';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   let { id }: { id: string } = $props();
   const isNew = $derived(id === 'new');

@@ -4,7 +4,7 @@
   import Refusal from '../Refusal.svelte';
   import { readMembership } from './read';
   import Uses from './Uses.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   let { id }: { id: string } = $props();
 </script>

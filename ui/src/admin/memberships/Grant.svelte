@@ -11,7 +11,7 @@
   import Refusal from '../Refusal.svelte';
   import { benefitsOf } from './benefits';
   import type { Scheme } from './read';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   type Props = { customer: Customer; schemes: Scheme[]; ondone: () => unknown; onno: () => void };
   let { customer, schemes, ondone, onno }: Props = $props();

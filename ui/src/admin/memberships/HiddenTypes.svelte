@@ -4,7 +4,7 @@
   import { problemOf } from '../../api/problem';
   import { playing } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   let { chosen = $bindable() }: { chosen: string[] } = $props();
   const atFirst = untrack(() => [...chosen]);

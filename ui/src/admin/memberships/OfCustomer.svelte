@@ -8,7 +8,7 @@
   import Period from './Period.svelte';
   import { type Membership, readMembershipsOf, type Scheme } from './read';
   import SellMembership from './SellMembership.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   let { customer, schemes, onchange }: { customer: Profile; schemes: Scheme[]; onchange: () => Promise<void> } =
     $props();

@@ -14,7 +14,7 @@
   import PrintedCard from './PrintedCard.svelte';
   import { changeMembership, type Membership, pathOf } from './read';
   import Uses from './Uses.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   /** On its order's page it links to the member, and elsewhere to the order. */
   type Props = { membership: Membership; isOnOrder?: boolean; giftUrl?: string | null; onchange: () => unknown };

@@ -3,7 +3,7 @@
   import { calendarDay } from '../books/format';
   import { organizationName } from '../books/organization';
   import type { Membership } from './read';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   let { membership }: { membership: Membership } = $props();
 </script>

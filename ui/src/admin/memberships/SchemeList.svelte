@@ -9,7 +9,7 @@
   import { organization } from '../session.svelte';
   import { benefitsOf, termsOf } from './benefits';
   import { readSchemes, type Scheme } from './read';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   const work = new Work();
   const joinUrl = `${location.origin}/join?of=${organization()}`;

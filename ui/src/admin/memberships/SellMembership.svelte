@@ -3,7 +3,7 @@
   import { go } from '../../router.svelte';
   import type { Customer } from '../customers/customer';
   import SellAlone from '../lines/SellAlone.svelte';
-  import { word } from '../lines/words';
+  import { word } from 'texts:admin-lines';
   import type { Scheme } from './read';
 
   let { schemes, customer }: { schemes: Scheme[]; customer?: Customer } = $props();

@@ -3,7 +3,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { dateTime } from '../books/format';
   import type { Membership } from './read';
-  import { word } from './words';
+  import { word } from 'texts:admin-memberships';
 
   let { uses }: { uses: Membership['uses'] } = $props();
 </script>

@@ -2,7 +2,7 @@
 import type { Schemas } from '../../api/client';
 import { list, money } from '../../i18n/format';
 import { taxRate } from '../books/format';
-import { word } from './words';
+import { word } from 'texts:admin-memberships';
 
 type Scheme = Schemas['NewMembershipScheme'];
 

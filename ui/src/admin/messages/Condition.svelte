@@ -1,7 +1,7 @@
 <!-- Adds a part to a template that is only shown in some cases. -->
 <script lang="ts">
   import type { Fields } from './fields';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-messages';
 
   type Props = { fields: Fields; variables: string[]; onadd: (test: string, hasElse: boolean) => void };
   let { fields, variables, onadd }: Props = $props();

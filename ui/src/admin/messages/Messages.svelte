@@ -2,9 +2,6 @@
      Drafts save themselves; nobody gets one before it is used. -->
 <script module lang="ts">
   import type { Language } from '../../i18n/words.svelte';
-  import { loadMessageWords } from './words';
-
-  await loadMessageWords();
   /** The language that is written in stays from one e-mail to the next. */
   const last: { language?: Language } = {};
   /** One save after the other: each names the version that the one before it made. The last one may outlive its page. */
@@ -27,7 +24,7 @@
   import Head from '../frame/Head.svelte';
   import Preview from './Preview.svelte';
   import Source from './Source.svelte';
-  import { type MessageKey, tell } from './words';
+  import { type Key as MessageKey, tell } from 'texts:admin-messages';
 
   let { id }: { id: string } = $props();
   const PAUSE_MS = 600;

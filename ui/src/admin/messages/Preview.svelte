@@ -2,7 +2,7 @@
 <script lang="ts">
   import { type Schemas } from '../../api/client';
   import Exact from '../../parts/Exact.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-messages';
 
   type Props = { mail: Schemas['TemplatePreview']; page: string; shown: number; orders: Schemas['Order'][]; onorder: (order: string) => void };
   /** `shown` counts what was saved: the page is loaded anew with each. */

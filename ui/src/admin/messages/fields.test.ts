@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Fields, linksToOrder } from './fields';
-import de from './words/messages-de.json';
-import en from './words/messages-en.json';
-import tr from './words/messages-tr.json';
+import de from '../../../locales/de/admin-messages.json';
+import en from '../../../locales/en/admin-messages.json';
+import tr from '../../../locales/tr/admin-messages.json';
 
 const names = Object.keys(en).flatMap((key) => (key.startsWith('var.') ? [key.slice(4)] : []));
 const fieldsIn = (words: typeof en) =>

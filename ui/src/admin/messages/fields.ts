@@ -1,7 +1,7 @@
 // Shows the tags of a template as labels in brackets, such as `[event]`, and turns them back. The result is plain text,
 // so an ordinary text area can edit it, with the browser's own keyboard handling and screen reader support.
 import { marked } from './marked';
-import type { MessageKey } from './words';
+import type { Key as MessageKey } from 'texts:admin-messages';
 
 export type Chip = { from: number; to: number; isCondition: boolean };
 type Tell = (key: MessageKey, values?: Record<string, string>) => string;

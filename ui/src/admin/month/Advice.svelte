@@ -3,7 +3,7 @@
   import { addMonths, type Check, type Month } from './months';
   import UnconfirmedTransfers from './UnconfirmedTransfers.svelte';
   import { may, role } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   let { month, kind }: { month: Month; kind: Check['kind'] } = $props();
   const links: Partial<Record<Check['kind'], [href: string, label: string]>> = $derived({

@@ -4,7 +4,7 @@
   import { lastDay, type Month, reportUrl, type Section } from './months';
   import { dayName } from './names';
   import TableCard from './TableCard.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
   const labels = $derived([

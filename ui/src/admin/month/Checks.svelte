@@ -4,7 +4,7 @@
   import Advice from './Advice.svelte';
   import { describeProblem } from './checks';
   import type { Check, Month } from './months';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   let { month }: { month: Month } = $props();
   const id = $props.id();

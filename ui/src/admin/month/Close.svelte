@@ -10,7 +10,7 @@
   import { describeProblem } from './checks';
   import type { Month } from './months';
   import { monthName } from './names';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   let { month, ondone }: { month: Month; ondone: () => void } = $props();
   const work = new Work();

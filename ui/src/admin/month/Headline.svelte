@@ -2,7 +2,7 @@
 <script lang="ts">
   import { amountIn } from '../books/format';
   import type { Section } from './months';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   let { section }: { section: Section } = $props();
   const figures = $derived([

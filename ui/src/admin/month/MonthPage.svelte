@@ -9,7 +9,7 @@
   import ArchiveGap from '../archive/ArchiveGap.svelte';
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Refusal from '../Refusal.svelte';
   import { credentials } from '../session.svelte';
   import Balances from './Balances.svelte';
@@ -21,7 +21,7 @@
   import Provider from './Provider.svelte';
   import Sales from './Sales.svelte';
   import Takings from './Takings.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   let { name, onempty }: { name: string; onempty: () => void } = $props();
   const work = new Work();

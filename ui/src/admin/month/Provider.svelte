@@ -5,7 +5,7 @@
   import Sums from '../books/Sums.svelte';
   import { lastDay, type Month, type Section } from './months';
   import { dayName } from './names';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
   const id = $props.id();

@@ -5,7 +5,7 @@
   import Amounts from './Amounts.svelte';
   import { type Month, reportUrl, type Section, sum } from './months';
   import TableCard from './TableCard.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   let { month, section, suffix }: { month: Month; section: Section; suffix: string } = $props();
   const KINDS = ['tickets', 'fees', 'extras', 'memberships', 'taxed_gift_vouchers'] as const;

@@ -8,7 +8,7 @@
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-month';
 
   type Settings = Schemas['AccountingSettings'];
   const MONTHS = Array.from({ length: 12 }, (_, nth) => nth + 1);
@@ -45,6 +45,9 @@
       isSaved = true;
     });
   }
+
+  /** A key that ends in `_other` would be a plural form. */
+  const accountName = (name: string) => sayIf(`month.account.${name.replace('_other', '-other')}`) ?? name;
 </script>
 
 <Head title={word('month.settings')} back={{ href: '/admin/month', name: word('month') }} />
@@ -108,7 +111,7 @@
         <div class="fields">
           {#each Object.entries(settings.datev.standard_accounts ?? {}).sort(([, a], [, b]) => a - b) as [name, standard] (name)}
             <label class="field">
-              <span>{sayIf(`month.account.${name}`) ?? name}</span>
+              <span>{accountName(name)}</span>
               <input type="number" min="1" placeholder={String(standard)} bind:value={accounts[name]} />
             </label>
           {/each}

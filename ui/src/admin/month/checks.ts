@@ -2,7 +2,7 @@
 import { signedIn } from '../books/format';
 import type { Check, Month } from './months';
 import { dayName } from './names';
-import { word } from './words';
+import { word } from 'texts:admin-month';
 
 /** The differences from the bank or the provider in each currency, such as "+€30.00, −CHF 5.00". */
 function differences(month: Month, source: 'bank' | 'provider'): string {

@@ -1,14 +1,11 @@
 //! What the page about moving in from another ticket system says, in a piece of its own.
 import { list } from '../../i18n/format';
-import { addWords, type Key, say } from '../../i18n/words.svelte';
-import type english from './en.json';
+import { word } from 'texts:admin-moving';
 import { rangesOf } from './review';
 import { KINDS, type Thing } from './steps';
 
-await addWords({ en: () => import('./en.json'), de: () => import('./de.json'), tr: () => import('./tr.json') });
-
-export type MovingKey = keyof typeof english;
-export const word = (key: MovingKey, values: Record<string, string | number> = {}): string => say(key as unknown as Key, values);
+export type { Key as MovingKey } from 'texts:admin-moving';
+export { word };
 
 /** Such as "Lines 2–4, 9". */
 export const linesText = (lines: number[]): string => word('moving.lines', { n: new Set(lines).size, lines: rangesOf(lines) });

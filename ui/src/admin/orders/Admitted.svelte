@@ -1,7 +1,7 @@
 <!-- Warns that tickets which are about to be refunded have been used. -->
 <script lang="ts">
   import type { Ticket } from './groups';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { tickets }: { tickets: Ticket[] } = $props();
   const n = $derived(tickets.filter(({ inside_since, left_at }) => inside_since ?? left_at).length);

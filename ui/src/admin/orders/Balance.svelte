@@ -9,7 +9,7 @@
   import { openAmounts } from './balance';
   import Breakdown from './Breakdown.svelte';
   import { type Bands, currentTickets, groupBy, lineOf, namesOf } from './groups';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order, bands }: { order: Schemas['Order']; bands: Bands } = $props();
   const hasExchanges = $derived(!!order.exchanges?.length);

@@ -6,7 +6,7 @@
   import { amountIn } from '../books/format';
   import { methodName } from '../books/words';
   import { chargebackOwed, needsBreakdown, waysBack } from './balance';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order }: { order: Schemas['Order'] } = $props();
   const { balance, credit, credit_withheld: withheld } = $derived(order);

@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { dayAndTime } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { showtime, name, hasTickets }: { showtime: Schemas['Showtime']; name: string; hasTickets: boolean } = $props();
   const { state, reason, choice, zone } = $derived(showtime);

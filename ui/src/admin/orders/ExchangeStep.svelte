@@ -7,7 +7,7 @@
   import { signedIn } from '../books/format';
   import { placesIn } from '../desk/places';
   import { type Bands, groupBy, namesOf, placesOf } from './groups';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order, id, bands }: { order: Schemas['Order']; id: string; bands: Bands } = $props();
   const exchange = $derived(order.exchanges?.find((one) => one.id === id));

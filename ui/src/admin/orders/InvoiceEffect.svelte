@@ -3,7 +3,7 @@
   import { type Money, money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { splitRefund } from '../../paying/cancellation';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { amount, unpaid }: { amount: Money; unpaid: Money } = $props();
   const { deducted, paidBack, left } = $derived(splitRefund(amount.amount, unpaid.amount));

@@ -8,11 +8,11 @@
   import Confirm from '../Confirm.svelte';
   import CountryField from '../invoices/CountryField.svelte';
   import Preview from '../invoices/Preview.svelte';
-  import { word as invoices } from '../invoices/words';
+  import { word as invoices } from 'texts:admin-invoices';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; replaces?: Schemas['Invoice'] | undefined; ondone: (invoice: Schemas['Invoice']) => void; onno: () => void };
   let { order, replaces, ondone, onno }: Props = $props();

@@ -3,14 +3,14 @@
   import type { Schemas } from '../../api/client';
   import List from '../../lines/List.svelte';
   import { headingOf } from '../../lines/title';
-  import { tell } from '../../lines/words';
+  import { tell } from 'texts:lines';
   import { refundableLines } from '../lines/refundable';
   import RefundLines from '../lines/RefundLines.svelte';
-  import { word as linesWord } from '../lines/words';
+  import { word as linesWord } from 'texts:admin-lines';
   import { may } from '../session.svelte';
-  import { tell as staffWord } from '../words';
+  import { tell as staffWord } from 'texts:admin';
   import RecordWithdrawal from './RecordWithdrawal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   type Props = {
     order: Schemas['Order'];

@@ -2,9 +2,9 @@
 <script lang="ts">
   import { list } from '../../i18n/format';
   import { sayIf } from '../../i18n/words.svelte';
-  import '../invoices/words';
+  import 'texts:admin-invoices';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { missing, onissue }: { missing: string[]; onissue: () => void } = $props();
   const details = $derived(missing.flatMap((detail) => sayIf(`invoices.missing.${detail}`) ?? []));

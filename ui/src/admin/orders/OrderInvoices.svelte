@@ -9,7 +9,7 @@
   import { may } from '../session.svelte';
   import IssueInvoice from './IssueInvoice.svelte';
   import { savePdf } from './pdf';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order, issuing = $bindable(false), onissued }: { order: Schemas['Order']; issuing?: boolean; onissued: () => void } = $props();
   const work = new Work();

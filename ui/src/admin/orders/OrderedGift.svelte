@@ -4,7 +4,7 @@
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import CodeLink from '../gifts/CodeLink.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { gift }: { gift: NonNullable<Schemas['Order']['gift']> } = $props();
 </script>

@@ -17,7 +17,7 @@
   import { Justification } from '../unusual/justification.svelte';
   import Reason from '../unusual/Reason.svelte';
   import { inMoney, usualPayout } from './owed';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; refund: Schemas['Refund']; ondone: (order: Schemas['Order']) => void; onno: () => void };
   let { order, refund, ondone, onno }: Props = $props();

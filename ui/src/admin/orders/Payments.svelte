@@ -11,13 +11,13 @@
   import { fromBank, type Posting } from '../corrections/effect';
   import Postings from '../corrections/Postings.svelte';
   import CodeLink from '../gifts/CodeLink.svelte';
-  import '../paying/words';
+  import 'texts:admin-paying';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { type StaffKey, tell } from '../words';
+  import { type Key as StaffKey, tell } from 'texts:admin';
   import { overpaid } from './balance';
   import { reversedTransfer, toPayOut } from './owed';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order, oncorrected }: { order: Schemas['Order']; oncorrected: () => void } = $props();
   /** What staff recorded by hand. These replace the order's own lines for the same payments. */

@@ -7,7 +7,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
   const work = new Work();

@@ -13,7 +13,7 @@
   import TillNote from '../paying/TillNote.svelte';
   import { amountOf, textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   /** With `hasBank`, transfers are recorded as bank credits instead, so that a later statement does not count them again. */
   type Props = { order: string; unpaid: Money; hasBank: boolean; ondone: (order: Schemas['Order']) => void; onno: () => void };

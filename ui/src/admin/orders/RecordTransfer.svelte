@@ -10,7 +10,7 @@
   import { amountOf, textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import TransferEffect from './TransferEffect.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; due: Money; ondone: (credit: Schemas['BankCredit']) => void; onno: () => void };
   let { order, due, ondone, onno }: Props = $props();

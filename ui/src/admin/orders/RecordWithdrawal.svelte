@@ -8,7 +8,7 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; ondone: (order: Schemas['Order']) => void };
   let { order, ondone }: Props = $props();

@@ -6,9 +6,9 @@
   import { Once } from '../paying/once';
   import Setup from '../printing/Setup.svelte';
   import { printTickets } from '../printing/tickets';
-  import { word as printing } from '../printing/words';
+  import { word as printing } from 'texts:admin-printing';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; tickets: string[]; onchange: (order: Schemas['Order']) => void; onclose: () => void };
   let { order, tickets, onchange, onclose }: Props = $props();

@@ -2,9 +2,9 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { cancelledState } from '../../paying/cancellation';
-  import { type StaffKey, tell } from '../words';
+  import { type Key as StaffKey, tell } from 'texts:admin';
   import { awaitsTransfer, isOnInvoice, refundsDue } from './owed';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order, isOverdue = false }: { order: Schemas['Order']; isOverdue?: boolean } = $props();
 </script>

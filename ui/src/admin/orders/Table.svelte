@@ -7,11 +7,11 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { placesIn } from '../desk/places';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { singlePerformances, subscriptionsOf, withSeasonSeatsOnce } from './groups';
   import { awaitsTransfer } from './owed';
   import State from './State.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { orders, owed }: { orders: Schemas['Order'][]; owed?: { name: string; of: (order: Schemas['Order']) => Money } | undefined } = $props();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -27,7 +27,7 @@
     type Ticket,
     UNGROUPED_MAX,
   } from './groups';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; bands: Bands; chosen: string[] };
   let { order, bands, chosen = $bindable() }: Props = $props();

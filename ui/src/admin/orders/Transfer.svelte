@@ -6,7 +6,7 @@
   import { dateTime } from '../books/format';
   import { may } from '../session.svelte';
   import { awaitsTransfer, transferDue } from './owed';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order, onrecord }: { order: Schemas['Order']; onrecord: () => void } = $props();
   const { transfer } = $derived(order);

@@ -4,7 +4,7 @@
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { transferDue } from './owed';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   let { order, amount }: { order: Schemas['Order']; amount: number } = $props();
   const due = $derived(transferDue(order) ?? order.total);

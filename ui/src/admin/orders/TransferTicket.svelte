@@ -9,7 +9,7 @@
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import type { Ticket } from './groups';
-  import { word } from './words';
+  import { word } from 'texts:admin-orders';
 
   type Props = { ticket: Ticket; label: string; onchange: (order: Schemas['Order']) => void; onclose: () => void };
   let { ticket, label, onchange, onclose }: Props = $props();

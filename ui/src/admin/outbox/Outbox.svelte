@@ -10,7 +10,7 @@
   import { may, operates, organization } from '../session.svelte';
   import { addressOf, type Mail, queryOf, reached, STATES, type Wanted, wantedOf } from './mails';
   import Pauses from './Pauses.svelte';
-  import { type OutboxKey, word } from './words';
+  import { type Key as OutboxKey, word } from 'texts:admin-outbox';
 
   let { id: _ }: { id: string } = $props();
   const PAUSE_MS = 250;

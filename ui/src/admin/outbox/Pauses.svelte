@@ -5,7 +5,7 @@
   import { repeat } from '../repeat.svelte';
   import NoMailServer from './NoMailServer.svelte';
   import { loadSending } from './sending';
-  import { type OutboxKey, word } from './words';
+  import { type Key as OutboxKey, word } from 'texts:admin-outbox';
 
   const EVERY_MS = 10_000;
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;

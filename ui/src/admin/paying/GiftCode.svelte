@@ -7,7 +7,7 @@
   import Refusal from '../Refusal.svelte';
   import { spendable } from './credit';
   import type { Payment } from './payment.svelte';
-  import { type PayingKey, word } from './words';
+  import { type Key as PayingKey, word } from 'texts:admin-paying';
 
   let { payment, onfound }: { payment: Payment; onfound: () => void } = $props();
   const work = new Work();

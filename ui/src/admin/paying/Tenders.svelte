@@ -9,7 +9,7 @@
   import GiftCode from './GiftCode.svelte';
   import type { Payment } from './payment.svelte';
   import { isOpen, PARTS_MAX, type Way } from './tenders';
-  import { word } from './words';
+  import { word } from 'texts:admin-paying';
 
   /** `keys` are the shortcuts to show; the page handles them. `change` is whether to ask for the cash that was given.
       `isRestLarge` is false where the page itself shows in large type what is left to take. */

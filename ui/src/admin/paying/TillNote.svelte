@@ -2,7 +2,7 @@
 <script lang="ts">
   import { may, usesOtherRegister } from '../session.svelte';
   import type { OwnTill } from './till.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-paying';
 
   let { till, currency }: { till: OwnTill; currency: string } = $props();
   const open = $derived(till.of(currency));

@@ -6,7 +6,7 @@
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
   import { role } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   let { alerts, onchecked }: { alerts: Schemas['PaymentAlerts']; onchecked: () => Promise<void> } = $props();
   const work = new Work();

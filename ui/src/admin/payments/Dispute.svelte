@@ -5,7 +5,7 @@
   import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   let { dispute }: { dispute: Schemas['Dispute'] } = $props();
   const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });

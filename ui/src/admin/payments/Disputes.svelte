@@ -3,9 +3,9 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Dispute from './Dispute.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   let { orders, more }: { orders: Schemas['DisputedOrder'][]; more: boolean } = $props();
 </script>

@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   type Props = { mode: Schemas['StripeMode']; account: Schemas['StripeAccount'] | undefined; onchange: (now: Schemas['StripeSettings']) => void };
   let { mode, account, onchange }: Props = $props();

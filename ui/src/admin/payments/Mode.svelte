@@ -6,7 +6,7 @@
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
   import { method } from './method';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   type Choice = Schemas['StripeMode'] | 'off';
   let { settings, onchange }: { settings: Schemas['StripeSettings']; onchange: (now: Schemas['StripeSettings']) => void } = $props();

@@ -8,7 +8,7 @@
   import Dispute from './Dispute.svelte';
   import VoidTickets from './VoidTickets.svelte';
   import WriteOff from './WriteOff.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   let { order, onchange, onpay }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void; onpay: () => void } = $props();
   const disputes = $derived(order.disputes ?? []);

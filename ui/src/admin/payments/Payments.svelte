@@ -12,7 +12,7 @@
   import Mode from './Mode.svelte';
   import Trial from './Trial.svelte';
   import Webhook from './Webhook.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   let { id: _ }: { id: string } = $props();
   const EVERY_MS = 5_000;

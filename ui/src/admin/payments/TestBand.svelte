@@ -1,6 +1,6 @@
 <!-- Says above every staff page that online payments are in test mode. -->
 <script lang="ts">
-  import { tell } from '../frame/words';
+  import { tell } from 'texts:admin-frame';
   import { repeat } from '../repeat.svelte';
   import { role } from '../session.svelte';
   import { method } from './method';

@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   let { ready }: { ready: boolean } = $props();
   const STEPS = ['page', 'release', 'decline', 'refund'] as const;

@@ -15,7 +15,7 @@
   import { Justification } from '../unusual/justification.svelte';
   import Reason from '../unusual/Reason.svelte';
   import { keptLines } from './kept';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
   const work = new Work();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { copy } from '../../parts/copy';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   let { settings }: { settings: Schemas['StripeSettings'] } = $props();
   const rows = $derived([

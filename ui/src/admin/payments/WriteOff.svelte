@@ -5,10 +5,10 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { chargebackOwed } from '../orders/balance';
-  import { word as orderWord } from '../orders/words';
+  import { word as orderWord } from 'texts:admin-orders';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-payments';
 
   type Props = { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void; onpay: () => void };
   let { order, onchange, onpay }: Props = $props();

@@ -10,7 +10,7 @@
   import { ATTRIBUTES, boundsOf } from './plan';
   import { resized, worded, wordsOn } from './shape';
   import { common, titleOf } from './told';
-  import { word } from './words';
+  import { word } from 'texts:admin-plan';
 
   let { drawing, onadd }: { drawing: Drawing; onadd: () => void } = $props();
   /** Seats that are listed one by one. */

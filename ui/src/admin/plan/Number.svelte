@@ -1,6 +1,6 @@
 <!-- A number of what is chosen: it is taken when one leaves the field or presses Enter, and says what is allowed. Empty if several differ. -->
 <script lang="ts">
-  import { word } from './words';
+  import { word } from 'texts:admin-plan';
   type Props = { name: string; value: number | undefined; min?: number; max?: number; step?: number; hint?: string; onset: (value: number) => void };
   let { name, value, min = -1_000_000, max = 1_000_000, step = 1, hint, onset }: Props = $props();
   const shown = $derived(value === undefined ? '' : String(Math.round(value * 100) / 100));

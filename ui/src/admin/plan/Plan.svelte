@@ -26,7 +26,7 @@
   import { keepPicture, keptPicture, readPicture, type Tracing } from './tracing';
   import { compare, type Effect, effects, prevents, soldSeats } from './used';
   import FileField from '../FileField.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-plan';
 
   let { id }: { id: string } = $props();
   /** Problems are looked for once nothing has been done for so long. */

@@ -15,7 +15,7 @@
   import { type Plan, write } from './plan';
   import { effectTold } from './told';
   import { compare, type Compared, type Effect, effects, prevents } from './used';
-  import { word } from './words';
+  import { word } from 'texts:admin-plan';
 
   type Props = { plan: Plan; venue: string; base: Schemas['Plan'] | undefined; dates: readonly Dated[]; onrename: (name: string) => void; onsaved: (plan: Schemas['Plan']) => void; onclose: (told?: string, moved?: readonly Dated[]) => void };
   const { plan, venue, base: from, dates: playing, onrename, onsaved, onclose }: Props = $props();

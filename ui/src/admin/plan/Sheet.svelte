@@ -10,7 +10,7 @@
   import type { Paper } from './paper';
   import { boundsOf, type Plan, type Point, type Seat } from './plan';
   import { linesFor, snap } from './snap';
-  import { word } from './words';
+  import { word } from 'texts:admin-plan';
 
   type Props = { drawing: Drawing; paper: Paper; picture: Picture | undefined; names: boolean; numbers: boolean; sold: Besides['sold']; snaps: boolean };
   let { drawing, paper, picture, names, numbers, sold, snaps }: Props = $props();

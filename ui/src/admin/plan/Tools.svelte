@@ -6,7 +6,7 @@
   import { freeLabel } from './numbering';
   import { colourOf } from './paper';
   import { rowTold } from './told';
-  import { word } from './words';
+  import { word } from 'texts:admin-plan';
 
   let { drawing, onreveal, children }: { drawing: Drawing; onreveal: () => void; children: Snippet } = $props();
   /** Colours of new categories. */

@@ -4,7 +4,7 @@ import { block, table } from './layout';
 import { gapsOf, layLine } from './line';
 import { freeLabel, nextLabel } from './numbering';
 import { boundsOf, newId, type Point, type Row, type Section } from './plan';
-import { word } from './words';
+import { word } from 'texts:admin-plan';
 
 /** Width and height of what is clicked into the plan. */
 const SHAPES = { area: [160, 100], stage: [300, 60], wall: [200, 8] } as const;

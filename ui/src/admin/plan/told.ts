@@ -2,7 +2,7 @@
 import { areasOf, type Chosen, inRow, partsOf } from './edit';
 import type { Plan, Section, Seat } from './plan';
 import type { Effect } from './used';
-import { type PlanKey, word } from './words';
+import { type Key as PlanKey, word } from 'texts:admin-plan';
 
 /** The one that all have, if they have one. */
 export const common = <T>(all: readonly T[]): T | undefined => (new Set(all).size === 1 ? all[0] : undefined);

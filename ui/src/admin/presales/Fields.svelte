@@ -6,7 +6,7 @@
   import Refusal from '../Refusal.svelte';
   import { type Group, readGroups } from './groups';
   import { PRESALES_MAX, type Row } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-presales';
 
   let { rows = $bindable() }: { rows: Row[] } = $props();
   const work = new Work();

@@ -3,7 +3,7 @@
   import { date } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { effective, type Presale, whoOf } from './rows';
-  import { word } from './words';
+  import { word } from 'texts:admin-presales';
 
   let { of, zone }: { of: Parameters<typeof effective>[0]; zone: string } = $props();
   const nameOf = ({ voucher, name }: Presale) => (voucher ? word('pre.code') : name || word('pre.deleted'));

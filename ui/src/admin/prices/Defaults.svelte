@@ -8,7 +8,7 @@
   import { readDefaults, saveDefaults, withDefaults } from './defaults';
   import Extras from './Extras.svelte';
   import { faults as faultsOf, pricesOf, type Sheet, sheetOf } from './sheet';
-  import { word } from './words';
+  import { word } from 'texts:admin-prices';
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();

@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import { language } from '../../i18n/words.svelte';
   import { type Fault, regrouped, type Sheet, type TaxRow } from './sheet';
-  import { word } from './words';
+  import { word } from 'texts:admin-prices';
 
   /** `fresh`: nothing has a price yet, so that these are looked for as well. */
   let { sheet = $bindable(), faults, places, fresh, children }: { sheet: Sheet; faults: Fault[]; places: Map<string, number>; fresh: boolean; children?: Snippet } = $props();

@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { wallOf, momentOf } from '../wall';
   import { type Fault, fullHouse, type Group, grown, ONLY, type Sheet, totals, widened } from './sheet';
-  import { word } from './words';
+  import { word } from 'texts:admin-prices';
 
   /** `brush` is the price group that seats are painted with, if any; `known` are the categories of the plan; it is `seated` if there is anything to paint. */
   type Props = { sheet: Sheet; brush: string; known: string[]; seated: boolean; faults: Fault[]; zone: string; seats: (group: Group) => number; onlit: (categories: string[]) => void };

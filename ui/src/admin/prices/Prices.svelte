@@ -30,7 +30,7 @@
   import Plan from './Plan.svelte';
   import { faults as faultsOf, fitted, type Group, keyOf, pricesOf, type Sheet, sheetOf, takenOver } from './sheet';
   import Targets from './Targets.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-prices';
 
   let { id }: { id: string } = $props();
   // svelte-ignore state_referenced_locally

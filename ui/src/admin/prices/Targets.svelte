@@ -7,7 +7,7 @@
   import { entryKey, ticks, timesOf, toggled } from '../dates/days';
   import type { Showtime } from '../dates/series';
   import { keyOf } from './sheet';
-  import { word } from './words';
+  import { word } from 'texts:admin-prices';
 
   /** `of` is the date whose prices are shown; others can be chosen if they are on the same plan. */
   type Props = { dates: Showtime[]; of: Showtime; isAlike: (date: Showtime) => boolean; some: boolean; chosen: ReadonlySet<string>; busy: boolean; onshow: (date: Showtime) => void };

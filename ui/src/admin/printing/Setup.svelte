@@ -4,12 +4,12 @@
   import { asAddress } from '../../api/pictures';
   import { day, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { FIELDS, isCodeCut, layoutOf, PAPERS, SIDE, SIZE, standard } from './layout';
   import { printer, printOut, setPrinter } from './printer.svelte';
   import { houseName, type Printed } from './tickets';
   import Tickets from './Tickets.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-printing';
 
   let { onclose }: { onclose: () => void } = $props();
   const PX_PER_MM = 96 / 25.4;

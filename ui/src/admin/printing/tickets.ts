@@ -10,7 +10,7 @@ import { credentials, houses, organization } from '../session.svelte';
 import type { Field } from './layout';
 import { printer, printOut } from './printer.svelte';
 import Tickets from './Tickets.svelte';
-import { word } from './words';
+import { word } from 'texts:admin-printing';
 
 /** What one ticket says. `code` is the address of the picture. */
 export type Printed = Record<Field, string>;

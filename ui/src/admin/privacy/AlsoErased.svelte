@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { readCustomer, startOf } from '../customers/customer';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-privacy';
 
   let { found }: { found: Schemas['Erasure'] } = $props();
 

@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { list, money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-privacy';
 
   let { found }: { found: Schemas['Erasure'] & { email?: string } } = $props();
   const open = $derived((['owed', 'unpaid'] as const).filter((kind) => found[kind].length));

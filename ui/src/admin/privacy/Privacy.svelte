@@ -8,7 +8,7 @@
   import { organization, role } from '../session.svelte';
   import AlsoErased from './AlsoErased.svelte';
   import OpenMoney from './OpenMoney.svelte';
-  import { loadPrivacyWords, tell, type PrivacyKey } from './words';
+  import { tell, type Key as PrivacyKey } from 'texts:admin-privacy';
 
   let { id: _ }: { id: string } = $props();
   const MONTHS = [1, 3, 6, 12, 24, 36, 60, 120];
@@ -26,7 +26,7 @@
   let saved = $state(false);
 
   void keeping.do(async () => {
-    const [rule] = await Promise.all([given(client.GET('/api/v1/organizations/{organization}/retention', path)), loadPrivacyWords()]);
+    const rule = await given(client.GET('/api/v1/organizations/{organization}/retention', path));
     kept = rule.months ?? undefined;
     months = String(kept ?? '');
     ready = true;

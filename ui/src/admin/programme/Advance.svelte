@@ -3,7 +3,7 @@
   import Exact from '../../parts/Exact.svelte';
   import type { Listed } from '../programme';
   import { lessUnpaid, takings } from './events';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   let { dates }: { dates: Listed[] } = $props();
   const MOST = 6;

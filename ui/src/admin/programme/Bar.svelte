@@ -6,7 +6,7 @@
   import type { Form } from '../changes/form';
   import type { Listed } from '../programme';
   import { addressOf, type Wanted } from './months';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   type Props = { wanted: Wanted; all: Listed[]; picked: Listed[]; onask: (form: Form) => void; oncopy: () => void; onnone: () => void };
   let { wanted, all, picked, onask, oncopy, onnone }: Props = $props();

@@ -7,7 +7,7 @@
   import type { Listed } from '../programme';
   import { dayOf } from './months';
   import { filled, seatsOf, standing } from './ways';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   let { dates, month, today, at, onmore }: { dates: Entry[]; month: string; today: string; at: number; onmore: (date: Listed, event: MouseEvent) => void } = $props();
   const begins = $derived(weeksBegin());

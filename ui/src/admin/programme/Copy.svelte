@@ -7,7 +7,7 @@
   import { moved, startAfter } from '../dates/patches';
   import { every, type Listed } from '../programme';
   import { later } from '../wall';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   type Props = { weeks: number; dates: Listed[]; onyes: (dates: Listed[], days: number) => void; onno: () => void };
   let { weeks = $bindable(), dates, onyes, onno }: Props = $props();

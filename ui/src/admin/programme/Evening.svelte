@@ -5,9 +5,9 @@
   import Exact from '../../parts/Exact.svelte';
   import { type Entry, timesOf } from '../dates/days';
   import { may } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { filled, seatsOf, slotsHref, standing } from './ways';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   /** `day` is said of dates that are not today's; `next` is the sale that most are bound for. */
   type Props = { date: Entry; at: number; day?: boolean; next?: boolean; staff: boolean; inside?: number };

@@ -11,7 +11,7 @@
   import { organization } from '../session.svelte';
   import { finds, seasons, seats, sold, takings } from './events';
   import First from './First.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   let { q, at }: { q: string; at: number } = $props();
   const READ_EVERY_MS = 60_000;

@@ -5,12 +5,12 @@
   import { client, given, type Schemas } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
   import { example, fill, isExample } from '../example/example.svelte';
-  import { word as tell } from '../example/words';
+  import { word as tell } from 'texts:admin-example';
   import { method } from '../payments/method';
   import Refusal from '../Refusal.svelte';
   import { organization, role } from '../session.svelte';
   import { isPaymentSkipped, skipPayment } from './skipped.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   /** `onfilled`: once there is an example. */
   let { onfilled, isSelling = false }: { onfilled: () => void; isSelling?: boolean } = $props();

@@ -9,7 +9,7 @@
   import type { Listed } from '../programme';
   import { dayOf } from './months';
   import { filled, seatsOf, standing, type Standing, ways } from './ways';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   type Props = { dates: Entry[]; chosen: ReadonlySet<string>; today: string; at: number; plans: Record<string, string[]>; onchoose: (ids: string[]) => void; onsale: (date: Listed) => void; onmore: (date: Listed, event: MouseEvent) => void };
   let { dates, chosen, today, at, plans, onchoose, onsale, onmore }: Props = $props();

@@ -6,7 +6,7 @@
   import type { Listed } from '../programme';
   import { organization } from '../session.svelte';
   import { filled, seatsOf, standing, ways } from './ways';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   let { at, plans }: { at: number; plans: Record<string, string[]> } = $props();
   /** From the button, and from the edge of the window. */

@@ -6,9 +6,9 @@
   import type { Listed } from '../programme';
   import { may } from '../session.svelte';
   import type { Chores } from '../todo/chores.svelte';
-  import { word as todo } from '../todo/words';
+  import { word as todo } from 'texts:admin-todo';
   import { isUnsettled, needsOf } from './needs';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   let { dates, at, chores, datesAre }: { dates: Listed[]; at: number; chores: Chores; datesAre: 'loading' | 'known' | 'failed' } = $props();
   const MOST = 8;

@@ -31,7 +31,7 @@
   import Progress from './Progress.svelte';
   import { run } from './run.svelte';
   import { ways } from './ways';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   let { id: _ }: { id: string } = $props();
   const READ_EVERY_MS = 20_000;

@@ -4,7 +4,7 @@
   import { told } from '../../api/problem';
   import type { Listed } from '../programme';
   import { type Row, run } from './run.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-programme';
 
   const rows = $derived([...run.refused, ...run.rows.filter((row) => row.state !== 'refused')]);
   const when = (date: Pick<Listed, 'starts_at' | 'zone'>) => `${dayShort(date.starts_at, date.zone ?? 'UTC')}, ${time(date.starts_at, date.zone ?? 'UTC')}`;

@@ -1,7 +1,7 @@
 //! What is said of a date, and where one goes from it.
 import type { Entry } from '../dates/days';
 import type { Listed } from '../programme';
-import type { ProgrammeKey } from './words';
+import type { Key as ProgrammeKey } from 'texts:admin-programme';
 
 const DAY_MS = 86_400_000;
 

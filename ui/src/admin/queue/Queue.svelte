@@ -11,10 +11,10 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Settings from './Settings.svelte';
   import Copy from '../books/Copy.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-queue';
 
   let { id }: { id: string } = $props();
   const READ_EVERY_MS = 2_000;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Schemas } from '../../api/client';
-  import { word } from './words';
+  import { word } from 'texts:admin-queue';
 
   type Settings = Schemas['QueueSettings'];
   /** `onsave` says whether it worked. */

@@ -6,7 +6,7 @@
   import { amountIn, dateTime, taxRate } from '../books/format';
   import { methodName } from '../books/words';
   import { receiptKind } from './kind';
-  import { word } from './words';
+  import { word } from 'texts:admin-receipts';
 
   let { receipt, paper }: { receipt: Schemas['DeskReceipt']; paper: string } = $props();
   const amount = $derived(amountIn(receipt.currency));

@@ -7,7 +7,7 @@
   import Refusal from '../Refusal.svelte';
   import { receiptKind } from './kind';
   import { loadReceipts, printReceipt, type Receipt, type ReceiptSource } from './print';
-  import { word } from './words';
+  import { word } from 'texts:admin-receipts';
 
   let { source }: { source: ReceiptSource } = $props();
   const work = new Work();

@@ -6,8 +6,8 @@
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
-  import { word } from './words';
+  import { tell } from 'texts:admin';
+  import { word } from 'texts:admin-register';
 
   let { id: _ }: { id: string } = $props();
   const EFFECTS = ['removed', 'receipt', 'gifts', 'kept'] as const;

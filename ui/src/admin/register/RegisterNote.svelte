@@ -4,7 +4,7 @@
   import { client, given } from '../../api/client';
   import { store, stored } from '../../api/storage';
   import { may, organization } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-register';
 
   const key = `usher.register-note.${organization() ?? ''}`;
   let isShown = $state(false);

@@ -7,8 +7,8 @@
   import Refusal from '../Refusal.svelte';
   import SeatLegend from '../SeatLegend.svelte';
   import { LiveSubscription } from '../subscriptions/live.svelte';
-  import { word as subscriptions } from '../subscriptions/words';
-  import { word } from './words';
+  import { word as subscriptions } from 'texts:admin-subscriptions';
+  import { word } from 'texts:admin-renewal';
 
   /** `chosen` are the ids of the seats. */
   type Props = { subscription: string; count: number; chosen: string[] };

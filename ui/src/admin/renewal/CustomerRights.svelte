@@ -7,7 +7,7 @@
   import { wantedBy } from './describe';
   import { deadline, readRights, renewalLink, type Right, seatsOf } from './renewal';
   import RightState from './RightState.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { customer }: { customer: string } = $props();
   let rights: Right[] = $state.raw([]);

@@ -10,7 +10,7 @@
   import { bodyOf, type Fault, faultOf, formOf, OFFER_DAYS } from './deadlines';
   import { countOf } from './figures';
   import { type Renewal, setDeadlines } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   type Props = {
     subscription: Subscription;

@@ -6,7 +6,7 @@
   import { obstacleOf } from './describe';
   import { countOf, type Filter, found } from './figures';
   import { deskLink, type Renewal, type Right, saveLetters, seatsOf } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   type Props = {
     renewal: Renewal;

@@ -14,9 +14,9 @@
   import { may } from '../session.svelte';
   import { includedDates, type Subscription } from '../subscriptions/subscription';
   import Tabs from '../subscriptions/Tabs.svelte';
-  import { word as subscriptions } from '../subscriptions/words';
+  import { word as subscriptions } from 'texts:admin-subscriptions';
   import { addDays, wallOf } from '../wall';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Deadlines from './Deadlines.svelte';
   import Exceptions from './Exceptions.svelte';
   import { countOf, everybody, type Filter, FILTERS, rateOf } from './figures';
@@ -28,7 +28,7 @@
   import Rights from './Rights.svelte';
   import Timeline from './Timeline.svelte';
   import Waitlist from './Waitlist.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   type Props = { live: LiveRenewal; subscription: Subscription; renewal: Renewal; rights: Right[] };
   let { live, subscription, renewal, rights }: Props = $props();

@@ -3,7 +3,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { LiveRenewal } from './live.svelte';
   import Overview from './Overview.svelte';
   import Rollover from './Rollover.svelte';

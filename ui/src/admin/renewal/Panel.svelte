@@ -8,7 +8,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { word as subscriptions } from '../subscriptions/words';
+  import { word as subscriptions } from 'texts:admin-subscriptions';
   import { remarksOn, wantedBy } from './describe';
   import type { LiveRenewal } from './live.svelte';
   import {
@@ -28,7 +28,7 @@
   import RightState from './RightState.svelte';
   import Tickets from './Tickets.svelte';
   import Wishes from './Wishes.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   type Question = 'keep' | 'pause' | 'end' | 'leave' | 'undo' | 'bring_back';
   let { live, renewal, listed, onclose }: { live: LiveRenewal; renewal: Renewal; listed: Right; onclose: () => void } =

@@ -7,7 +7,7 @@
   import Hall from './Hall.svelte';
   import Marks from './Marks.svelte';
   import type { Right } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { house, map, rights, onopen }: { house: House; map: string; rights: Right[]; onopen: (right: Right) => void } =
     $props();

@@ -6,7 +6,7 @@
   import ChooseSeats from './ChooseSeats.svelte';
   import { howOffered, obstacleOf } from './describe';
   import { offer, type Renewal, type Right, seatsOf } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let {
     right,

@@ -1,7 +1,7 @@
 <!-- Where a subscriber's renewal stands, as a tag. -->
 <script lang="ts">
   import type { Right } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { right }: { right: Right } = $props();
   const { state, overdue } = $derived(right);

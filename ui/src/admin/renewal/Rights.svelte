@@ -3,11 +3,11 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
-  import { word as subscriptions } from '../subscriptions/words';
+  import { word as subscriptions } from 'texts:admin-subscriptions';
   import { type Filter, FILTERS, found } from './figures';
   import { type Right, seatsOf, yearOf } from './renewal';
   import RightState from './RightState.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   type Props = { rights: Right[]; zone: string; filter: Filter | ''; onopen: (right: Right) => void };
   let { rights, zone, filter = $bindable(), onopen }: Props = $props();

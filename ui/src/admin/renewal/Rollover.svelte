@@ -11,7 +11,7 @@
   import { everybody } from './figures';
   import { type Outcome, readRenewal, type Renewal, renewalLink, rollOver } from './renewal';
   import Unusual from './Unusual.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { subscription }: { subscription: Subscription } = $props();
   const KINDS = ['kept', 'substituted', 'moved', 'impossible'] as const;

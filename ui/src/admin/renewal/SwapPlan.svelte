@@ -6,7 +6,7 @@
   import Marks from './Marks.svelte';
   import type { Right } from './renewal';
   import type { Numbered } from './swaps';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   /** With `picked`, the other subscribers' arrows fade. */
   let { house, round, picked }: { house: House; round: Numbered; picked: string[] } = $props();

@@ -10,13 +10,13 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import type { Subscription } from '../subscriptions/subscription';
-  import { word as subscriptions } from '../subscriptions/words';
+  import { word as subscriptions } from 'texts:admin-subscriptions';
   import { countOf } from './figures';
   import type { LiveRenewal } from './live.svelte';
   import { deadline, type Renewal, renewalLink, seatNames, signed, swap, type Swaps, yearOf } from './renewal';
   import SwapPlan from './SwapPlan.svelte';
   import { numbered } from './swaps';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { live, subscription, renewal }: { live: LiveRenewal; subscription: Subscription; renewal: Renewal } = $props();
   const work = new Work();

@@ -8,7 +8,7 @@
   import { howOffered } from './describe';
   import { faultOf, membersOf, offerOf, type Price, typeOf } from './party';
   import { offer, type Renewal, type Right } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   type Props = { right: Right; renewal: Renewal; prices: Price[]; ondone: () => Promise<void>; onno: () => void };
   let { right, renewal, prices, ondone, onno }: Props = $props();

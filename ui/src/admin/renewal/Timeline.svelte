@@ -6,7 +6,7 @@
   import { daysBetween } from '../wall';
   import { type Step, stepsOf } from './figures';
   import { deadline, type Renewal } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { renewal, zone }: { renewal: Renewal; zone: string } = $props();
   const daysLeft = (until: string) => daysBetween(dayKey(new Date(now()).toISOString(), zone), dayKey(until, zone));

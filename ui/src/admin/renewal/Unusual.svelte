@@ -4,7 +4,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { remarksOn } from './describe';
   import { type Right, seatsOf } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { rights }: { rights: Right[] } = $props();
   const PAGE = 20;

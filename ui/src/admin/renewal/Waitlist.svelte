@@ -5,11 +5,11 @@
   import Choose from '../customers/Choose.svelte';
   import type { Customer } from '../customers/customer';
   import { may } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { wantedBy } from './describe';
   import type { LiveRenewal } from './live.svelte';
   import { joinWaitlist, type Right } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { live, rights, onopen }: { live: LiveRenewal; rights: Right[]; onopen: (right: Right) => void } = $props();
   const PAGE = 5;

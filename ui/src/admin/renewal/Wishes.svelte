@@ -6,10 +6,10 @@
   import Confirm from '../Confirm.svelte';
   import { seatsIn } from '../desk/places';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import ChooseSeats from './ChooseSeats.svelte';
   import { answer, type Right, seatsOf, type Wish } from './renewal';
-  import { word } from './words';
+  import { word } from 'texts:admin-renewal';
 
   let { right, house, ondone, onno }: { right: Right; house: House; ondone: () => Promise<void>; onno: () => void } =
     $props();

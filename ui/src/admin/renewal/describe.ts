@@ -2,7 +2,7 @@
 import { seatsIn } from '../desk/places';
 import { startOf } from '../subscriptions/subscription';
 import type { Renewal, Right } from './renewal';
-import { word } from './words';
+import { word } from 'texts:admin-renewal';
 
 const OBSTACLES = ['out_of_use', 'taken', 'no_price', 'no_substitute'] as const;
 

@@ -4,7 +4,7 @@
   import { count, percent } from '../books/format';
   import { noShows, type Row } from './figures';
   import { rowName } from './names';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
 
   let { rows, suffix }: { rows: Row[]; suffix: string } = $props();
   const id = $props.id();

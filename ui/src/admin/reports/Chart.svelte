@@ -7,7 +7,7 @@
   import { everyDay, type Row, type Section, stacked } from './figures';
   import type { Grouping } from './filter';
   import { rowName } from './names';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
 
   let { section, by, title }: { section: Section; by: Grouping; title: string } = $props();
   const LARGEST = 8;

@@ -10,7 +10,7 @@
   import { type FileKind, fileOf, type Filter } from './filter';
   import { REPORT_LANGUAGES } from './languages';
   import { periodName } from './names';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
 
   let { filter, onclose }: { filter: Filter; onclose: () => void } = $props();
   const work = new Work();

@@ -10,7 +10,7 @@
   import { shown } from '../programme';
   import { type Filter, type Grouping, GROUPINGS, urlOf } from './filter';
   import { periods } from './periods';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
   import Zones from './Zones.svelte';
 
   let { filter }: { filter: Filter } = $props();

@@ -6,7 +6,7 @@
   import Sums from '../books/Sums.svelte';
   import { methodName } from '../books/words';
   import { type MoneyReport, reconcile, tillDifferences } from './figures';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
 
   let { money, takings, donations, currency, suffix }: { money: MoneyReport; takings: number; donations: number; currency: string; suffix: string } = $props();
   const id = $props.id();

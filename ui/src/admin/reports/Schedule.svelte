@@ -11,7 +11,7 @@
   import Refusal from '../Refusal.svelte';
   import { addressesOf } from '../staff/addresses';
   import { REPORT_LANGUAGES } from './languages';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
   import Zones from './Zones.svelte';
 
   const MOST = 10;

@@ -24,7 +24,7 @@
   import Source from './Source.svelte';
   import Takings from './Takings.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
 
   /** It stays on the page, with the filter it was made for, until the next one has arrived. */
   let shown: { filter: Filter; report: Report } | undefined = $state.raw();

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { copy } from '../../parts/copy';
   import { type Filter, urlOf } from './filter';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
 
   let { filter, refresh }: { filter: Filter; refresh?: () => void } = $props();
   const link = $derived(location.origin + urlOf(filter));

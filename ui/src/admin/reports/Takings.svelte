@@ -5,7 +5,7 @@
   import { type Column, columnsOf, type Figures, isCount, type Section } from './figures';
   import { drillDown, type Filter, urlOf } from './filter';
   import { rowName } from './names';
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
 
   let { section, filter, suffix }: { section: Section; filter: Filter; suffix: string } = $props();
   const id = $props.id();

@@ -1,6 +1,6 @@
 <!-- Chooses the time zone in which a report's days begin and end. -->
 <script lang="ts">
-  import { word } from './words';
+  import { word } from 'texts:admin-reports';
 
   let { value, onchange }: { value: string; onchange: (zone: string) => void } = $props();
   const zones = $derived([...new Set([value, 'UTC', ...Intl.supportedValuesOf('timeZone')])].sort());

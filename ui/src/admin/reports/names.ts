@@ -4,7 +4,7 @@ import { calendarDay, dateTime, taxRate } from '../books/format';
 import { methodName } from '../books/words';
 import type { Row } from './figures';
 import type { Filter, Grouping } from './filter';
-import { word } from './words';
+import { word } from 'texts:admin-reports';
 
 export function rowName(by: Grouping, { key, name, starts_at, zone, figures }: Row): string {
   // Memberships and donations belong to no performance, and donations have no tax rate.

@@ -3,7 +3,7 @@
   import { now } from '../../api/now.svelte';
   import { dayShort, list, time } from '../../i18n/format';
   import { type Dated, type Deadline, endOf, isAhead } from './deadline';
-  import { word } from './words';
+  import { word } from 'texts:admin-reservations';
 
   /** A fixed time is in `zone`. */
   let { deadline = $bindable(), dates, zone }: { deadline: Deadline; dates: Dated[]; zone: string } = $props();

@@ -9,13 +9,13 @@
   import Confirm from '../Confirm.svelte';
   import { placesIn, ticketsIn } from '../desk/places';
   import NewSeats from '../exchange/NewSeats.svelte';
-  import { word as exchangeWord } from '../exchange/words';
+  import { word as exchangeWord } from 'texts:admin-exchange';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { momentOf } from '../wall';
   import DeadlineFields from './DeadlineFields.svelte';
   import { Move } from './move.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-reservations';
 
   type Reservation = Schemas['Reservation'];
   type Props = { reservation: Reservation; ondone: (moved: Reservation) => void; onno: () => void };

@@ -14,12 +14,12 @@
   import Head from '../frame/Head.svelte';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import MoveDialog from './MoveDialog.svelte';
   import Reserve from './Reserve.svelte';
   import { may } from '../session.svelte';
   import { termsText } from './terms';
-  import { word } from './words';
+  import { word } from 'texts:admin-reservations';
 
   type Reservation = Schemas['Reservation'];
   let { id: _ }: { id: string } = $props();

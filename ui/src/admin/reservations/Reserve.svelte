@@ -15,12 +15,12 @@
   import NameField from '../customers/NameField.svelte';
   import { updateRecord } from '../customers/record-updates.svelte';
   import { placesIn, ticketsIn } from '../desk/places';
-  import { word as deskWord } from '../desk/words';
+  import { word as deskWord } from 'texts:admin-desk';
   import Refusal from '../Refusal.svelte';
   import { bodyOf, type Dated, deadlineOf, isAhead } from './deadline';
   import DeadlineFields from './DeadlineFields.svelte';
   import { termsText } from './terms';
-  import { word } from './words';
+  import { word } from 'texts:admin-reservations';
 
   type Reservation = Schemas['Reservation'];
   type Props = {

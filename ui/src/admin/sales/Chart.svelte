@@ -5,7 +5,7 @@
   import Plot from './Plot.svelte';
   import { type Day, total } from './report';
   import Twin from './Twin.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-sales';
 
   /** The last of `days` is today. `column` names the values in the table; `format` is asked for a short form on the axis. */
   type Props = { title: string; column: string; days: Day[]; value: (day: Day) => number; format: (value: number, short?: boolean) => string };

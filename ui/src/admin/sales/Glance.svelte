@@ -10,7 +10,7 @@
   import { readReport } from '../reports/reading';
   import { addDays } from '../wall';
   import { type Sections, sumOf } from './glance';
-  import { word } from './words';
+  import { word } from 'texts:admin-sales';
 
   let { event, showtime }: { event: string; showtime: string } = $props();
   const REFRESH_MS = 5_000;

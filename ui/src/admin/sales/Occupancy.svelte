@@ -6,7 +6,7 @@
   import type { Listed } from '../programme';
   import { filled, seatsOf } from '../programme/ways';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-sales';
 
   let { title, dates, link }: { title: string; dates: Listed[]; link: (date: Listed) => string } = $props();
   const AT_FIRST = 10;

@@ -11,7 +11,7 @@
   import { comparable, type Curve, curveOf, type Point, pointsOf } from './pace';
   import Plot from './Plot.svelte';
   import Twin from './Twin.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-sales';
 
   let { date, dates }: { date: Listed; dates: Listed[] } = $props();
   const REFRESH_MS = 60_000;

@@ -14,7 +14,7 @@
   import ArchiveGap from '../archive/ArchiveGap.svelte';
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { every, type Listed, pages } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -23,7 +23,7 @@
   import Occupancy from './Occupancy.svelte';
   import Pace from './Pace.svelte';
   import { currenciesOf, type Day, type Filter, filterOf, growth, PERIODS, rangeOf, takingsIn, total, urlOf } from './report';
-  import { word } from './words';
+  import { word } from 'texts:admin-sales';
 
   let { id: _ }: { id: string } = $props();
   const REFRESH_MS = 60_000;

@@ -1,7 +1,7 @@
 <!-- A card that shows the same figures as a chart or as a table. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-sales';
 
   /** `table` is the content of a table; `answer` and `children` stand above both views, and `note` below them. */
   let { title, answer, note, chart, table, children }: { title: string; answer?: string; note?: string; chart: Snippet; table: Snippet; children?: Snippet } = $props();

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { fromInvoiceSettings, isBlank, type SellerDraft } from './draft';
-  import { word } from './words';
+  import { word } from 'texts:admin-seller';
 
   let { seller = $bindable() }: { seller: SellerDraft } = $props();
   const OPTIONAL = { represented_by: 200, register: 200, vat_id: 64, phone: 64 } as const;

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { loadProfile } from '../../legal/seller';
   import { organization } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-seller';
 
   let isMissing = $state(false);
 

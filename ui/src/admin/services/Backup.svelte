@@ -12,7 +12,7 @@
   import RecoveryKey from './RecoveryKey.svelte';
   import { backupStanding } from './standing';
   import Tag from './Tag.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   let { status, reload }: { status: Schemas['BackupStatus']; reload: () => Promise<void> } = $props();
   const [work, removing] = [new Work(), new Work()];

@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import Snapshot from './Snapshot.svelte';
   import { when } from './standing';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   let { status }: { status: Schemas['BackupStatus'] } = $props();
   const { condition, target, verification, error, behind_seconds: behind } = $derived(status);

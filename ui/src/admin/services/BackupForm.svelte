@@ -6,7 +6,7 @@
   import Refusal from '../Refusal.svelte';
   import { toForm, toRequest } from './backup';
   import Field from './Field.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   type Props = {
     status: Schemas['BackupStatus'];

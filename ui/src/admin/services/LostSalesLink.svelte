@@ -3,7 +3,7 @@
   import { progressOf, readSearch, type Search } from '../lost-sales/sales';
   import { repeat } from '../repeat.svelte';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   /** `count` is that of all organisations. An operator only sees the list of the one that they work for. */
   let { count, isNote = false }: { count: number; isNote?: boolean } = $props();

@@ -6,13 +6,13 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { who } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import MailFailure from './MailFailure.svelte';
   import MailForm from './MailForm.svelte';
   import MailRefusal from './MailRefusal.svelte';
   import { mailStanding, when } from './standing';
   import Tag from './Tag.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   let { status, reload }: { status: Schemas['MailStatus']; reload: () => Promise<void> } = $props();
   const [testing, removing] = [new Work(), new Work()];

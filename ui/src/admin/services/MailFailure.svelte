@@ -1,7 +1,7 @@
 <!-- Why a mail server took no e-mail: the remedy, and the server's own words. -->
 <script lang="ts">
   import { sayIf } from '../../i18n/words.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   let { title, cause, reply }: { title: string; cause: string; reply: string } = $props();
 </script>

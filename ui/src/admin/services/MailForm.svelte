@@ -9,7 +9,7 @@
   import Field from './Field.svelte';
   import { keepsSecret, PRESETS, toForm, toRequest, USUAL_PORTS } from './mail';
   import MailRefusal from './MailRefusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   type Props = { status: Schemas['MailStatus']; onsaved: () => Promise<void>; oncancel: () => void };
   let { status, onsaved, oncancel }: Props = $props();

@@ -3,7 +3,7 @@
   import type { Problem } from '../../api/problem';
   import Refusal from '../Refusal.svelte';
   import MailFailure from './MailFailure.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   let { problem }: { problem: Problem & { cause?: string } } = $props();
 </script>

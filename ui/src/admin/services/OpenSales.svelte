@@ -5,7 +5,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import LostSalesLink from './LostSalesLink.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   type Props = {
     restore: Schemas['LastRestore'];

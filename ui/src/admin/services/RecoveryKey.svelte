@@ -7,7 +7,7 @@
   import { restoreCommand } from './backup';
   import RecoverySheet from './RecoverySheet.svelte';
   import { when } from './standing';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   let { saved, onstored }: { saved: Schemas['BackupSetUp']; onstored: () => void } = $props();
   let isStored = $state(false);

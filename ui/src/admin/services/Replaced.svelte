@@ -6,7 +6,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { when } from './standing';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   let { by, reload }: { by: Schemas['Successor']; reload: () => Promise<void> } = $props();
   const work = new Work();

@@ -7,7 +7,7 @@
   import LostSalesLink from './LostSalesLink.svelte';
   import OpenSales from './OpenSales.svelte';
   import { when } from './standing';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   type Props = { restore: Schemas['LastRestore']; lostSales: number; unblocked: number; reload: () => Promise<void> };
   let { restore, lostSales, unblocked, reload }: Props = $props();

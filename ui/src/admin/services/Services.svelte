@@ -3,7 +3,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Backup from './Backup.svelte';
   import LostSalesLink from './LostSalesLink.svelte';
   import Mail from './Mail.svelte';

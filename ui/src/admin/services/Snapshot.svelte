@@ -4,7 +4,7 @@
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
   import { when } from './standing';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   let { status }: { status: Schemas['BackupStatus'] } = $props();
   const work = new Work();

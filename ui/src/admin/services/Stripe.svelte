@@ -7,7 +7,7 @@
   import { role } from '../session.svelte';
   import type { Standing } from './standing';
   import Tag from './Tag.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   const CONFIG = '[payments]\nown_accounts = true';
   const [loading, checking] = [new Work(), new Work()];

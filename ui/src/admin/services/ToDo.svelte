@@ -7,7 +7,7 @@
   import Replaced from './Replaced.svelte';
   import Restored from './Restored.svelte';
   import { ServiceStatus } from './status.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-services';
 
   const EVERY_MS = 15_000;
   const status = new ServiceStatus();

@@ -1,7 +1,7 @@
 //! How the mail server and the backup are doing, as a word and a colour, and how times are shown beside them.
 import type { Schemas } from '../../api/client';
 import { date } from '../../i18n/format';
-import { word } from './words';
+import { word } from 'texts:admin-services';
 
 export type Standing = { text: string; tone: 'ok' | 'warn' | 'bad' | '' };
 

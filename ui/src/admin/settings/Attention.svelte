@@ -3,7 +3,7 @@
   import { repeat } from '../repeat.svelte';
   import { CAN_WARN } from './readers';
   import { needingAttention, refresh } from './summaries.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-settings';
 
   const EVERY_MS = 120_000;
   const n = $derived(needingAttention().length);

@@ -4,7 +4,7 @@
   import Head from '../frame/Head.svelte';
   import QuietHours from '../QuietHours.svelte';
   import { organization } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-settings';
 
   let { id: _ }: { id: string } = $props();
 </script>

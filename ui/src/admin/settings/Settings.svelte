@@ -4,10 +4,10 @@
   import { has } from '../fold';
   import Head from '../frame/Head.svelte';
   import { viewer } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { GROUPS, settingsFor } from './list';
   import { needingAttention, refresh, summaries } from './summaries.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-settings';
 
   let { id: _ }: { id: string } = $props();
   const TONES = { off: '', missing: 'warn', incomplete: 'warn', test: 'warn', check: 'warn', failing: 'bad' };

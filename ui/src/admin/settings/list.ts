@@ -1,6 +1,6 @@
 // The settings, for the Settings page and for the search.
 import { hrefOf, mayOpen, type Viewer } from '../frame/places';
-import { word } from './words';
+import { word } from 'texts:admin-settings';
 
 export const GROUPS = ['theatre', 'selling', 'money', 'email', 'people', 'system'] as const;
 

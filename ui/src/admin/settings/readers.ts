@@ -8,7 +8,7 @@ import { readExtras, readFunds } from '../extras/read';
 import { readSchemes } from '../memberships/read';
 import { may, organization, usesOtherRegister } from '../session.svelte';
 import type { SettingName } from './list';
-import { word } from './words';
+import { word } from 'texts:admin-settings';
 
 /** A setting has a tag only if it is off or something is wrong. */
 export type Summary = { value: string; tag?: 'off' | 'missing' | 'incomplete' | 'test' | 'check' | 'failing' };

@@ -2,7 +2,7 @@
 import { viewer } from '../session.svelte';
 import { type SettingName, settingsFor } from './list';
 import { READERS, type Summary } from './readers';
-import { word } from './words';
+import { word } from 'texts:admin-settings';
 
 export const summaries: Partial<Record<SettingName, Summary>> = $state({});
 

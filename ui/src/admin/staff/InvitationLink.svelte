@@ -1,7 +1,7 @@
 <!-- Copies an invitation's link, or shows it where the browser has no clipboard. -->
 <script lang="ts">
   import { copy } from '../../parts/copy';
-  import { word } from './words';
+  import { word } from 'texts:admin-staff';
 
   let { link }: { link: string } = $props();
   const url = $derived(new URL(link, location.origin).href);

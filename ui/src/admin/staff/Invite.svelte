@@ -7,7 +7,7 @@
   import { organization } from '../session.svelte';
   import { addressesOf } from './addresses';
   import Roles from './Roles.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-staff';
 
   /** `here` are addresses of those who work here or were invited, and what is said of each. */
   let { here, text = $bindable(''), oninvited, onsent }: { here: Map<string, string>; text?: string; oninvited: (made: Schemas['Invitation']) => void; onsent: () => Promise<unknown> } = $props();

@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { ROLES } from '../rights';
-  import { tell } from '../words';
-  import { word } from './words';
+  import { tell } from 'texts:admin';
+  import { word } from 'texts:admin-staff';
 
   let { role = $bindable(), legend }: { role: Schemas['Role']; legend: string } = $props();
 </script>

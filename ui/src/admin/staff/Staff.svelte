@@ -10,9 +10,9 @@
   import { houses, organization, who } from '../session.svelte';
   import Invite from './Invite.svelte';
   import Roles from './Roles.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import InvitationLink from './InvitationLink.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-staff';
 
   let { id: _ }: { id: string } = $props();
   type Member = Schemas['Member'];

@@ -6,10 +6,10 @@
   import { ticks, toggled } from '../dates/days';
   import type { Listed } from '../programme';
   import { wallOf } from '../wall';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { DATES_MAX, DATES_MIN } from './form';
   import { startOf } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { dates, chosen = $bindable() }: { dates: Listed[]; chosen: string[] } = $props();
   const PAGE = 100;

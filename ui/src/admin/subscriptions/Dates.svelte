@@ -3,7 +3,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { say } from '../../i18n/words.svelte';
   import { startOf, type Subscription } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { dates }: { dates: Subscription['dates'] } = $props();
   const SHOWN = 8;

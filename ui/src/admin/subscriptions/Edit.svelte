@@ -7,7 +7,7 @@
   import Head from '../frame/Head.svelte';
   import { every, type Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Editor from './Editor.svelte';
   import { readSubscription, type Subscription } from './subscription';
 

@@ -13,7 +13,7 @@
   import PresaleFields from '../presales/Fields.svelte';
   import type { Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import ChooseDates from './ChooseDates.svelte';
   import Dates from './Dates.svelte';
   import {
@@ -31,7 +31,7 @@
   import Prices from './Prices.svelte';
   import Shares from './Shares.svelte';
   import { changeSubscription, type Subscription } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   /** `last` is last season's subscription, from which a new one starts. */
   type Props = { saved: Subscription | undefined; last: Subscription | undefined; programme: Listed[] };

@@ -6,10 +6,10 @@
   import { Work } from '../../parts/work.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import SaleState from './SaleState.svelte';
   import { readSubscriptions, spanOf, type Subscription } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   const work = new Work();
   let all: Subscription[] | undefined = $state.raw();

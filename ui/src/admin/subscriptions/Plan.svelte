@@ -7,7 +7,7 @@
   import SeatLegend from '../SeatLegend.svelte';
   import type { LiveSubscription } from './live.svelte';
   import type { SeasonTicket } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { live, house, tickets }: { live: LiveSubscription; house: House; tickets: SeasonTicket[] } = $props();
   const byPlace = $derived(new Map(tickets.map((ticket) => [ticket.place, ticket])));

@@ -7,7 +7,7 @@
   import { amountOf } from '../prices/amounts';
   import { type Form, keyOf, type Row, singleSum } from './form';
   import { priceName, type Subscription } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   type Props = {
     form: Form;

@@ -1,8 +1,8 @@
 <!-- Whether a subscription is on sale, as a tag. -->
 <script lang="ts">
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import type { Subscription } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { subscription }: { subscription: Subscription } = $props();
   const { state, sale } = $derived(subscription);

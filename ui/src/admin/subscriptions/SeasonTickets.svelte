@@ -12,7 +12,7 @@
   import { saveCard } from './cards';
   import { priceName, readSeasonTickets, type SeasonTicket, startOf } from './subscription';
   import TicketState from './TicketState.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   type Evening = SeasonTicket['evenings'][number];
   type Question = { ticket: SeasonTicket } & (

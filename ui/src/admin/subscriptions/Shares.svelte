@@ -5,7 +5,7 @@
   import type { Listed } from '../programme';
   import { type Form, keyOf } from './form';
   import { priceName, startOf, type Subscription } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   type Props = { weights: Form['weights']; dates: Listed[]; preview: Subscription | undefined };
   let { weights = $bindable(), dates, preview }: Props = $props();

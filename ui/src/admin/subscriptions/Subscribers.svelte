@@ -7,7 +7,7 @@
   import { may } from '../session.svelte';
   import { priceName, type SeasonTicket } from './subscription';
   import TicketState from './TicketState.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { tickets }: { tickets: SeasonTicket[] } = $props();
   const PAGE = 50;

@@ -12,7 +12,7 @@
   import Presales from '../presales/Summary.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Dates from './Dates.svelte';
   import { LiveSubscription } from './live.svelte';
   import Plan from './Plan.svelte';
@@ -30,7 +30,7 @@
     type Subscription,
   } from './subscription';
   import Tabs from './Tabs.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { id }: { id: string } = $props();
   // The frame creates the page again for each subscription.

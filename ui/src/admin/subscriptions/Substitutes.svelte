@@ -4,7 +4,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { seatsIn } from '../desk/places';
   import { startOf } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { held }: { held: NonNullable<Schemas['Hold']['package']> } = $props();
   const dates = $derived(held.dates.filter(({ places }) => places.some(({ substitute }) => substitute)));

@@ -1,6 +1,6 @@
 <!-- Leads between a subscription's season tickets and its renewal. -->
 <script lang="ts">
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { id, current }: { id: string; current: 'tickets' | 'renewal' } = $props();
 </script>

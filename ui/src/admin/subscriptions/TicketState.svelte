@@ -1,7 +1,7 @@
 <!-- The state of a season ticket, as a tag. -->
 <script lang="ts">
   import type { SeasonTicket } from './subscription';
-  import { word } from './words';
+  import { word } from 'texts:admin-subscriptions';
 
   let { state }: { state: SeasonTicket['state'] } = $props();
 </script>

@@ -7,7 +7,7 @@ import { LiveHouse } from '../live-house.svelte';
 import { type Shown, shown } from '../programme';
 import { asShowtime } from './as-performance';
 import { pathOf, readSubscription, type Subscription } from './subscription';
-import { word } from './words';
+import { word } from 'texts:admin-subscriptions';
 
 const EVERY_MS = 1_500;
 

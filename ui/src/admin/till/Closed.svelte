@@ -7,7 +7,7 @@
   import Slip from './Slip.svelte';
   import type { Closing, Till } from './till';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { till, closing }: { till: Till; closing: Closing } = $props();
   const report = $derived(urlOf({ ...EVERYTHING, by: 'person', from: dayKey(till.opened_at, localZone), until: dayKey(closing.at, localZone), time_zone: localZone, index: String(closing.index) }));

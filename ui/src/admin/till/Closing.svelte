@@ -17,7 +17,7 @@
   import Slip from './Slip.svelte';
   import Steps from './Steps.svelte';
   import { cardDifference, check, type Till } from './till';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   type Props = { till: Till; reload: () => Promise<void>; onclosed: (till: Till) => void; notice: Snippet };
   let { till, reload, onclosed, notice }: Props = $props();

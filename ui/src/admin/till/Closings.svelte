@@ -6,10 +6,10 @@
   import Head from '../frame/Head.svelte';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import History from './History.svelte';
   import Others from './Others.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { id: _ }: { id: string } = $props();
   const read = (state: 'open' | 'closed') => (query: { limit: number }) =>

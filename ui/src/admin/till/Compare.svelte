@@ -8,7 +8,7 @@
   import { textOf } from '../prices/amounts';
   import { cashLines } from './lines';
   import { byMethod, check, type Entered, net, type Till } from './till';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { till, cash, entered = $bindable() }: { till: Till; cash: number; entered: Entered } = $props();
   const { currency } = $derived(till);

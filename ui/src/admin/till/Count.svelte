@@ -5,7 +5,7 @@
   import { amountIn } from '../books/format';
   import Sums from '../books/Sums.svelte';
   import { cashOf, countedOf, denominations, emptyCount, isBlank, piecesOf, type Typed } from './cash';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { currency, typed = $bindable() }: { currency: string; typed: Typed } = $props();
   let card: HTMLElement | undefined = $state();

@@ -6,7 +6,7 @@
   import { shared } from '../books/words';
   import Refusal from '../Refusal.svelte';
   import { cardDifference, takings, type Till } from './till';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { closed }: { closed: Paged<Till> } = $props();
 </script>

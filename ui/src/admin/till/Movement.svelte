@@ -8,7 +8,7 @@
   import { amountOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import type { Till } from './till';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { till, direction, ondone }: { till: Till; direction: 'in' | 'out'; ondone: (changed?: Till) => void } = $props();
   const work = new Work();

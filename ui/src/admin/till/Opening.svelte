@@ -14,7 +14,7 @@
   import Count from './Count.svelte';
   import { currencies, usualCurrency } from './currencies';
   import { suggested, type Till } from './till';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   type Props = { steps: Record<string, number>; open: Till[]; closed: Till[]; onopened: (till: Till) => void; notice: Snippet };
   let { steps, open, closed, onopened, notice }: Props = $props();

@@ -3,7 +3,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { amountIn, dateTime } from '../books/format';
   import { takings, type Till } from './till';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { tills }: { tills: Till[] } = $props();
 </script>

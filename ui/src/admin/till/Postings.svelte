@@ -7,12 +7,12 @@
   import { amountIn, dateTime } from '../books/format';
   import { methodName, shared } from '../books/words';
   import CorrectFloat from '../corrections/CorrectFloat.svelte';
-  import { word as correctionWord } from '../corrections/words';
+  import { word as correctionWord } from 'texts:admin-corrections';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
   import type { Till } from './till';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { till, oncorrected }: { till: Till; oncorrected: () => void } = $props();
   let floatToCorrect: string | undefined = $state();

@@ -11,7 +11,7 @@
   import Movement from './Movement.svelte';
   import { takings, type Till } from './till';
   import { may } from '../session.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   /** `own` is whether this is the page of the reader's own till. */
   type Props = { till: Till; own: boolean; onchange: (till: Till) => void; notice: Snippet };

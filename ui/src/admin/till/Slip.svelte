@@ -8,7 +8,7 @@
   import { printer } from '../printing/printer.svelte';
   import { type Draft, reportBlocks } from './lines';
   import type { Till } from './till';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { till, closing }: { till: Till; closing: Draft } = $props();
   const PAPER = 'usher.till-paper';

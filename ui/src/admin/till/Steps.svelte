@@ -1,6 +1,6 @@
 <!-- How far cashing up has got. -->
 <script lang="ts">
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   const STEPS = ['count', 'compare', 'close'] as const;
   let { at }: { at: (typeof STEPS)[number] } = $props();

@@ -12,7 +12,7 @@
   import RegisterNote from '../register/RegisterNote.svelte';
   import { repeat } from '../repeat.svelte';
   import { may, usesOtherRegister } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import Closed from './Closed.svelte';
   import Closing from './Closing.svelte';
   import History from './History.svelte';
@@ -21,7 +21,7 @@
   import Postings from './Postings.svelte';
   import Running from './Running.svelte';
   import type { Till } from './till';
-  import { word } from './words';
+  import { word } from 'texts:admin-till';
 
   let { id }: { id: string } = $props();
   const REFRESH_MS = 5_000;

@@ -5,7 +5,7 @@ import type { Line } from '../books/lines';
 import { methodName } from '../books/words';
 import { splitCount } from './cash';
 import { byMethod, cardDifference, type Closing, net, takings, type Till } from './till';
-import { word } from './words';
+import { word } from 'texts:admin-till';
 
 /** The part of a closing that the clerk enters, so that a draft can be shown too. */
 export type Draft = Pick<Closing, 'counted' | 'cash' | 'difference' | 'reason' | 'terminal' | 'card_reason' | 'stays'>;

@@ -10,11 +10,11 @@ import { dueAt } from '../orders/due';
 import { method } from '../payments/method';
 import type { Right } from '../rights';
 import { may, organization } from '../session.svelte';
-import type english from './en.json';
+import type { Key as TodoKey } from 'texts:admin-todo';
 
 type KindOf<Key> = Key extends `todo.${infer Kind}` ? Kind : never;
 export type Chore = {
-  kind: KindOf<keyof typeof english>;
+  kind: KindOf<TodoKey>;
   href?: string | undefined;
   values?: Record<string, string | number>;
 };

@@ -1,9 +1,9 @@
 <!-- The field for the reason of a refund or a payout. If that is unusual, it says why and has to be filled in. -->
 <script lang="ts">
   import { say } from '../../i18n/words.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import type { Justification } from './justification.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-unusual';
 
   type Props = {
     justification: Justification;

@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-unusual';
 
   let { preview }: { preview: Schemas['RefundPreview'] | undefined } = $props();
 </script>

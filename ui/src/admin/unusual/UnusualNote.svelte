@@ -6,7 +6,7 @@
   import { localZone } from '../books/format';
   import { repeat } from '../repeat.svelte';
   import { addDays } from '../wall';
-  import { word } from './words';
+  import { word } from 'texts:admin-unusual';
 
   const REFRESH_MS = 300_000;
   let found: { count: number; href: string } | undefined = $state.raw();

@@ -8,9 +8,9 @@
   import { Work } from '../../parts/work.svelte';
   import { calendarDay, dateTime } from '../books/format';
   import Refusal from '../Refusal.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { type Days, listedDays } from './period';
-  import { word } from './words';
+  import { word } from 'texts:admin-unusual';
 
   /** Created again for each report. */
   let { period, zone }: { period: Days; zone: string } = $props();

@@ -6,7 +6,7 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import Views from './Views.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-venue';
 
   let { id }: { id: string } = $props();
   const NOTES = ['entrance', 'travel', 'access'] as const;

@@ -6,7 +6,7 @@
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
   import FileField from '../FileField.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:admin-venue';
 
   let { venue }: { venue: string } = $props();
   // svelte-ignore state_referenced_locally

@@ -16,7 +16,7 @@
   import { does, point } from './says';
   import { bodyOf, type Draft, draftOf, EMPTY, KINDS, type Voucher, type Wrong } from './voucher';
   import Where from './Where.svelte';
-  import { type VoucherKey, word } from './words';
+  import { type Key as VoucherKey, word } from 'texts:admin-vouchers';
 
   let { id }: { id: string } = $props();
   const isNew = $derived(id === 'new');

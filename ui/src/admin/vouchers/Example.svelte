@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { toCome } from './catalogue.svelte';
   import { total } from './reckon';
-  import { word } from './words';
+  import { word } from 'texts:admin-vouchers';
 
   let { body, sample, titles }: { body: Schemas['VoucherBody']; sample: Schemas['Showtime'][]; titles: Record<string, string> } = $props();
   const LINES = 6;

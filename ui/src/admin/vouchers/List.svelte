@@ -14,7 +14,7 @@
   import { does, until, where, zone } from './says';
   import Slips from './Slips.svelte';
   import { asTable, beginOf, fits, groupsOf, STATES, stateOf, type Voucher } from './voucher';
-  import { word } from './words';
+  import { word } from 'texts:admin-vouchers';
 
   const PAGE = 100;
   /** Lines that are shown at first, and added each time. */

@@ -4,7 +4,7 @@
   import { houses, organization } from '../session.svelte';
   import { does, until, where } from './says';
   import type { Voucher } from './voucher';
-  import { word } from './words';
+  import { word } from 'texts:admin-vouchers';
 
   let { vouchers, titles, ondone }: { vouchers: Voucher[]; titles: Record<string, string>; ondone: () => void } = $props();
   const house = houses().find((one) => one.organization === organization())?.name ?? '';

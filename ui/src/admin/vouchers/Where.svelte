@@ -5,7 +5,7 @@
   import { date } from '../../i18n/format';
   import { type Catalogue, toCome } from './catalogue.svelte';
   import type { Draft } from './voucher';
-  import { word } from './words';
+  import { word } from 'texts:admin-vouchers';
 
   type Showtime = Schemas['Showtime'];
   /** `sample` are the dates that it is good for, or some of them. */

@@ -3,7 +3,7 @@ import type { Schemas } from '../../api/client';
 import { date, list, money } from '../../i18n/format';
 import { language } from '../../i18n/words.svelte';
 import type { Voucher } from './voucher';
-import { word } from './words';
+import { word } from 'texts:admin-vouchers';
 
 export const zone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
 /** What stands before decimals in the reader's language. */

@@ -8,7 +8,7 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-wallets';
 
   type Name = Schemas['WalletName'];
   type Props = { name: Name; wallet: Schemas['Wallet'] | null | undefined; save: (form: FormData) => Promise<void>; remove: (name: Name) => Promise<void>; children: Snippet };

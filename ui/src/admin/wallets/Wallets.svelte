@@ -8,7 +8,7 @@
   import { pemOf } from './pem';
   import Wallet from './Wallet.svelte';
   import FileField from '../FileField.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-wallets';
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();

@@ -6,7 +6,7 @@
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
-  import { type WebhookKey, word } from './words';
+  import { type Key as WebhookKey, word } from 'texts:admin-webhooks';
 
   type Delivery = Schemas['WebhookDelivery'];
   let { webhook }: { webhook: Schemas['Webhook'] } = $props();

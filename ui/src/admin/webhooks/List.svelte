@@ -6,7 +6,7 @@
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import Standing from './Standing.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-webhooks';
 
   const webhooks = new Paged<Schemas['Webhook']>((query) => given(client.GET('/api/v1/webhooks', { params: { query } })));
   repeat(5_000, () => webhooks.load());

@@ -13,7 +13,7 @@
   import Deliveries from './Deliveries.svelte';
   import Settings from './Settings.svelte';
   import Standing from './Standing.svelte';
-  import { word } from './words';
+  import { word } from 'texts:admin-webhooks';
 
   let { id }: { id: string } = $props();
   const isNew = untrack(() => id === 'new');

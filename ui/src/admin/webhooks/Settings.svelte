@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { expand, type Group, groups, shorten, typesOf } from './types';
-  import { word } from './words';
+  import { word } from 'texts:admin-webhooks';
 
   type Body = { url: string; description: string; types: string[] };
   let { webhook, busy, onsave }: { webhook?: Schemas['Webhook']; busy: boolean; onsave: (body: Body) => void } = $props();

@@ -1,7 +1,7 @@
 <!-- Whether a webhook is on, and what is waiting for it or has failed. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { word } from './words';
+  import { word } from 'texts:admin-webhooks';
 
   let { webhook }: { webhook: Schemas['Webhook'] } = $props();
 </script>

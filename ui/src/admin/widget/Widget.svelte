@@ -9,9 +9,9 @@
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
-  import { tell } from '../words';
+  import { tell } from 'texts:admin';
   import { siteOf, snippet } from './snippet';
-  import { word } from './words';
+  import { word } from 'texts:admin-widget';
 
   let { id: _ }: { id: string } = $props();
   const own = organization() ?? '';

@@ -21,7 +21,7 @@
   import ExtraList from './ExtraList.svelte';
   import { findShortfall, type Shortfall } from './shortfall';
   import Unavailable from './Unavailable.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:buying';
 
   type Props = { open: OpenOrder; order: Schemas['Order']; showtime: string; onclose: () => void };
   let { open, order, showtime, onclose }: Props = $props();

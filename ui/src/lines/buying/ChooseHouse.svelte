@@ -5,7 +5,7 @@
   import { say } from '../../i18n/words.svelte';
   import { brandOf } from '../../parts/brand.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:buying';
 
   type Props = {
     path: string;

@@ -6,7 +6,7 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { AMOUNT_MAX, amountText, readAmount } from '../../paying/amount';
-  import { tell } from './words';
+  import { tell } from 'texts:buying';
 
   type Props = {
     fund: Schemas['Fund'];

@@ -4,7 +4,7 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import type { Choice, Row } from './choices';
-  import { tell } from './words';
+  import { tell } from 'texts:buying';
 
   type Props = {
     rows: Row[];

@@ -6,7 +6,7 @@
   import type { Offers } from '../offers.svelte';
   import { type Choice, rowsOf, stepped } from './choices';
   import ExtraList from './ExtraList.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:buying';
 
   let { line, contents, offers }: { line: Line; contents: BasketContents; offers: Offers } = $props();
   const { showtime, extras: held = [] } = $derived(line.hold);

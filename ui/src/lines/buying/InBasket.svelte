@@ -11,7 +11,7 @@
   import Donations from './Donations.svelte';
   import ExtraList from './ExtraList.svelte';
   import HeldExtras from './HeldExtras.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:buying';
 
   type Props = { contents: BasketContents; lines: Line[]; offers: Offers; wanted: Wanted; organization: string };
   let { contents, lines, offers, wanted, organization }: Props = $props();

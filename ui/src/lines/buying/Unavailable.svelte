@@ -3,7 +3,7 @@
   import type { WantedLines } from '../../basket/wanted.svelte';
   import { list } from '../../i18n/format';
   import type { Shortfall } from './shortfall';
-  import { tell } from './words';
+  import { tell } from 'texts:buying';
 
   let { shortfall, onaccept }: { shortfall: Shortfall; onaccept: (rest: WantedLines) => void } = $props();
 </script>

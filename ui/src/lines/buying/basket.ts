@@ -2,4 +2,4 @@
 export { default as InBasket } from './InBasket.svelte';
 export { default as Unavailable } from './Unavailable.svelte';
 export { findShortfall } from './shortfall';
-export { tell } from './words';
+export { tell } from 'texts:buying';

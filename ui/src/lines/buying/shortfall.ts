@@ -4,7 +4,7 @@ import type { WantedLines } from '../../basket/wanted.svelte';
 import { say } from '../../i18n/words.svelte';
 import type { Offers } from '../offers.svelte';
 import { lacking, stillAvailable } from './choices';
-import { tell } from './words';
+import { tell } from 'texts:buying';
 
 /** `rest` is what can still be bought. */
 export type Shortfall = { names: string[]; rest: WantedLines };

@@ -7,7 +7,7 @@
   import { language, say } from '../../i18n/words.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:alert';
 
   let { showtime, from }: { showtime: Schemas['Showtime']; from: string } = $props();
   /** The e-mail goes out so long before the sale opens. */

@@ -4,7 +4,7 @@
   import { cluster } from '../../api/clock';
   import { date, dayKey, languageName, money } from '../../i18n/format';
   import { span } from './when';
-  import { tell } from './words';
+  import { tell } from 'texts:browse';
 
   /** `get` and `set` read and change the parameters of the URL. */
   type Props = { panel: 'dates' | 'filters'; result: Schemas['SearchResult']; get: (name: string) => string; set: (parts: Record<string, string>) => void };

@@ -4,7 +4,7 @@
   import { client, given, meta, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
   import { linkToPlaced } from '../../lines/buying/placed';
-  import { tell } from '../../lines/buying/words';
+  import { tell } from 'texts:buying';
   import { readFunds } from '../../lines/offers.svelte';
   import { home, houseName } from '../../parts/brand.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';

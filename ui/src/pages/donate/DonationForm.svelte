@@ -5,7 +5,7 @@
   import { say } from '../../i18n/words.svelte';
   import Donations from '../../lines/buying/Donations.svelte';
   import PayerForm, { type Placing } from '../../lines/buying/PayerForm.svelte';
-  import { tell } from '../../lines/buying/words';
+  import { tell } from 'texts:buying';
   import { brand, houseName, ofHouse } from '../../parts/brand.svelte';
 
   type Props = { organization: string; funds: Schemas['Fund'][]; options: Schemas['PaymentOptions'] };

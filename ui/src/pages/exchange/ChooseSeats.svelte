@@ -19,7 +19,7 @@
   import type { Selection } from '../seats/selection.svelte';
   import { spacesLine } from '../seats/status';
   import { placesLine } from '../seats/summary';
-  import { tell as tellSeats } from '../seats/words';
+  import { tell as tellSeats } from 'texts:seats';
   import Back from './Back.svelte';
   import { announce, type Booking } from './booking';
   import { hiddenTickets, holdKeepingTypes } from './hidden-types';

@@ -15,7 +15,7 @@
   import type { Show } from '../../show/show';
   import AskSpace from '../seats/AskSpace.svelte';
   import type { Selection } from '../seats/selection.svelte';
-  import { tell as tellSeats } from '../seats/words';
+  import { tell as tellSeats } from 'texts:seats';
   import type { Booking } from './booking';
   import Confirm from './Confirm.svelte';
   import { hiddenTickets } from './hidden-types';

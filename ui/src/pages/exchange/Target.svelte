@@ -17,7 +17,6 @@
   import type List from '../seats/List.svelte';
   import { LiveSeats } from '../seats/live-seats.svelte';
   import { savedSelection, Selection } from '../seats/selection.svelte';
-  import { loadSeatWords } from '../seats/words';
   import Back from './Back.svelte';
   import { announce, type Booking } from './booking';
   import ChooseSeats from './ChooseSeats.svelte';
@@ -67,7 +66,7 @@
 
   async function load(): Promise<void> {
     const { tickets, showtime: old } = booking;
-    [show] = await Promise.all([readShow(id), loadSeatWords()]);
+    show = await readShow(id);
     const { showtime } = show;
     if (showtime.queue && (queued(id).until ?? 0) <= Date.now() && !hold) return go(queueLink(old.id, id), true);
     const params = { path: { plan: showtime.plan ?? '' } };

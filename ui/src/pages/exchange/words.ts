@@ -1,15 +1,8 @@
 // The texts for exchanges, the choice after a cancellation, and resale.
 import type { Problem } from '../../api/problem';
-import { addWords, type Key, say, sayIf } from '../../i18n/words.svelte';
-import type english from './exchange-en.json';
+import { sayIf } from '../../i18n/words.svelte';
 
-await addWords({
-  en: () => import('./exchange-en.json'),
-  de: () => import('./exchange-de.json'),
-  tr: () => import('./exchange-tr.json'),
-});
-export const tell = (key: keyof typeof english, values: Record<string, string | number> = {}): string =>
-  say(key as unknown as Key, values);
+export { tell } from 'texts:exchange';
 
 /** Gives a refusal the code under which these pages have a more precise text for it. */
 export function explained(problem: Problem, isTimed = false): Problem {

@@ -9,7 +9,7 @@
   import Title from '../../parts/Title.svelte';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
-  import { word } from './words';
+  import { word } from 'texts:figures';
 
   type Row = Schemas['ShowtimeFigures'];
   let { id: _ }: { id: string } = $props();

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { LostReason } from '../../api/problem';
   import { brand, ofHouse, wear } from '../../parts/brand.svelte';
-  import { word } from './words';
+  import { word } from 'texts:lost-order';
 
   let { reason, organization }: { reason: LostReason; organization: string | undefined } = $props();
   const house = $derived(brand());

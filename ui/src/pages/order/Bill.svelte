@@ -7,7 +7,7 @@
   import { hasOnlyLines, receiptLines } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
   import Receipt from '../../parts/Receipt.svelte';
-  import { tell } from '../tickets/words';
+  import { tell } from 'texts:tickets';
   import AfterReturns from './AfterReturns.svelte';
   import type { OpenOrder } from './open-order.svelte';
 

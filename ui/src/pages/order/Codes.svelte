@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
-  import { tell } from '../tickets/words';
+  import { tell } from 'texts:tickets';
   import type { OpenOrder } from './open-order.svelte';
   import Pass from './Pass.svelte';
 

@@ -14,7 +14,7 @@
   import { seatNotes } from '../../show/rows';
   import { pricesOf } from './items';
   import { losesSpace, mayDonate } from './refunds';
-  import { tell } from './words';
+  import { tell } from 'texts:refund';
 
   type Ticket = Schemas['Ticket'];
   type Props = {

@@ -6,7 +6,7 @@
   import { refundedLines } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { tell } from '../tickets/words';
+  import { tell } from 'texts:tickets';
   import type { OpenOrder } from './open-order.svelte';
   import { groupRefunds } from './refunds';
 

@@ -5,7 +5,7 @@
   import { save } from '../../parts/download';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { tell } from '../tickets/words';
+  import { tell } from 'texts:tickets';
   import type { OpenOrder } from './open-order.svelte';
 
   type Order = Schemas['Order'];

@@ -8,7 +8,7 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { here } from '../../router.svelte';
   import { orderLink } from '../tickets/bookings';
-  import { tell } from '../tickets/words';
+  import { tell } from 'texts:tickets';
   import Bill from './Bill.svelte';
   import { packagesIn } from './items';
   import type { OpenOrder } from './open-order.svelte';

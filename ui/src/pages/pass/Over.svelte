@@ -1,6 +1,6 @@
 <!-- What somebody sees by the link of a ticket that they have transferred. -->
 <script lang="ts">
-  import { tell } from './words';
+  import { tell } from 'texts:pass';
 </script>
 
 <h1 data-transferred>{tell('pass.over')}</h1>

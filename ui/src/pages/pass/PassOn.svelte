@@ -6,7 +6,7 @@
   import { copy } from '../../parts/copy';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:pass';
 
   /** Who passes on a ticket that was passed on to them is told nothing of its order. With `isBare`, the caller unfolds the form. */
   type Props = { tickets: Schemas['Ticket'][]; hasTransferred?: boolean; headers: Record<string, string>; onpassed: (ticket: string, order?: Schemas['Order']) => unknown; nameOf: (ticket: Schemas['Ticket']) => string; more?: string; isBare?: boolean; children?: Snippet };

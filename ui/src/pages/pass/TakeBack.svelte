@@ -5,7 +5,7 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import Ask from '../waitlist/Ask.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:pass';
 
   type Props = {
     ticket: Schemas['Ticket'];

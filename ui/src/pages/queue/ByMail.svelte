@@ -5,7 +5,7 @@
   import { language, say } from '../../i18n/words.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:queue';
 
   let { id }: { id: string } = $props();
   let email = $state(rememberedBuyer()?.email ?? '');

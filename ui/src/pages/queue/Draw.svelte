@@ -9,7 +9,7 @@
   import type { Show } from '../../show/show';
   import { hashOf, placeOf } from './draw';
   import { type Queue, readQueue } from './place.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:queue';
 
   let { show }: { show: Show } = $props();
   const id = untrack(() => show.showtime.id);

@@ -7,7 +7,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { listed } from '../../seats/tiers';
   import type { Place, Queue } from './place.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:queue';
 
   let { showtime, queue, place }: { showtime: Schemas['Showtime']; queue: Queue; place: Place } = $props();
   const { id } = $derived(showtime);

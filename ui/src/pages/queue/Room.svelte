@@ -19,7 +19,7 @@
   import ByMail from './ByMail.svelte';
   import Options from './Options.svelte';
   import { Place } from './place.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:queue';
 
   let { show }: { show: Show } = $props();
   /** Screen readers hear the count at most this often. */

@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { chooseArea } from './finding';
   import type { Selection } from './selection.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   let { selection, canChoose }: { selection: Selection; canChoose: boolean } = $props();
 </script>

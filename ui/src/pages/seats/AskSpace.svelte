@@ -3,7 +3,7 @@
   import { freeSpaces, hasSpaces } from '../../seats/need';
   import Ask from '../waitlist/Ask.svelte';
   import type { Selection } from './selection.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   type Props = {
     selection: Selection;

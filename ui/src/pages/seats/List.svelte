@@ -6,7 +6,7 @@
   import Areas from './Areas.svelte';
   import { toggleSeat } from './finding';
   import type { Selection } from './selection.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   /** Somebody in the list hears of others' purchases at most so often. */
   const TELL_EVERY_MS = 15_000;

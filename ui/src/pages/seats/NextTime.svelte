@@ -9,7 +9,7 @@
   import { timesBeside } from '../../show/times';
   import { eventLink } from '../event/address';
   import type { Selection } from './selection.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   let { selection, room }: { selection: Selection; room: number } = $props();
   const { showtime, size } = $derived(selection);

@@ -4,7 +4,7 @@
   import { shortage } from '../../seats/need';
   import { dropNeed, findBest, findWithoutSpace, showSpaces } from './finding';
   import type { Selection } from './selection.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   /** `children` is offered when the performance has no space left. */
   type Props = { selection: Selection; canDropNeed?: boolean; onwithout?: () => void; children?: Snippet };

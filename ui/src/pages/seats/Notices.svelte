@@ -19,7 +19,7 @@
   import NextTime from './NextTime.svelte';
   import NoSpace from './NoSpace.svelte';
   import type { Selection } from './selection.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   type Props = {
     selection: Selection;

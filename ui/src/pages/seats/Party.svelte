@@ -8,7 +8,7 @@
   import { isAccompanied, partyTypes } from '../../seats/party';
   import { leftText } from '../../seats/quotas';
   import type { Selection } from './selection.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   let { selection }: { selection: Selection } = $props();
 

@@ -25,7 +25,7 @@
   import type Questions from './Questions.svelte';
   import { currentStep, enterPlan } from './steps';
   import { placesLine, totalLine } from './summary';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   type Props = {
     selection: Selection;

@@ -7,7 +7,7 @@
   import { WHEELCHAIR } from '../../seats/house';
   import WheelchairIcon from '../../seats/WheelchairIcon.svelte';
   import type { Filter, Selection } from './selection.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   let { selection, onfilter }: { selection: Selection; onfilter: (filter: Filter) => void } = $props();
 

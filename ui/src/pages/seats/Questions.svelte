@@ -13,7 +13,7 @@
   import { addToBasket } from './requests';
   import type { Selection } from './selection.svelte';
   import { placesLine } from './summary';
-  import { tell } from './words';
+  import { tell } from 'texts:seats';
 
   let { selection, title }: { selection: Selection; title: string } = $props();
   const { showtime, hold, lines } = $derived(selection);

@@ -6,7 +6,7 @@ import { type Area, COMPANION, WHEELCHAIR } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
 import { type Place, placesOf, withCompanion } from '../../seats/party';
 import type { Filter, Selection } from './selection.svelte';
-import { tell } from './words';
+import { tell } from 'texts:seats';
 
 /** The available seats that the filter shows. */
 export function availableSeats({ house, shows, live }: Selection): number[] {

@@ -23,7 +23,7 @@ import { tiersOf } from '../../seats/tiers';
 import { placesWith } from './live-seats.svelte';
 import type { Selection } from './selection.svelte';
 import { readQuotas } from '../../seats/quotas';
-import { tell } from './words';
+import { tell } from 'texts:seats';
 
 type Body = Schemas['HoldBody'];
 

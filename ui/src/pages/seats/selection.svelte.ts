@@ -25,7 +25,7 @@ import { hasSpaces, isSpace, savedNeed, saveNeed, spacesIn } from '../../seats/n
 import { allowHeld } from '../../seats/quotas';
 import type { SeasonSale } from '../../subscriptions/sale.svelte';
 import { type LiveSeats, placesWith } from './live-seats.svelte';
-import { tell } from './words';
+import { tell } from 'texts:seats';
 
 /** The index of a price tier, wheelchair spaces, or everything. */
 export type Filter = number | 'wheelchair' | undefined;

@@ -10,7 +10,6 @@ import type { LiveSeats } from './live-seats.svelte';
 import { savedSelection, Selection } from './selection.svelte';
 import { statusLine } from './status';
 import { totalLine } from './summary';
-import { loadSeatWords } from './words';
 
 const euro = (amount: number) => ({ amount: amount * 100, currency: 'EUR' });
 const price = (id: string, amount: number) => ({ ticket_type: id, total: euro(amount), further: euro(amount) });
@@ -68,7 +67,6 @@ function open(held?: string[]): Selection {
 
 beforeAll(async () => {
   await loadWords('en');
-  await loadSeatWords();
 });
 beforeEach(() => ['usher.seats.sht_1', 'usher.wheelchair'].forEach((key) => visit.set(key)));
 

@@ -7,7 +7,7 @@ import { RESTRICTED, WHEELCHAIR } from '../../seats/house';
 import { freeSpaces, shortage } from '../../seats/need';
 import { availableSeats } from './finding';
 import type { Selection } from './selection.svelte';
-import { tell } from './words';
+import { tell } from 'texts:seats';
 
 /** More sections than this are not named in the status line. */
 const NAMED_MAX = 2;

@@ -9,7 +9,7 @@ import { typeIn } from '../../seats/party';
 import type { Tier } from '../../seats/tiers';
 import { inWords } from '../../show/rows';
 import type { Selection } from './selection.svelte';
-import { tell } from './words';
+import { tell } from 'texts:seats';
 
 /** The chosen places, or else who is coming. */
 export function placesLine({ lines, types, party, size }: Selection): string {

@@ -9,7 +9,7 @@
   import ShowCard from '../order/ShowCard.svelte';
   import BookingRow from './BookingRow.svelte';
   import type { Booking } from './bookings';
-  import { tell } from './words';
+  import { tell } from 'texts:tickets';
 
   let { booking, openOrder }: { booking: Booking; openOrder: (booking: Booking) => OpenOrder } = $props();
   let open: OpenOrder | undefined = $state.raw();

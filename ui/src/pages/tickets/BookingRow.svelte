@@ -3,7 +3,7 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import type { Booking } from './bookings';
-  import { tell } from './words';
+  import { tell } from 'texts:tickets';
 
   let { booking }: { booking: Booking } = $props();
   const { href, title, startsAt, zone, giftValue, reference, tickets, status, change, hasChoice } = $derived(booking);

@@ -6,7 +6,7 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { creditOf } from '../../paying/credit';
-  import { tell } from './words';
+  import { tell } from 'texts:tickets';
 
   let { orders }: { orders: Schemas['Order'][] } = $props();
 </script>

@@ -13,7 +13,7 @@
   import { type Booking, groupBookings, type Performance } from './bookings';
   import Credit from './Credit.svelte';
   import { allReceived } from './received';
-  import { tell } from './words';
+  import { tell } from 'texts:tickets';
 
   /** With `showsCodes`, each coming show is a card with its tickets. */
   let { signedIn, showsCodes = false }: { signedIn: boolean | Promise<boolean>; showsCodes?: boolean } = $props();

@@ -2,9 +2,6 @@ import { expect, test } from 'vitest';
 import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
 import { groupBookings } from './bookings';
-import de from './tickets-de.json';
-import en from './tickets-en.json';
-import tr from './tickets-tr.json';
 
 const NOW = Date.parse('2027-03-10T20:00:00Z');
 const startOf = (day: number) => `2027-03-${day}T19:00:00Z`;
@@ -94,10 +91,6 @@ test('a postponed performance waits beyond its old date, a cancelled one is over
     ['postponed', [{ change: 'postponed' }]],
     ['past', [{ change: 'cancelled' }]],
   ]);
-});
-
-test('every language has all texts', () => {
-  for (const words of [de, tr]) expect(Object.keys(words)).toEqual(Object.keys(en));
 });
 
 test('a subscription is one row at its next date, beside single tickets for the same performance', () => {

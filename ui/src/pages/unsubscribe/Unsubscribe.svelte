@@ -7,7 +7,7 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import Title from '../../parts/Title.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:unsubscribe';
 
   let { id }: { id: string } = $props();
   const path = $derived({ params: { path: { token: id } } });

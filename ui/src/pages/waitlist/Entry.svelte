@@ -18,7 +18,7 @@
   import Options from './Options.svelte';
   import Related from './Related.svelte';
   import { formOf, wishesOf } from './wishes';
-  import { tell } from './words';
+  import { tell } from 'texts:waitlist';
 
   let { id }: { id: string } = $props();
   /** Offers last long enough to be seen so late, in ms. */

@@ -20,7 +20,7 @@
   import { eventLink } from '../event/address';
   import Options from './Options.svelte';
   import { empty, wishesOf } from './wishes';
-  import { tell, type WaitlistKey } from './words';
+  import { tell, type Key as WaitlistKey } from 'texts:waitlist';
 
   type Showtime = Schemas['Showtime'];
   let { id }: { id: string } = $props();

@@ -19,7 +19,7 @@
   import type { Work } from '../../parts/work.svelte';
   import Ask from './Ask.svelte';
   import OfferTickets from './OfferTickets.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:waitlist';
 
   type Props = { entry: Entry; hold: Schemas['Hold']; show: Show; skew: Skew; work: Work; ondecline: () => void; onover: () => void };
   let { entry, hold = $bindable(), show, skew, work, ondecline, onover }: Props = $props();

@@ -9,7 +9,7 @@
   import { seatNamed } from '../../show/rows';
   import Ask from './Ask.svelte';
   import { holdBody, type OfferedTicket, ticketsOf } from './offered';
-  import { tell } from './words';
+  import { tell } from 'texts:waitlist';
 
   type Props = { hold: Schemas['Hold']; busy: boolean; onchange: (body: Schemas['HoldBody']) => Promise<void> };
   let { hold, busy, onchange }: Props = $props();

@@ -5,7 +5,7 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { ENDS, type Form, limits } from './wishes';
-  import { tell } from './words';
+  import { tell } from 'texts:waitlist';
 
   let { showtime, form = $bindable() }: { showtime: Schemas['Showtime']; form: Form } = $props();
   const DAY_H = 24;

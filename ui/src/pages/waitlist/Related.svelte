@@ -3,7 +3,7 @@
   import type { Entry } from '../../api/waitlist';
   import { day, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
-  import { tell, type WaitlistKey } from './words';
+  import { tell, type Key as WaitlistKey } from 'texts:waitlist';
 
   let { entry, zone }: { entry: Entry; zone: string } = $props();
   const groups = $derived([

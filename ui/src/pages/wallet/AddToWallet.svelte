@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:wallet';
 
   let { ticket, wallets, headers }: { ticket: string; wallets: Schemas['WalletName'][]; headers: Record<string, string> } = $props();
   const work = new Work();

@@ -4,7 +4,7 @@
   import { say } from '../../i18n/words.svelte';
   import Title from '../../parts/Title.svelte';
   import { codeIn } from './code';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   /** `wrong` is the code that was refused. */
   let { wrong }: { wrong: string } = $props();

@@ -9,10 +9,10 @@
   import SaleTerms from '../../parts/SaleTerms.svelte';
   import { labelsLine, typeOf, whenOf } from '../describe';
   import { refundRule, renewalRule } from '../rules';
-  import { tell as tellSeason } from '../words';
+  import { tell as tellSeason } from 'texts:subscriptions';
   import type { Right } from './api';
   import type { Renewal } from './renewal.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   let { renewal, right, dates }: { renewal: Renewal; right: Right; dates: number } = $props();
   const { price, single_price: singly, can, seats, substitutes } = $derived(right);

@@ -5,7 +5,7 @@
   import type { Right } from './api';
   import type { Renewal } from './renewal.svelte';
   import Wishes from './Wishes.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   type Kind = 'move' | 'rewish' | 'pause' | 'end' | 'decline' | 'leave';
   let { renewal, right }: { renewal: Renewal; right: Right } = $props();

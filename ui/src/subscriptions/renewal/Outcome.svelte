@@ -11,7 +11,7 @@
   import type { Renewal } from './renewal.svelte';
   import { mayUndo, situationOf } from './situation';
   import WishList from './WishList.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   let { renewal, right }: { renewal: Renewal; right: Right } = $props();
   const { state: stage, order, seats } = $derived(right);

@@ -12,7 +12,7 @@
   import { placesLine } from '../describe';
   import type { Right, Wish } from './api';
   import { describeWish, ownSeats, seatsAround } from './wishes';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   type Props = { house: House; right: Right; onpick: (wish: Wish) => void; onclose: () => void };
   let { house, right, onpick, onclose }: Props = $props();

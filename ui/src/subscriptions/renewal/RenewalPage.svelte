@@ -20,7 +20,7 @@
   import type { Renewal } from './renewal.svelte';
   import { hasSeats, situationOf } from './situation';
   import Thumbnail from './Thumbnail.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   let { renewal, right }: { renewal: Renewal; right: Right } = $props();
   const STRIP_MAX = 8;

@@ -5,7 +5,7 @@
   import SeatMap from '../../seats/SeatMap.svelte';
   import type { Right } from './api';
   import { ownSeats } from './wishes';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   let { house, right }: { house: House | undefined; right: Right } = $props();
   const mine = $derived(new Set(house ? ownSeats(house, right) : []));

@@ -5,7 +5,7 @@
   import type { House } from '../../seats/house';
   import type { Right, Wish } from './api';
   import { describeWish } from './wishes';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   type Props = { house: House | undefined; right: Right; wishes: Wish[]; tools?: Snippet<[number, string]> };
   let { house, right, wishes, tools }: Props = $props();

@@ -12,7 +12,7 @@
   import type { Renewal } from './renewal.svelte';
   import { bare, choicesIn, describeWish, keyOf, WISHES_MAX } from './wishes';
   import WishList from './WishList.svelte';
-  import { tell } from './words';
+  import { tell } from 'texts:renewal';
 
   let { renewal, right, house }: { renewal: Renewal; right: Right; house: House } = $props();
   const draft = untrack(() => `usher.wishes.${right.id}`);

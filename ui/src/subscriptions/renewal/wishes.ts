@@ -5,7 +5,7 @@ import { type House, NO_TIER, WHEELCHAIR } from '../../seats/house';
 import { isSpace } from '../../seats/need';
 import { labelsLine } from '../describe';
 import type { Right, Wish } from './api';
-import { tell } from './words';
+import { tell } from 'texts:renewal';
 
 export const WISHES_MAX = 5;
 type Party = Pick<Right, 'seats' | 'price'>;

@@ -7,7 +7,7 @@
 </script>
 
 <script lang="ts" generics="Column extends AnyColumn">
-  import { word } from '../words';
+  import { word } from 'texts:admin-customers';
   import { isNegative } from './marketing';
 
   /** With `own`, the menus offer these meanings in place of those about marketing. */

@@ -1,6 +1,6 @@
 <!-- How many of the list's customers will allow and refuse marketing. -->
 <script lang="ts">
-  import { word } from '../words';
+  import { word } from 'texts:admin-customers';
   import type { Run } from './run.svelte';
 
   let { counts }: { counts: Run['consents'] } = $props();

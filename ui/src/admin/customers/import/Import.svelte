@@ -5,9 +5,9 @@
   import Head from '../../frame/Head.svelte';
   import { word as moving } from '../../moving/words';
   import Refusal from '../../Refusal.svelte';
-  import { tell } from '../../words';
+  import { tell } from 'texts:admin';
   import { contactLine } from '../customer';
-  import { word } from '../words';
+  import { word } from 'texts:admin-customers';
   import { columnsIn } from './columns';
   import ColumnMenus from './ColumnMenus.svelte';
   import ConsentCounts from './ConsentCounts.svelte';

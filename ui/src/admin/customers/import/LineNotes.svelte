@@ -1,7 +1,7 @@
 <!-- What an import has to say about single lines of a file. -->
 <script lang="ts">
   import { say } from '../../../i18n/words.svelte';
-  import { word } from '../words';
+  import { word } from 'texts:admin-customers';
 
   /** `about` helps staff to recognise the line. */
   let { notes }: { notes: { line: number; text: string; about: string[] }[] } = $props();

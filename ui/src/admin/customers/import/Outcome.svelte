@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { contactLine } from '../customer';
-  import { word } from '../words';
+  import { word } from 'texts:admin-customers';
   import LineNotes from './LineNotes.svelte';
   import { refusalOnly, refusalsOf } from './refusals';
   import { type Row, sharedAddresses } from './rows';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { word as moving } from '../../moving/words';
   import { CODE_PAGES, type CodePage } from '../../venues/text';
-  import { word } from '../words';
+  import { word } from 'texts:admin-customers';
   import type { ListFile } from './list-file.svelte';
 
   let { list, onpage }: { list: ListFile; onpage: (page: CodePage) => void } = $props();

@@ -1,7 +1,7 @@
 <!-- Names the columns and sheets that have data and are not imported. -->
 <script lang="ts">
   import { list } from '../../../i18n/format';
-  import { word } from '../words';
+  import { word } from 'texts:admin-customers';
   import type { AnyColumn } from './columns';
   import { nameOf } from './ColumnMenus.svelte';
 

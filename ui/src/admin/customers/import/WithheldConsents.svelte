@@ -1,7 +1,7 @@
 <!-- The lines whose yes does not count because something casts doubt on it. -->
 <script lang="ts">
   import { say } from '../../../i18n/words.svelte';
-  import { word } from '../words';
+  import { word } from 'texts:admin-customers';
   import { nameOf } from './ColumnMenus.svelte';
   import type { Row } from './rows';
   import { withheldIn } from './withheld';

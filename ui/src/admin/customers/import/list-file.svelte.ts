@@ -4,7 +4,7 @@ import { word as moving } from '../../moving/words';
 import { NotASheet, type Sheet } from '../../venues/sheets';
 import type { Line } from '../../venues/table';
 import type { CodePage } from '../../venues/text';
-import { word } from '../words';
+import { word } from 'texts:admin-customers';
 import { headingLine } from './columns';
 import { type Tables, tablesOf } from './file';
 

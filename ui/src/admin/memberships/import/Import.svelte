@@ -15,13 +15,13 @@
   import type { Reason as CustomerReason } from '../../customers/import/rows';
   import SheetFields from '../../customers/import/SheetFields.svelte';
   import Unused from '../../customers/import/Unused.svelte';
-  import { word as customers } from '../../customers/words';
+  import { word as customers } from 'texts:admin-customers';
   import FileField from '../../FileField.svelte';
   import Head from '../../frame/Head.svelte';
   import { firstIn } from '../../moving/when';
   import { word as moving } from '../../moving/words';
   import Refusal from '../../Refusal.svelte';
-  import { word } from '../words';
+  import { word } from 'texts:admin-memberships';
   import { columnsIn, daysOf, FIELDS, OWN_REASONS, type Row, rowsOf } from './rows';
   import { Run } from './run.svelte';
 

@@ -12,7 +12,7 @@
   import type { Reason as CustomerReason } from '../../customers/import/rows';
   import SheetFields from '../../customers/import/SheetFields.svelte';
   import Unused from '../../customers/import/Unused.svelte';
-  import { word as customers } from '../../customers/words';
+  import { word as customers } from 'texts:admin-customers';
   import FileField from '../../FileField.svelte';
   import Head from '../../frame/Head.svelte';
   import { firstIn } from '../../moving/when';
@@ -22,7 +22,7 @@
   import type { LiveRenewal } from '../live.svelte';
   import { type Renewal, renewalLink } from '../renewal';
   import Unusual from '../Unusual.svelte';
-  import { word } from '../words';
+  import { word } from 'texts:admin-renewal';
   import { columnsIn, FIELDS, type Row, rowsOf, SEAT_REASONS, sinceOf } from './rows';
   import { Run } from './run.svelte';
   import { rowsIn } from './seats';

@@ -1,0 +1,80 @@
+//! Reads `locales/LANGUAGE/NAME.json`, which is in i18next's format v4, and turns it into what the pages load.
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+export const FOLDER = join(import.meta.dirname, '../../locales');
+const PLURAL = /^(.+)_(zero|one|two|few|many|other)$/;
+
+/** The names of a language's files, without `.json`. */
+export const namesIn = (language) =>
+  readdirSync(join(FOLDER, language)).flatMap((file) => (file.endsWith('.json') ? file.slice(0, -5) : []));
+
+export const isForStaff = (name) => name.startsWith('admin');
+
+/** A file's texts. A missing file has none. */
+export function read(language, name) {
+  const file = join(FOLDER, language, `${name}.json`);
+  try {
+    return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
+  } catch (cause) {
+    throw new Error(`${file}: ${cause.message}`, { cause });
+  }
+}
+
+/** Each key's forms by plural category; a text that does not count has only `other`. Weblate leaves untranslated forms empty. */
+export function formsOf(texts) {
+  const keys = new Map();
+  for (const [written, text] of Object.entries(texts)) {
+    const [, key = written, category = 'other'] = PLURAL.exec(written) ?? [];
+    if (text) keys.set(key, { ...keys.get(key), [category]: text });
+  }
+  return keys;
+}
+
+/** The tags of all languages, with English first. */
+export function languages() {
+  const folders = readdirSync(FOLDER, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  return [...new Set(['en', ...folders.map(({ name }) => name).sort()])];
+}
+
+/** The languages that are offered on the staff pages: those that have begun to translate them. */
+export const staffLanguages = () => languages().filter((language) => formsOf(read(language, 'admin')).size > 0);
+
+/**
+ * What `say` looks up: `key` for the form `other`, and `key#few` and so on for those that differ from it. English fills the
+ * gaps. Its singular is `key#1`, so that it is chosen by English rules in any language: French has 0 in the singular, too.
+ */
+export function compile(language, texts, english) {
+  const own = formsOf(language === 'en' ? {} : texts);
+  const words = {};
+  for (const [key, { one, other }] of formsOf(english)) {
+    const translated = own.get(key);
+    // Weblate has no form `other` for languages such as Polish, where only fractions have it.
+    const general = translated?.other ?? translated?.many;
+    words[key] = general ?? other;
+    for (const [form, text] of Object.entries(general ? translated : { 1: one })) {
+      if (text && text !== words[key]) words[`${key}#${form}`] = text;
+    }
+  }
+  return words;
+}
+
+export const compiled = (language, name) => compile(language, read(language, name), read('en', name));
+
+/** The texts of all files that the build writes, by `LANGUAGE.NAME`. */
+export function allCompiled() {
+  const [all, ofStaff] = [languages(), staffLanguages()];
+  return new Map(
+    namesIn('en').flatMap((name) =>
+      (isForStaff(name) ? ofStaff : all).map((language) => [`${language}.${name}`, compiled(language, name)]),
+    ),
+  );
+}
+
+/** All files of texts share one hash, so that the scripts need no list of them. */
+export const hashOf = (texts) =>
+  createHash('sha256')
+    .update(JSON.stringify([...texts]))
+    .digest('hex')
+    .slice(0, 8);

@@ -1,0 +1,60 @@
+import { describe, expect, test } from 'vitest';
+import { compile, formsOf, isForStaff, languages, namesIn, read } from './locales.mjs';
+
+const COMPLETE = ['de', 'tr'];
+const valuesIn = (...texts) => [...new Set(texts.join().match(/\{\w+\}/g))].sort();
+const keysOf = (language, name) => [...formsOf(read(language, name)).keys()];
+
+describe.each(languages())('%s', (language) => {
+  const categories = new Intl.PluralRules(language).resolvedOptions().pluralCategories;
+
+  test('is named by its tag, as in pt-BR', () => expect(Intl.getCanonicalLocales(language)).toEqual([language]));
+
+  test('has only the files, keys and values of English, and its own plural forms', () => {
+    expect(namesIn('en')).toEqual(expect.arrayContaining(namesIn(language)));
+    const mistakes = namesIn(language).flatMap((name) => {
+      const english = formsOf(read('en', name));
+      return [...formsOf(read(language, name))].flatMap(([key, forms]) => {
+        const mistake = (what) => `${name}.json, ${key}: ${what}`;
+        if (!english.has(key)) return mistake('English has no such key');
+        if (Object.values(forms).some((text) => typeof text !== 'string')) return mistake('keys must not be nested');
+        if (Object.keys(forms).some((form) => !categories.includes(form)))
+          return mistake(`the forms are ${categories}`);
+        if (!forms.other && !forms.many) return mistake('the form `other` is missing');
+        const [own, wanted] = [forms, english.get(key)].map((all) => valuesIn(...Object.values(all)));
+        return `${own}` === `${wanted}` ? [] : mistake(`the values are ${wanted}`);
+      });
+    });
+    expect(mistakes).toEqual([]);
+  });
+});
+
+test.each(COMPLETE)('%s has every text', (language) => {
+  const written = (of, name) => Object.entries(read(of, name)).flatMap(([key, text]) => (text.trim() ? key : []));
+  for (const name of namesIn('en')) expect(written(language, name).sort(), name).toEqual(written('en', name).sort());
+});
+
+/** What staff read in their own words in parts that buyers see, too. */
+const STAFFS_OWN = [
+  ...['state.cancelled', 'state.postponed', 'ticket.code', 'refund.done', 'waitlist', 'order'],
+  ...['paid', 'partly_refunded', 'refunded', 'cancelled', 'failed'].map((state) => `order.${state}`),
+];
+
+test('a file leaves the texts of the base as they are, and a staff file those of the other staff files', () => {
+  const base = new Set(keysOf('en', 'base'));
+  const others = namesIn('en').filter((name) => name !== 'base');
+  const replaced = others.flatMap((name) => keysOf('en', name).filter((key) => base.has(key)));
+  expect(replaced.sort()).toEqual(STAFFS_OWN.toSorted());
+  const ofStaff = others.filter(isForStaff).flatMap((name) => keysOf('en', name));
+  expect(ofStaff.sort().filter((key, nth) => key === ofStaff[nth - 1])).toEqual(['state.draft']);
+});
+
+test('English fills the gaps, with a singular that only 1 has', () => {
+  const english = { a: 'A', b: 'B', c_one: 'one C', c_other: 'Cs', d_one: 'one D', d_other: 'Ds' };
+  const polish = { a: 'pl A', b: '', c_one: 'pl C', c_few: 'pl Cy', c_many: 'pl Ców', d_one: 'pl D', d_few: '' };
+  expect(compile('pl', polish, english)).toEqual({
+    ...{ a: 'pl A', b: 'B' },
+    ...{ c: 'pl Ców', 'c#one': 'pl C', 'c#few': 'pl Cy' },
+    ...{ d: 'Ds', 'd#1': 'one D' },
+  });
+});

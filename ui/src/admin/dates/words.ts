@@ -1,7 +1,0 @@
-//! What staff read about an event's dates, loaded with what shows them.
-import { addWords, type Key, say } from '../../i18n/words.svelte';
-import type english from './en.json';
-
-await addWords({ en: () => import('./en.json'), de: () => import('./de.json'), tr: () => import('./tr.json') });
-export type DatesKey = Exclude<keyof typeof english, `${string}#one`>;
-export const word = (key: DatesKey, values: Record<string, string | number> = {}): string => say(key as unknown as Key, values);

@@ -1,9 +1,0 @@
-//! What the outbox says, in a piece of its own.
-import { addWords, type Key, say } from '../../i18n/words.svelte';
-import type english from './en.json';
-
-await addWords({ en: () => import('./en.json'), de: () => import('./de.json'), tr: () => import('./tr.json') });
-
-export type OutboxKey = keyof typeof english;
-/** As `say`, of these words. */
-export const word = (key: OutboxKey, values: Record<string, string | number> = {}): string => say(key as unknown as Key, values);

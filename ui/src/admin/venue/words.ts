@@ -1,6 +1,0 @@
-//! What staff read about a venue, loaded with what shows them.
-import { addWords, type Key, say } from '../../i18n/words.svelte';
-import type english from './en.json';
-
-await addWords({ en: () => import('./en.json'), de: () => import('./de.json'), tr: () => import('./tr.json') });
-export const tell = (key: keyof typeof english, values: Record<string, string | number> = {}): string => say(key as unknown as Key, values);

@@ -1,8 +1,0 @@
-//! What is said about being told when tickets go on sale, in a piece of its own.
-import { addWords, type Key, say } from '../../i18n/words.svelte';
-import type english from './en.json';
-
-await addWords({ en: () => import('./en.json'), de: () => import('./de.json'), tr: () => import('./tr.json') });
-
-/** As `say`, of these words. */
-export const tell = (key: keyof typeof english, values: Record<string, string | number> = {}): string => say(key as unknown as Key, values);
