@@ -322,7 +322,9 @@ impl Problem {
                 Kind::VoucherUsedUp.detail("this buyer has used the voucher as often as allowed")
             }
             Rejection::Archived(_) => Kind::NodeBehind.problem(),
-            Rejection::PlanChanged => Kind::Conflict.detail("the showtime has moved to another seating plan"),
+            Rejection::PlanChanged => {
+                Kind::Conflict.detail("the showtime has moved to another seating plan").with_reason("plan-changed")
+            }
             Rejection::PlacesInUse { lost, repriced, areas } => {
                 let area = |index: &u16| {
                     plan?.areas.get(usize::from(*index)).map(|a| json!({ "id": *a.id, "label": *a.name }))
@@ -331,6 +333,7 @@ impl Problem {
                 let detail = "that plan would remove held, sold or blocked places, or change their price";
                 Kind::Conflict
                     .detail(detail)
+                    .with_reason("places-in-use")
                     .with("lost", seats_json(lost, plan))
                     .with("repriced", seats_json(repriced, plan))
                     .with("areas", areas)
@@ -341,7 +344,10 @@ impl Problem {
                 .retry_after((limits::TOTP_RETRY_INTERVAL_MS / 1_000) as u32),
             Rejection::EventIncomplete(gaps) => {
                 let missing: Vec<Value> = gaps.iter().map(crate::json::gaps::gap_value).collect();
-                Kind::Conflict.detail("the event cannot be published yet: `missing` says why").with("missing", missing)
+                Kind::Conflict
+                    .detail("the event cannot be published yet: `missing` says why")
+                    .with_reason("event-incomplete")
+                    .with("missing", missing)
             }
             Rejection::AnswerWrong { event, question, ticket, why } => {
                 Self::wrong_answer(*event, question, *ticket, why)

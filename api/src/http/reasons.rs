@@ -6,20 +6,49 @@ use std::borrow::Cow;
 use serde::Serialize;
 use serde_json::Value;
 
-/// The codes of the reasons that no rule gives.
+/// The codes of the reasons that the API gives without asking the rules.
 pub const OF_API: &[&str] = &[
     "after-backup",
+    "bad-time-zone",
+    "calls-outstanding",
     "country-not-served",
+    "empty-series",
+    "event-incomplete",
     "export-running",
     "lost-sale",
     "lost-sale-refunded",
+    "mailing-finished",
     "month-changed",
     "month-not-ready",
+    "no-dates-left",
+    "no-letters",
+    "no-recipients",
+    "no-second-factor",
     "no-substitute",
+    "not-an-owner",
+    "order-unpaid",
+    "passkey-challenge-expired",
     "password-required",
+    "password-too-common",
+    "password-too-long",
+    "password-too-short",
+    "payment-keys-missing",
+    "period-reversed",
+    "place",
+    "places-in-use",
+    "plan-changed",
+    "prices-in-two-currencies",
     "reason-required",
+    "season-ticket-refunded",
+    "season-ticket-unpaid",
+    "since",
     "swaps-changed",
+    "ticket-refunded",
+    "ticket-transferred",
     "upgrade-in-progress",
+    "valid_until",
+    "wallet-unavailable",
+    "wrong-password",
 ];
 
 /// The fields of a reason by their names, if it has any.

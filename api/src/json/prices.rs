@@ -391,7 +391,9 @@ fn common_currency(tiers: &[TierJson], fees: &[FeeJson]) -> Result<Currency, Pro
         return Err(invalid_field("price_tiers must have at least one tier", "/price_tiers".to_owned()));
     };
     if all.any(|c| c != first) {
-        return Err(Kind::RuleViolated.detail("all prices and fees of a showtime must have the same currency"));
+        return Err(Kind::RuleViolated
+            .detail("all prices and fees of a showtime must have the same currency")
+            .with_reason("prices-in-two-currencies"));
     }
     Ok(first)
 }

@@ -335,7 +335,9 @@ pub(crate) async fn send(
 ) -> Result<ApiResponse, Problem> {
     let (view, message) = parse_announcement(&app, &request, showtime).await?;
     if message.recipient_count == 0 {
-        return Err(Kind::Conflict.detail("none of these ticket holders has an e-mail address"));
+        return Err(Kind::Conflict
+            .detail("none of these ticket holders has an e-mail address")
+            .with_reason("no-recipients"));
     }
     let organization = view.showtime.organization;
     let send = SendAnnouncement { id: app.mint(MailingId::mint), organization, showtime, announcement: message };
@@ -383,7 +385,9 @@ pub(crate) async fn stop(
         mailing_json(&app, state, mailing)
     };
     if app.must_find(find_message).await?.state == StateJson::Sent {
-        return Err(Kind::Conflict.detail("the message has already been sent to everybody"));
+        return Err(Kind::Conflict
+            .detail("the message has already been sent to everybody")
+            .with_reason("mailing-finished"));
     }
     let written = app.write(&request, organization, StopAnnouncement { organization, id }).await?;
     let message = app.find_written(find_message)?;

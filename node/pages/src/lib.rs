@@ -16,8 +16,8 @@ mod tests {
     use super::FILES;
 
     /// The source files and folders of the UI. `ui/build/sources.mjs` has the same list.
-    const SOURCES: [&str; 7] =
-        ["build", "index.html", "package-lock.json", "package.json", "public", "src", "vite.config.ts"];
+    const SOURCES: [&str; 8] =
+        ["build", "index.html", "locales", "package-lock.json", "package.json", "public", "src", "vite.config.ts"];
 
     fn collect(at: &Path, files: &mut Vec<PathBuf>) {
         if at.is_dir() {

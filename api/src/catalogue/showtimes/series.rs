@@ -215,7 +215,7 @@ pub fn wall_times(body: &SeriesBody) -> Result<(BTreeSet<DateTime>, Vec<String>)
         all.insert(parse_date_time(text, &format!("/extra/{i}"))?);
     }
     if all.is_empty() {
-        return Err(Kind::RuleViolated.detail("the rule produces no showtimes"));
+        return Err(Kind::RuleViolated.detail("the rule produces no showtimes").with_reason("empty-series"));
     }
     if all.len() > limits::SERIES_MAX {
         let detail = format!(

@@ -111,7 +111,10 @@ pub(crate) fn check_zone(zone: &str, current_zone: Option<&str>) -> Result<(), P
     if current_zone == Some(zone) || real_time_zone(zone).is_some() {
         return Ok(());
     }
-    Err(Kind::RuleViolated.detail("zone must be an IANA time zone, such as Europe/Berlin").with("pointer", "/zone"))
+    Err(Kind::RuleViolated
+        .detail("zone must be an IANA time zone, such as Europe/Berlin")
+        .with_reason("bad-time-zone")
+        .with("pointer", "/zone"))
 }
 
 pub(crate) fn view(state: &State, v: &Venue) -> VenueJson {

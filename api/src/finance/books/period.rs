@@ -30,7 +30,7 @@ impl Period {
         let from = from.map(|text| date_in_query("from", text)).transpose()?;
         let until = until.map(|text| date_in_query("until", text)).transpose()?;
         if from.zip(until).is_some_and(|(from, until)| until < from) {
-            return Err(Kind::RuleViolated.detail("the period ends before it begins"));
+            return Err(Kind::RuleViolated.detail("the period ends before it begins").with_reason("period-reversed"));
         }
         let end_ms =
             until.and_then(|until| until.tomorrow().ok()).map_or(u64::MAX, |end| time::day_start_ms(end, &zone));

@@ -55,7 +55,9 @@ pub(crate) async fn run(AxumState(app): AxumState<App>, request: WriteRequest) -
     app.cluster.linearizable().await?;
     let merchant = app.cluster.state().merchant(organization).cloned().unwrap_or_default();
     let keys = merchant.current(Mode::Test).and_then(|(_, account)| secrets::open(&app.tokens, organization, account));
-    let keys = keys.ok_or_else(|| Kind::Conflict.detail("save your keys for test mode first"))?;
+    let keys = keys.ok_or_else(|| {
+        Kind::Conflict.detail("save your keys for test mode first").with_reason("payment-keys-missing")
+    })?;
     let busy = |_| Kind::RateLimited.detail("other test payments are under way: try again in a minute");
     let _permit = app.finance.test_payment_permits.try_acquire().map_err(busy)?;
     let results = stripe.run_test_payment(&keys.key, Money { amount, currency }).await;

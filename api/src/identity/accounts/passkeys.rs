@@ -290,7 +290,11 @@ pub(crate) async fn add(AxumState(app): AxumState<App>, request: WriteRequest) -
     let body: NewBody = request.json()?;
     let account = passwords::reauthenticate(&app, &request, user, "this", body.password).await?;
     let rejected = |error: PasskeyError| {
-        error.log_as(Kind::RuleViolated.detail("this does not answer a challenge from the last five minutes"))
+        error.log_as(
+            Kind::RuleViolated
+                .detail("this does not answer a challenge from the last five minutes")
+                .with_reason("passkey-challenge-expired"),
+        )
     };
     // There is no attestation, so the signed-in user is trusted to supply their own public key.
     let (algorithm, key) = body.credential.response.algorithm_and_key().map_err(rejected)?;

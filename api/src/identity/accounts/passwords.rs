@@ -47,15 +47,17 @@ pub fn hash_blocking(password: &str) -> Result<String, Problem> {
 /// Checks a new password against the rules; `pointer` names its field in the body. Passwords are never truncated or
 /// normalised.
 pub fn check(pointer: &str, password: &str) -> Result<(), Problem> {
-    let violation = |why: &str| Err(Kind::RuleViolated.detail(format!("{} {why}", pointer.trim_start_matches('/'))));
+    let violation = |reason, why: &str| {
+        Err(Kind::RuleViolated.detail(format!("{} {why}", pointer.trim_start_matches('/'))).with_reason(reason))
+    };
     if password.chars().count() < CHARS_MIN {
-        return violation("must have at least 10 characters");
+        return violation("password-too-short", "must have at least 10 characters");
     }
     if password.len() > BYTES_MAX {
-        return violation("must have at most 256 bytes");
+        return violation("password-too-long", "must have at most 256 bytes");
     }
     if COMMON_PASSWORDS.contains(password.to_ascii_lowercase().as_str()) {
-        return violation("is too common: choose another one");
+        return violation("password-too-common", "is too common: choose another one");
     }
     Ok(())
 }
@@ -97,7 +99,7 @@ pub(crate) async fn reauthenticate(
     let user = app.must_find(|state| state.user(id).cloned()).await?;
     app.identity.sign_in_attempts.admit(&user.email, request.client_ip())?;
     if verify(app, password, Some((*user.password).into())).await? == PasswordCheck::Wrong {
-        return Err(Kind::RuleViolated.detail(format!("{name} is not your password")));
+        return Err(Kind::RuleViolated.detail(format!("{name} is not your password")).with_reason("wrong-password"));
     }
     Ok(user)
 }

@@ -132,8 +132,10 @@ async fn verify_second_factor(
     user: &User,
     submitted: &str,
 ) -> Result<Proof, Problem> {
-    let factor =
-        user.second_factor.as_deref().ok_or_else(|| Kind::Conflict.detail("this account has no second factor"))?;
+    let factor = user
+        .second_factor
+        .as_deref()
+        .ok_or_else(|| Kind::Conflict.detail("this account has no second factor").with_reason("no-second-factor"))?;
     let result =
         app.cluster.propose(None, request.command_request(idempotency::minted(), TrySecondFactor(user.id))).await?;
     if let Err(rejection) = &result.outcome {

@@ -142,7 +142,8 @@ pub(crate) async fn transfer(
 ) -> Result<ApiResponse, Problem> {
     request.caller.authorized()?.must_work_for(organization)?;
     request.no_body()?;
-    let not_owner = || Kind::Conflict.detail("only an owner who is signed in can transfer ownership");
+    let not_owner =
+        || Kind::Conflict.detail("only an owner who is signed in can transfer ownership").with_reason("not-an-owner");
     let from = request.caller.signed_in().ok_or_else(not_owner)?.user.id;
     let written = app.write(&request, organization, TransferOwnership { organization, from, to }).await?;
     member_response(&app, &written, organization, to)

@@ -187,7 +187,9 @@ pub(crate) fn check_all_rung(app: &App, organization: OrganizationId, id: Showti
     let is_unused = is_own && state.orders_of_showtime(id).next().is_none();
     let list = is_unused.then(|| call_list(&state, id, app.config.sends(&state, Channel::Email))).flatten();
     if list.is_some_and(|list| list.counts.to_ring > 0) {
-        return Err(Kind::Conflict.detail("people who had reserved still have to be rung: tick them off first"));
+        return Err(Kind::Conflict
+            .detail("people who had reserved still have to be rung: tick them off first")
+            .with_reason("calls-outstanding"));
     }
     Ok(())
 }

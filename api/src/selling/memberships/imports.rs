@@ -38,7 +38,7 @@ struct RowBody {
 impl RowBody {
     fn parse(self) -> Result<ImportedMember, Problem> {
         Ok(ImportedMember {
-            ends_at_ms: end_of_day(&self.valid_until).map_err(|problem| problem.with("reason", "valid_until"))?,
+            ends_at_ms: end_of_day(&self.valid_until).map_err(|problem| problem.with_reason("valid_until"))?,
             details: self.details.into_details(&CustomerDetails::default())?,
             number: self.number.trim().into(),
             language: self.language.as_deref().map(str::trim).filter(|tag| !tag.is_empty()).map(Box::from),

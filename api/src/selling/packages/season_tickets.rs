@@ -184,9 +184,13 @@ impl Loaded {
     /// Checks that the caller may have the card.
     fn check_card_access(&self, app: &App, caller: &Caller) -> Result<(), Problem> {
         if self.record.state == SeasonTicketState::Pending {
-            Err(Kind::Conflict.detail("the season ticket has no card yet: its order has not been paid"))
+            Err(Kind::Conflict
+                .detail("the season ticket has no card yet: its order has not been paid")
+                .with_reason("season-ticket-unpaid"))
         } else if !self.order.tickets_of(self.record.seat.id).any(booking::selling::orders::Ticket::is_paid_for) {
-            Err(Kind::Conflict.detail("the season ticket has been refunded and no longer has a card"))
+            Err(Kind::Conflict
+                .detail("the season ticket has been refunded and no longer has a card")
+                .with_reason("season-ticket-refunded"))
         } else if caller.can_sell(self.order.organization) || orders::is_buyer(app, caller, &self.order) {
             Ok(())
         } else {

@@ -90,6 +90,7 @@ pub(crate) async fn read(
         Some(cached) => Some(cached),
         None => app.selling.package_pool.run(build).await?,
     };
-    let snapshot = snapshot.ok_or_else(|| Kind::NotOnSale.detail("no date of this package is left"))?;
+    let snapshot = snapshot
+        .ok_or_else(|| Kind::NotOnSale.detail("no date of this package is left").with_reason("no-dates-left"))?;
     Ok(ApiResponse::bytes("application/json", snapshot.body).at_index(snapshot.index).with_body_etag())
 }

@@ -92,7 +92,7 @@ fn parse_since(text: &str, now_ms: u64) -> Option<u64> {
 
 impl RowBody {
     fn parse(self, plan: &Plan, index: &SeatIndex, now_ms: u64) -> Result<ImportedSubscriber, Problem> {
-        let wrong = |reason, detail: &'static str| Kind::RuleViolated.detail(detail).with("reason", reason);
+        let wrong = |reason, detail: &'static str| Kind::RuleViolated.detail(detail).with_reason(reason);
         let place = index.find(plan, [&self.place, &self.section, &self.row, &self.seat]);
         let since = Some(self.since.trim()).filter(|text| !text.is_empty()).map(|text| parse_since(text, now_ms));
         Ok(ImportedSubscriber {

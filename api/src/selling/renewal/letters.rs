@@ -48,7 +48,7 @@ pub(crate) async fn print(
         if letters.is_empty() {
             return Err(Kind::Conflict.detail(
                 "there is no letter to print: only subscribers who have been invited, and have not answered, get one",
-            ));
+            ).with_reason("no-letters"));
         }
         letter::render(&fonts, letters).map_err(|error| {
             tracing::error!(?error, "cannot write renewal letters as a PDF");

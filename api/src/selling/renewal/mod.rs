@@ -53,7 +53,7 @@ async fn own_package(app: &App, organization: OrganizationId, id: PackageId) -> 
 
 fn home_plan(state: &State, package: &Package, now_ms: u64) -> Result<Arc<Plan>, Problem> {
     let plan = PackageDates::new(state, package, now_ms).home().and_then(|home| state.plan(home.details.plan));
-    plan.cloned().ok_or_else(|| Kind::Conflict.detail("the package has no dates left"))
+    plan.cloned().ok_or_else(|| Kind::Conflict.detail("the package has no dates left").with_reason("no-dates-left"))
 }
 
 async fn await_work(app: &App, package: PackageId) {

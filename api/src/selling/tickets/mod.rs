@@ -225,13 +225,17 @@ fn check_code_access(app: &App, caller: &Caller, order: &Order, ticket: &Ticket)
     if let Some(reason) = order.void_reason(ticket) {
         return Err(Problem::rejected(&reason.into(), None));
     } else if !ticket.is_valid() {
-        return Err(Kind::Conflict.detail("the ticket has been refunded and no longer has a code"));
+        return Err(Kind::Conflict
+            .detail("the ticket has been refunded and no longer has a code")
+            .with_reason("ticket-refunded"));
     }
     if caller.can_sell(order.organization) || caller.has_ticket(app, order, ticket) {
         return Ok(());
     }
     if ticket.holder.is_some() {
-        return Err(Kind::Conflict.detail("the ticket has been transferred: only its new holder can see the code"));
+        return Err(Kind::Conflict
+            .detail("the ticket has been transferred: only its new holder can see the code")
+            .with_reason("ticket-transferred"));
     }
     if orders::is_buyer(app, caller, order) {
         return Ok(());
@@ -397,8 +401,10 @@ pub(crate) async fn list(
     query.check(&order)?;
     let is_selected = |ticket: &&Ticket| order.part_of(ticket).is_some_and(|part| query.selects(part.showtime));
     if request.prefers(PDF) {
-        let (mut printable, mut last_problem) =
-            (Vec::new(), Kind::Conflict.detail("the order has no tickets yet: it has not been paid"));
+        let (mut printable, mut last_problem) = (
+            Vec::new(),
+            Kind::Conflict.detail("the order has no tickets yet: it has not been paid").with_reason("order-unpaid"),
+        );
         for ticket in order.tickets.iter().filter(is_selected) {
             match check_code_access(&app, &request.caller, &order, ticket) {
                 Ok(()) => printable.push(Printable::Ticket(ticket.id)),

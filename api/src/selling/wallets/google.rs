@@ -54,7 +54,10 @@ struct KeyFile {
 }
 
 fn google(app: &App) -> Result<&dyn GoogleWallet, Problem> {
-    app.config.google_wallet.as_deref().ok_or_else(|| Kind::Conflict.detail("this node cannot reach Google Wallet"))
+    app.config
+        .google_wallet
+        .as_deref()
+        .ok_or_else(|| Kind::Conflict.detail("this node cannot reach Google Wallet").with_reason("wallet-unavailable"))
 }
 
 impl GoogleAccount {

@@ -110,7 +110,11 @@ pub(crate) async fn link(
 ) -> Result<ApiResponse, Problem> {
     let platform = Platform::from(body.wallet);
     let offered = offered_platforms(app, &app.cluster.state(), organization);
-    let not_offered = || Kind::Conflict.detail(format!("this organizer does not offer {}", platform.name()));
+    let not_offered = || {
+        Kind::Conflict
+            .detail(format!("this organizer does not offer {}", platform.name()))
+            .with_reason("wallet-unavailable")
+    };
     if !offered.into_iter().any(|json| Platform::from(json) == platform) {
         return Err(not_offered());
     }

@@ -26,6 +26,8 @@ const HASHED_ASSETS: [&str; 2] = ["/assets/", "/manual/assets/"];
 pub const CACHE_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 /// The script that other websites load.
 const WIDGET: &str = "/widget.js";
+/// The folder from which the widget fetches the texts of its language.
+const WIDGET_TEXTS: &str = "/widget/";
 /// `Cache-Control` for the widget. A browser may use a stale copy for a day, so the widget also loads while the node
 /// that served it is down.
 const WIDGET_CACHE: &str = "public, max-age=300, stale-while-revalidate=86400";
@@ -77,6 +79,10 @@ fn media_type(path: &str) -> &'static str {
     }
 }
 
+fn is_of_widget(path: &str) -> bool {
+    path == WIDGET || path.starts_with(WIDGET_TEXTS)
+}
+
 impl Files {
     pub fn new(embedded: &[EmbeddedFile]) -> Self {
         let built = |name| embedded.iter().find(|(path, ..)| *path == name).map(|(_, bytes, _)| *bytes);
@@ -86,7 +92,7 @@ impl Files {
             let hash: [u8; 32] = Sha256::digest(bytes).into();
             let etag = hex::encode(hash.get(..12).unwrap_or_default());
             let cache_control = match *path {
-                WIDGET => WIDGET_CACHE,
+                _ if is_of_widget(path) => WIDGET_CACHE,
                 _ if HASHED_ASSETS.iter().any(|folder| path.starts_with(folder)) => CACHE_IMMUTABLE,
                 _ => CACHE_REVALIDATE,
             };
@@ -143,12 +149,14 @@ impl Files {
         if path == SERVICE_WORKER {
             response_headers.insert(header::CONTENT_SECURITY_POLICY, SERVICE_WORKER_CSP);
         }
+        if is_of_widget(path) {
+            // For other sites, which may load scripts with `crossorigin`, or require embedded resources to opt in.
+            response_headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
+            response_headers.insert("cross-origin-resource-policy", HeaderValue::from_static("cross-origin"));
+        }
         if path == WIDGET {
             // A gzip version keeps the widget's download small in browsers without brotli.
             static GZIPPED: OnceLock<Bytes> = OnceLock::new();
-            // For sites that load scripts with `crossorigin`, or that require embedded resources to opt in.
-            response_headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
-            response_headers.insert("cross-origin-resource-policy", HeaderValue::from_static("cross-origin"));
             response
                 .extensions_mut()
                 .insert(Precompressed(GZIPPED.get_or_init(|| compression::precompress(file.bytes)).clone()));

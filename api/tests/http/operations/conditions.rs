@@ -155,7 +155,7 @@ fn what_is_out_of_sight_or_has_become_worse_is_not_over() {
 fn every_kind_has_an_alert_rule_a_row_in_the_manual_and_texts_on_the_page() {
     let rules = include_str!("../../../../deploy/monitoring/alerts.yml");
     let manual = include_str!("../../../../docs/operating/alerts.md");
-    let page = include_str!("../../../../ui/src/admin/health/en.json");
+    let page = include_str!("../../../../ui/locales/en/admin-health.json");
     for kind in Kind::ALL {
         let (name, rule) = (serde_json::to_value(kind).unwrap(), kind.describe().alert_rule);
         let name = name.as_str().unwrap();

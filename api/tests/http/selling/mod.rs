@@ -18,6 +18,7 @@ mod lines;
 pub(crate) mod live;
 pub(crate) mod memberships;
 pub(crate) mod packages;
+mod page_cases;
 pub(crate) mod promo_codes;
 pub(crate) mod promoter;
 pub(crate) mod queues;

@@ -153,7 +153,7 @@ fn row_json(state: &State, row: &Row) -> RowJson {
     };
     let refusal = row.refusal().map(|rejection| {
         let problem = Problem::rejected(rejection, None);
-        let reason = problem.field("lost").map(|_| "places-in-use").or_else(|| problem.field("reason")?.as_str());
+        let reason = problem.field("reason").and_then(serde_json::Value::as_str);
         RefusalJson { reason: reason.map(str::to_owned), detail: problem.message().to_owned() }
     });
     let [places_before, places_after] =

@@ -115,7 +115,9 @@ impl AuthorizedPass {
     async fn into_pkpass_response(self, app: &App) -> Result<Response, Problem> {
         let now_ms = app.wall_ms();
         if self.signer.expires_at_ms <= now_ms {
-            return Err(Kind::Conflict.detail("the organizer's certificate for Apple Wallet has expired"));
+            return Err(Kind::Conflict
+                .detail("the organizer's certificate for Apple Wallet has expired")
+                .with_reason("wallet-unavailable"));
         }
         let content =
             pass_content(&app.cluster.state(), &app.tokens, self.serial).ok_or_else(|| Kind::NotFound.problem())?;

@@ -33,8 +33,8 @@ fn rewording_keeps_values_and_leaves_other_sentences_unchanged() {
 fn the_pages_have_a_text_for_every_reason() {
     let file = std::fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/../ui/locales/en/reasons.json")).unwrap();
     let texts: BTreeMap<String, String> = serde_json::from_slice(&file).unwrap();
-    // A key may end in a plural form, or in a variant.
-    let translated: BTreeSet<_> = texts.keys().filter_map(|key| key.split(['_', '#']).next()).map(code).collect();
+    let without_plural = |key: &String| key.trim_end_matches("_one").trim_end_matches("_other").to_owned();
+    let translated: BTreeSet<_> = texts.keys().map(without_plural).collect();
     let all = [Conflict::NAMES, Violation::NAMES, AnswerFault::NAMES, PlanDefect::NAMES, OF_API];
     let all: BTreeSet<_> = all.concat().into_iter().map(code).collect();
     assert_eq!(all.symmetric_difference(&translated).collect::<Vec<_>>(), [""; 0]);
