@@ -1,14 +1,14 @@
 //! How the web UI is built: one page, its scripts under names with a hash of their content, and the service worker under a
 //! fixed one. What is copied as it is lies in `public/`.
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { TARGET } from './build/browsers.mjs';
 import { devProxy } from './build/dev-proxy.ts';
+import { filled } from './build/texts/notices.mjs';
 import { texts } from './build/texts/plugin.mjs';
 
-const closed = createHash('sha256').update(readFileSync(new URL('public/closed.html', import.meta.url))).digest('hex');
+const closed = createHash('sha256').update(filled('closed.html')).digest('hex');
 const demo = process.env.USHER ?? 'http://127.0.0.1:8080';
 
 export default defineConfig({

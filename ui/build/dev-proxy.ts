@@ -51,7 +51,7 @@ export function devProxy(url: string): Plugin {
   return {
     name: 'dev-proxy',
     apply: 'serve',
-    config: () => ({ server: { proxy: { '^/(api|images|docs|manual|readyz|healthz|widget\\.js)': plain } } }),
+    config: () => ({ server: { proxy: { '^/(api|images|docs|manual|readyz|healthz|widget[./])': plain } } }),
     configureServer({ middlewares }) {
       middlewares.use((request, response, next) => {
         const target = request.url?.startsWith('/api/') ? node : request.url?.startsWith('/pay/') && provider;

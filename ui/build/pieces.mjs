@@ -37,7 +37,7 @@ export function pieces(manifest, { hash, needs }) {
       'seat map': visit('src/pages/Seats.svelte', 'src/pages/seats/later.ts'),
       checkout: visit('src/pages/Basket.svelte', 'src/basket/HeaderLink.svelte'),
       'first staff page': visit('src/admin/Admin.svelte', 'src/admin/Today.svelte'),
-      widget: [['/widget.js']],
+      widget: languages().map((language) => ['/widget.js', ...(language === 'en' ? [] : [`/widget/${language}.json`])]),
     },
     pages: Object.fromEntries(Object.entries(PAGES).map(([word, pages]) => [word, preloads(pages)])),
     words: byLanguage((language) => [textFile(language, 'base')]),

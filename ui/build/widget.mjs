@@ -1,5 +1,5 @@
-//! Builds `dist/widget.js`: one classic script with its styles and all three languages, without Svelte. It takes the pages' own
-//! texts and style sheets, and leaves out what it does not use.
+//! Builds `dist/widget.js`: one classic script with its styles and English texts, without Svelte, and
+//! `dist/widget/LANGUAGE.json` for the other languages. It takes the pages' own texts and style sheets, and leaves out what it does not use.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
@@ -20,7 +20,8 @@ const texts = {
   renderChunk(code) {
     const isUsed = (key) => code.includes(`"${key.split('#')[0]}"`) || code.includes(`\`${key.split('.')[0]}.\${`);
     const of = (language) => ({ ...Object.fromEntries(Object.entries(compiled(language, 'base')).filter(([key]) => isUsed(key) && !UNREACHABLE.test(key))), ...compiled(language, 'widget') });
-    return code.replace('WIDGET_WORDS', () => JSON.stringify(Object.fromEntries(languages().map((language) => [language, of(language)]))));
+    for (const language of languages().slice(1)) this.emitFile({ type: 'asset', fileName: `widget/${language}.json`, source: JSON.stringify(of(language)) });
+    return code.replace('WIDGET_WORDS', () => JSON.stringify(of('en')));
   },
 };
 

@@ -13,8 +13,14 @@
   // House lights, and the language.
   var theme = kept('usher.theme');
   if (theme) document.documentElement.dataset.theme = theme;
-  var spoken = /(?:^|,)(en|de|tr)\b/.exec(navigator.languages || navigator.language);
-  var language = kept('usher.language') || (spoken && spoken[1]);
+  // The build fills in the list. `src/i18n/match.ts` chooses in the same way.
+  var offered = [/* languages */];
+  var language = kept('usher.language');
+  (navigator.languages || [navigator.language]).forEach(function (tag) {
+    var whole = String(tag).toLowerCase();
+    var related = offered.filter(function (one) { return one.split('-')[0] === whole.split('-')[0]; });
+    language = language || related.filter(function (one) { return one.toLowerCase() === whole; })[0] || related[0];
+  });
   if (language) document.documentElement.lang = language;
   // The newest features that the pages cannot do without. `src/widget/main.ts` has a similar test.
   if (!(Array.prototype.findLast && CSS.supports('height', '1dvh'))) {

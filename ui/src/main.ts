@@ -5,7 +5,8 @@ import App from './App.svelte';
 import { meta, nodes, ownerAtFirst } from './api/client';
 import { keepNodes } from './api/kept';
 import { standBy } from './api/storage';
-import { loadWords, setHasMailServer, usherTexts } from './i18n/words.svelte';
+import { matchLanguage } from './i18n/match';
+import { loadWords, setHasMailServer, STAFF_LANGUAGES, usherTexts } from './i18n/words.svelte';
 import { wear } from './parts/brand.svelte';
 import { followTranslation } from './parts/translated';
 import { here, routeOf } from './router.svelte';
@@ -17,10 +18,13 @@ async function start(): Promise<void> {
   Object.assign(globalThis, { usherTexts });
   setHasMailServer(!meta('no-mail').length);
   followTranslation(document.body);
-  // In the house's own looks from the first moment, if the page brought them: nothing jumps.
-  await Promise.all([loadWords(), ownerAtFirst && wear(ownerAtFirst)]);
   // Buyers load nothing of the pages for staff.
   const staff = routeOf(location.pathname).page === 'admin';
+  const root = document.documentElement;
+  // A language that only the shop speaks would be mixed with English there.
+  if (staff) root.lang = matchLanguage([root.lang, ...navigator.languages], STAFF_LANGUAGES);
+  // In the house's own looks from the first moment, if the page brought them: nothing jumps.
+  await Promise.all([loadWords(), ownerAtFirst && wear(ownerAtFirst)]);
   keepPositions(() => here.path + here.query);
   const target = document.getElementById('app') as HTMLElement;
   // What the node wrote into the page stays until the same is ready here, and is then replaced between two frames.

@@ -32,6 +32,17 @@ export function formsOf(texts) {
   return keys;
 }
 
+/** The form for any number. Weblate writes no `other` for languages such as Polish, where only fractions have it. */
+const general = (forms) => forms?.other ?? forms?.many;
+
+/** The plural forms that a counted text lacks. Those that only fractions and millions have may be left out. */
+export function missingForms(language, forms) {
+  const rules = new Intl.PluralRules(language);
+  return [...new Set(Array.from({ length: 200 }, (_, n) => rules.select(n)))].filter(
+    (form) => !(form === 'other' ? general(forms) : forms[form]),
+  );
+}
+
 /** The tags of all languages, with English first. */
 export function languages() {
   const folders = readdirSync(FOLDER, { withFileTypes: true }).filter((entry) => entry.isDirectory());
@@ -50,10 +61,8 @@ export function compile(language, texts, english) {
   const words = {};
   for (const [key, { one, other }] of formsOf(english)) {
     const translated = own.get(key);
-    // Weblate has no form `other` for languages such as Polish, where only fractions have it.
-    const general = translated?.other ?? translated?.many;
-    words[key] = general ?? other;
-    for (const [form, text] of Object.entries(general ? translated : { 1: one })) {
+    words[key] = general(translated) ?? other;
+    for (const [form, text] of Object.entries(general(translated) ? translated : { 1: one })) {
       if (text && text !== words[key]) words[`${key}#${form}`] = text;
     }
   }

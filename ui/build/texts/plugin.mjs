@@ -5,6 +5,7 @@
 //! modules need beside them, and `texts:NAME` leaves no code.
 import { join, posix } from 'node:path';
 import { allCompiled, compiled, FOLDER, hashOf, languages, namesIn, staffLanguages } from './locales.mjs';
+import { notices } from './notices.mjs';
 import { writeTypes } from './types.mjs';
 
 const RUNTIME = JSON.stringify(join(import.meta.dirname, '../../src/i18n/words.svelte.ts'));
@@ -29,7 +30,7 @@ export const modules = (loader, prelude = () => '') => ({
       if (!id.startsWith(TEXTS)) return `${lists()} export const importTexts = ${loader()};`;
       const name = id.slice(TEXTS.length);
       if (!namesIn('en').includes(name)) this.error(`there is no locales/en/${name}.json`);
-      return `${prelude(name)} export { say as word, say as tell } from ${RUNTIME};`;
+      return `${prelude(name)} export { say, say as word, say as tell } from ${RUNTIME};`;
     },
   },
 });
@@ -129,4 +130,4 @@ function built() {
   };
 }
 
-export const texts = () => [...served(), built()];
+export const texts = () => [...served(), built(), notices()];

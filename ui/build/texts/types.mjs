@@ -8,6 +8,7 @@ const declaration = (name) => `declare module 'texts:${name}' {
   export type Key = import('./src/i18n/words.svelte').KeyOf<typeof import('./locales/en/${name}.json')>;
   export function word(key: Key, values?: import('./src/i18n/words.svelte').Values): string;
   export { word as tell };
+  export function say(key: Key | import('./src/i18n/words.svelte').Key, values?: Parameters<typeof word>[1]): string;
 }
 `;
 

@@ -12,7 +12,7 @@
 </script>
 
 <script lang="ts">
-  import { say } from '../i18n/words.svelte';
+  import { say, STAFF_LANGUAGES } from '../i18n/words.svelte';
   import Choices from '../parts/Choices.svelte';
   import { followPages } from '../parts/focus.svelte';
   import { go, here, routeOf } from '../router.svelte';
@@ -85,7 +85,7 @@
     <Downloads />
   </main>
   {#if house && may('manage')}{#key house}<Watch {address} />{/key}{/if}
-  {#if known() && !works()}<footer class="foot no-print"><Choices /></footer>{/if}
+  {#if known() && !works()}<footer class="foot no-print"><Choices languages={STAFF_LANGUAGES} /></footer>{/if}
 </div>
 {#if confirmation.answer}<ConfirmPassword purpose={confirmation.purpose} onanswer={confirmation.answer} />{/if}
 {#if finding}{#await import('./frame/Palette.svelte') then { default: Palette }}<Palette onclose={() => (finding = false)} />{/await}{/if}

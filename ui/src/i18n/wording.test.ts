@@ -1,5 +1,6 @@
 // E-mails, PDFs, calendar files and wallet passes are tested on the same cases, in api/documents/src/format.rs.
 import { expect, test } from 'vitest';
+import 'texts:order';
 import { inWords } from '../show/rows';
 import { feeName, money } from './format';
 import cases from './wording-cases.json';

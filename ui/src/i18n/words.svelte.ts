@@ -4,7 +4,7 @@ import { importTexts, LANGUAGES, STAFF_LANGUAGES } from 'virtual:languages';
 import { device } from '../api/storage';
 import type english from '../../locales/en/base.json';
 
-export { LANGUAGES };
+export { LANGUAGES, STAFF_LANGUAGES };
 /** A key of `LANGUAGES`. */
 export type Language = string;
 

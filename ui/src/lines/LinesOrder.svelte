@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { Schemas } from '../api/client';
   import { ofOrder } from '../api/kept';
-  import { say } from '../i18n/words.svelte';
+  import { say } from 'texts:order';
   import Bill from '../pages/order/Bill.svelte';
   import type { OpenOrder } from '../pages/order/open-order.svelte';
   import { orderLink } from '../pages/tickets/bookings';

@@ -6,7 +6,7 @@
   import { follow } from '../api/follow';
   import { ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
   import { lostReason } from '../api/problem';
-  import { say } from '../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { printableGift } from '../lines/lines';
   import { home, wear } from '../parts/brand.svelte';
   import Filled from '../parts/Filled.svelte';

@@ -3,6 +3,7 @@
   import { device } from '../api/storage';
   import { LANGUAGES, type Language, language, loadWords, say } from '../i18n/words.svelte';
 
+  let { languages = Object.keys(LANGUAGES) }: { languages?: Language[] } = $props();
   let theme = $state(document.documentElement.dataset.theme ?? '');
   function setTheme(to: string): void {
     theme = to;
@@ -13,8 +14,8 @@
 </script>
 
 <label>{say('language')}
-  <select class="choice" value={language()} onchange={(e) => loadWords(e.currentTarget.value as Language)}>
-    {#each Object.entries(LANGUAGES) as [code, name] (code)}<option value={code} lang={code}>{name}</option>{/each}
+  <select class="choice" value={language()} onchange={(e) => loadWords(e.currentTarget.value)}>
+    {#each languages as code (code)}<option value={code} lang={code}>{LANGUAGES[code]}</option>{/each}
   </select>
 </label>
 <label>{say('theme')}

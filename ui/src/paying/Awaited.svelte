@@ -4,7 +4,7 @@
   import type { Schemas } from '../api/client';
   import { now } from '../api/now.svelte';
   import { day, money, time } from '../i18n/format';
-  import { say } from '../i18n/words.svelte';
+  import { say } from 'texts:order';
   import Filled from '../parts/Filled.svelte';
   import BankDetails from './BankDetails.svelte';
   import { tell } from './words';

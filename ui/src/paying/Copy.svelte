@@ -1,6 +1,6 @@
 <!-- A button that copies a value, and says so. -->
 <script lang="ts">
-  import { say } from '../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { copy } from '../parts/copy';
   import { tell } from './words';
 

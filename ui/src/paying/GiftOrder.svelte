@@ -5,7 +5,7 @@
   import type { Schemas } from '../api/client';
   import { keep, ofOrder } from '../api/kept';
   import { money } from '../i18n/format';
-  import { say } from '../i18n/words.svelte';
+  import { say } from 'texts:order';
   import WithdrawalLink from '../legal/WithdrawalLink.svelte';
   import { wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';

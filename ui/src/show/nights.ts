@@ -1,21 +1,16 @@
 // Time slots after midnight. They are set apart and named by both days, so that nobody books the wrong night.
 import { date } from '../i18n/format';
-import { language } from '../i18n/words.svelte';
+import { say } from '../i18n/words.svelte';
 import { dayOf, daysLater, isAtNight, type Slot, timeOf } from './slots';
 
 /** `title` is empty if the day has only this part. */
 export type Part = { title: string; slots: Slot[] };
 
-const NIGHT_OF: Record<string, (from: string, to: string) => string> = {
-  en: (from, to) => `Night of ${from} to ${to}`,
-  de: (from, to) => `Nacht von ${from} auf ${to}`,
-  tr: (from, to) => `${from} gecesi (${to} sabahına karşı)`,
-};
 /** As at the door, a longer gap ends an evening. */
 const GAP_MAX_MS = 2 * 3_600_000;
 
 const weekday = (day: string) => date(day, 'UTC', { weekday: 'long' });
-const nightBefore = (day: string) => NIGHT_OF[language()]?.(weekday(daysLater(day, -1)), weekday(day)) ?? '';
+const nightBefore = (day: string) => say('slots.night', { from: weekday(daysLater(day, -1)), to: weekday(day) });
 
 /** Whether a day's slots end late enough for the evening to go on after midnight. */
 export const endsLate = (slots: Slot[]): boolean => slots.some((slot) => timeOf(slot) >= '22:00');

@@ -3,7 +3,8 @@
   import { client, given } from '../api/client';
   import { asAddress, ticketPath } from '../api/pictures';
   import { dayKey, time } from '../i18n/format';
-  import { language, say } from '../i18n/words.svelte';
+  import { language } from '../i18n/words.svelte';
+  import { say } from 'texts:order';
   import type { OpenOrder } from '../pages/order/open-order.svelte';
   import { posterFile } from '../pages/order/put-aside';
   import Ask from '../pages/waitlist/Ask.svelte';

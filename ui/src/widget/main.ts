@@ -35,6 +35,8 @@ class Tickets extends HTMLElement {
       const plain = document.createElement('div');
       plain.style.cssText = 'all: initial; display: block; direction: ltr';
       this.frame.className = 'widget';
+      // It loads its event meanwhile, and shows once it has its texts.
+      this.frame.style.visibility = 'hidden';
       this.root.appendChild(plain).append(this.frame);
       addStyles(this.root, plain);
     }
@@ -57,7 +59,10 @@ class Tickets extends HTMLElement {
   }
 
   private dress(): void {
-    speakLike(this);
+    void speakLike(this, () => {
+      this.frame.style.visibility = '';
+      this.widget?.redraw();
+    });
     this.frame.dataset.theme = this.getAttribute('theme') ?? 'light';
   }
 }

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { languageName } from '../../i18n/format';
+  import { LANGUAGES } from '../../i18n/words.svelte';
   import Both from './Both.svelte';
   import DescriptionPreview from './DescriptionPreview.svelte';
   import type { Editing } from './editing.svelte';
@@ -49,7 +50,7 @@
       <input id="event-title" class="title" maxlength="200" autocomplete="off" bind:value={editing.fields.title} aria-invalid={untitled} aria-describedby="event-title-hint" />
       {#if untitled}<span class="wrong" id="event-title-hint">{word('event.publish.untitled')}</span>{:else if !editing.id}<span class="hint" id="event-title-hint">{word('event.title.hint')}</span>{/if}
       <Both {editing} field="title" /></div>
-    <div><span class="either" id="event-descriptions" role="group" aria-label={word('event.descriptions')}>{#each ['', 'de', 'en', 'tr'] as one (one)}<button type="button" aria-pressed={tag === one} onclick={() => (tag = one)}>{one ? languageName(one) : word('event.description.main')}{editing.fields.descriptions[one]?.trim() || editing.fields.summaries[one]?.trim() ? ' ✓' : ''}</button>{/each}</span></div>
+    <div><span class="either" id="event-descriptions" role="group" aria-label={word('event.descriptions')}>{#each ['', ...Object.keys(LANGUAGES)] as one (one)}<button type="button" aria-pressed={tag === one} onclick={() => (tag = one)}>{one ? languageName(one) : word('event.description.main')}{editing.fields.descriptions[one]?.trim() || editing.fields.summaries[one]?.trim() ? ' ✓' : ''}</button>{/each}</span></div>
     <div class="field"><label for="event-summary">{word('event.summary')}</label>
       <input id="event-summary" maxlength="400" autocomplete="off" lang={tag || undefined} placeholder={tag && editing.fields.summary} bind:value={() => summary, writeSummary} aria-describedby="event-summary-hint" />
       <span class="hint" id="event-summary-hint">{word('event.summary.hint')}</span>

@@ -1,5 +1,6 @@
 //! What staff write of an event, field by field: what was changed, what cannot be saved yet, and how changes of two people come together. Pure.
 import type { Schemas } from '../../api/client';
+import { LANGUAGES } from '../../i18n/words.svelte';
 
 export type Question = Required<Schemas['Question']>;
 export type Picture = Schemas['EventImage'];
@@ -24,7 +25,7 @@ const words = (text: string) => text.trim().replace(/\s+/g, ' ');
 export const once = (all: readonly string[]): string[] => all.map(words).filter((one, at, list) => one && list.findIndex((other) => other.toLowerCase() === one.toLowerCase()) === at);
 
 /** A patch keeps the languages that it does not name, so an empty text is sent for each that has none. */
-const inEachLanguage = (all: Record<string, string>) => Object.fromEntries(Object.entries({ de: '', en: '', tr: '', ...all }).map(([tag, text]) => [tag, text.trim() && text]));
+const inEachLanguage = (all: Record<string, string>) => Object.fromEntries(Object.entries({ ...Object.fromEntries(Object.keys(LANGUAGES).map((tag) => [tag, ''])), ...all }).map(([tag, text]) => [tag, text.trim() && text]));
 
 /** Fields as they are sent and compared: without what was only begun, and as the server would write them. */
 const CLEAN: { [F in Field]?: (value: Fields[F]) => unknown } = {

@@ -1,7 +1,7 @@
 <!-- Where staff are, and where they can go: the house, finding, pages by what they are for, and who is signed in. On a phone the most
      used pages are at the thumb, and the rest is behind a button. -->
 <script lang="ts">
-  import { say } from '../../i18n/words.svelte';
+  import { say, STAFF_LANGUAGES } from '../../i18n/words.svelte';
   import { device } from '../../api/storage';
   import Choices from '../../parts/Choices.svelte';
   import { here } from '../../router.svelte';
@@ -71,7 +71,7 @@
     <a href="/">{tellStaff('nav.public')}</a>
     <details>
       <summary>{tell('menu.display')}</summary>
-      <Choices />
+      <Choices languages={STAFF_LANGUAGES} />
       <label>{tell('menu.density')} <select value={density} onchange={(e) => setDensity(e.currentTarget.value)}>{#each DENSITIES as one (one)}<option value={one}>{tell(`density.${one}`)}</option>{/each}</select></label>
       <label class="check"><input type="checkbox" checked={letters.on} onchange={(e) => setLetters(e.currentTarget.checked)} /> {tell('menu.keys')}</label>
     </details>

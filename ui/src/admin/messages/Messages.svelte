@@ -83,8 +83,11 @@
   const load = () =>
     work.do(async () => {
       [wrong, conflict, dirty, told] = [undefined, false, false, undefined];
+      await overview();
+      // The pages may speak a language in which e-mails cannot be edited.
+      if (!stateOf(occasion).some((one) => one.language === language)) language = 'en';
       const asked = client.GET('/api/v1/organizations/{organization}/templates/{occasion}/{language}', at);
-      await Promise.all([overview(), given(asked)]);
+      await given(asked);
       take(await asked);
       await look();
     });
@@ -209,8 +212,8 @@
   </nav>
   <div class="stack">
     <div class="either" role="group" aria-label={tell('messages.language')}>
-      {#each Object.entries(LANGUAGES) as [Language, string][] as [one, its] (one)}
-        <button type="button" lang={one} aria-pressed={one === language} onclick={() => speak(one)}>{its}</button>
+      {#each stateOf(occasion) as { language: one } (one)}
+        <button type="button" lang={one} aria-pressed={one === language} onclick={() => speak(one)}>{LANGUAGES[one] ?? one}</button>
       {/each}
     </div>
     {#if work.problem}<Refusal problem={work.problem} retry={template ? undefined : load} />{/if}

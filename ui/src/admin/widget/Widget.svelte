@@ -2,6 +2,7 @@
 <script lang="ts">
   import { client, given, meta, type Schemas } from '../../api/client';
   import { every } from '../../api/every';
+  import { importTexts } from 'virtual:languages';
   import { LANGUAGES, say } from '../../i18n/words.svelte';
   import { copy } from '../../parts/copy';
   import { Work } from '../../parts/work.svelte';
@@ -28,7 +29,15 @@
   let removing = $state('');
   let chosen = $state({ event: '', lang: '', theme: '' });
   let copied = $state('');
-  const code = $derived(snippet(node, chosen));
+  /** The link's text, in the language that is chosen for the widget. */
+  let label = $state('');
+  $effect(() => {
+    const language = chosen.lang || 'en';
+    void importTexts(language, 'notices').then(({ default: words }) => {
+      if (language === (chosen.lang || 'en')) label = words['widget.link'] ?? '';
+    });
+  });
+  const code = $derived(snippet(node, chosen, label));
 
   const read = async () => (await given(client.GET('/api/v1/organizations/{organization}/sites', path))).origins;
   const load = () => work.do(async () => {

@@ -1,11 +1,11 @@
 //! The code that embeds the widget, and the site that an address belongs to.
 
 /** The two lines to paste. Attributes without a value are left out. */
-export function snippet(node: string, attributes: Record<string, string>): string {
+export function snippet(node: string, attributes: Record<string, string>, label: string): string {
   const base = node.replace(/\/+$/, '');
   const named = Object.entries(attributes).filter(([, value]) => value).map(([name, value]) => ` ${name}="${value}"`).join('');
   // The link shows until the script has run, and in browsers without scripts.
-  return `<script src="${base}/widget.js" async></script>\n<usher-tickets${named}><a href="${base}/e/${attributes.event}">${attributes.lang === 'tr' ? 'Biletler' : 'Tickets'}</a></usher-tickets>`;
+  return `<script src="${base}/widget.js" async></script>\n<usher-tickets${named}><a href="${base}/e/${attributes.event}">${label.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</a></usher-tickets>`;
 }
 
 /** The origin of whatever page was pasted, with https unless it says otherwise; nothing if it is no website. */

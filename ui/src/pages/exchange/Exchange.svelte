@@ -3,7 +3,8 @@
   import { onMount, untrack } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { dayAndTime } from '../../i18n/format';
-  import { say, sayIf } from '../../i18n/words.svelte';
+  import { sayIf } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';

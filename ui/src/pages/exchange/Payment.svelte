@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { dayAndTime, money, time } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';

@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { money, sum } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import Exact from '../../parts/Exact.svelte';
 
   let { refunds, total }: { refunds: Schemas['Refund'][]; total: Schemas['Money'] } = $props();

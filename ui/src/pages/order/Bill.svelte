@@ -3,7 +3,8 @@
   import type { Schemas } from '../../api/client';
   import { priceOf } from '../../basket/tickets';
   import { money } from '../../i18n/format';
-  import { say, sayIf } from '../../i18n/words.svelte';
+  import { sayIf } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { hasOnlyLines, receiptLines } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
   import Receipt from '../../parts/Receipt.svelte';

@@ -1,7 +1,7 @@
 <!-- The tickets for one show, side by side. Only one code is in view, so that a scanner reads the right one. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { tell } from 'texts:tickets';
   import type { OpenOrder } from './open-order.svelte';
   import Pass from './Pass.svelte';

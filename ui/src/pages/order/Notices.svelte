@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { date, day, money, time } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import Filled from '../../parts/Filled.svelte';
   import type { OpenOrder } from './open-order.svelte';
 

@@ -1,7 +1,7 @@
 <!-- A single ticket, as large as the screen allows: for the door, and for somebody to whom it was passed on. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { save } from '../../parts/download';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';

@@ -4,7 +4,7 @@
   import { allKept } from '../../api/kept';
   import { basketOf, forgetOrdered } from '../../basket/ordered';
   import { money, time } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';

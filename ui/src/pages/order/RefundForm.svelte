@@ -4,7 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { Preview } from '../../api/refunds.svelte';
   import { money } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { showsLines } from '../../lines/lines';
   import { Offers } from '../../lines/offers.svelte';
   import Exact from '../../parts/Exact.svelte';

@@ -1,7 +1,7 @@
 <!-- What can be done with the tickets for one show, under its card. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { save } from '../../parts/download';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';

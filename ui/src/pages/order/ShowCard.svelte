@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { date, time } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { paperColours } from '../../parts/paper.svelte';

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { meta, type Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { copy } from '../../parts/copy';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { here } from '../../router.svelte';

@@ -1,6 +1,6 @@
 // The heading of an order's page.
 import type { Schemas } from '../../api/client';
-import { say } from '../../i18n/words.svelte';
+import { say } from 'texts:order';
 import { isDonated } from '../../lines/lines';
 import type { OpenOrder } from './open-order.svelte';
 

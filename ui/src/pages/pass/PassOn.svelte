@@ -2,7 +2,7 @@
 <script lang="ts">
   import { type Snippet, tick } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from 'texts:order';
   import { copy } from '../../parts/copy';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';

@@ -1,6 +1,6 @@
 // Turns the lines of a list of subscribers into one row for each seat, as the server takes them.
 import type { Schemas } from '../../../api/client';
-import type { LANGUAGES } from '../../../i18n/words.svelte';
+import { LANGUAGES } from '../../../i18n/words.svelte';
 import { cleaned } from '../../customers/import/cells';
 import { type AnyColumn, columnsIn as customerColumnsIn } from '../../customers/import/columns';
 import { type Detail, DETAILS } from '../../customers/import/headings';
@@ -72,14 +72,22 @@ export function sinceOf(text: string, today: string, first?: First): string[] {
     .filter((day) => day >= '1900' && day <= today);
 }
 
-const LANGUAGE_NAMES = meant<keyof typeof LANGUAGES>({
-  en: 'en eng english englisch ingilizce',
-  de: 'de deu ger german deutsch almanca',
-  tr: 'tr tur turkish türkisch türkçe',
-});
+const TAGS = Object.keys(LANGUAGES);
+/** Each language of the pages by what any of them calls it. */
+const LANGUAGE_NAMES = new Map(
+  TAGS.flatMap((speaker) => {
+    const names = new Intl.DisplayNames([speaker], { type: 'language' });
+    return TAGS.map((tag) => [squeezed(names.of(tag) ?? tag), tag] as const);
+  }),
+);
+/** Browsers shorten a code of three letters, such as `deu` or `ger`, to the one of two. */
+function tagOf(text: string): string | undefined {
+  const code = /^([a-z]{2,3})([-_][a-z]{2})?$/i.exec(text)?.[1];
+  const tag = code && new Intl.Locale(code).language;
+  return code?.length === 2 ? code.toLowerCase() : TAGS.find((one) => one === tag);
+}
 /** Somebody whose language is not recognised is written to in the venue's own. */
-export const languageOf = (text: string): string | undefined =>
-  LANGUAGE_NAMES.get(squeezed(text)) ?? /^([a-z]{2})([-_][a-z]{2})?$/i.exec(text)?.[1]?.toLowerCase();
+export const languageOf = (text: string): string | undefined => LANGUAGE_NAMES.get(squeezed(text)) ?? tagOf(text);
 
 type Reading = { header: number; columns: Column[]; plan: PlanRow[]; today: string; first: First };
 
