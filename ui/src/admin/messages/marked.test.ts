@@ -1,4 +1,4 @@
-//! Templates in pieces, and values put into them; and every language says what English says.
+//! Templates in pieces, and values put into them.
 import { expect, test } from 'vitest';
 import { marked, put } from './marked';
 
