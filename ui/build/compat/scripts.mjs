@@ -64,9 +64,8 @@ export function scanScript(tree, source, use) {
     // The build converts colours in style sheets only.
     const colour = /^(Literal|TemplateElement|Text)$/.test(node.type) && /(light-dark|color-mix)\(/.exec(textOf(node));
     if (colour) use(`${colour[1]}() in a script`, node, mdn.css.types.color[colour[1]]);
-    // `awaited-texts.ts` removes the one kind of top-level `await`, so texts are not there yet while modules run.
-    if (isTopLevel && node.type === 'AwaitExpression' && !/^await .*Words\(/.test(textOf(node)))
-      use('top-level await', node);
+    if (isTopLevel && node.type === 'AwaitExpression') use('top-level await', node);
+    // A module's texts load beside it, so they may not be there yet while it runs.
     if (isTopLevel && /^(say|tell|word)$/.test(called)) use('a text at the top level of a module', node);
     const staysOnTop = isTopLevel && !/Function|ClassBody/.test(node.type);
     for (const child of Object.values(node)) visit(child, staysOnTop);
