@@ -241,23 +241,23 @@ pub(crate) fn price_beside(tickets: &mut [(&mut Unit, &Prices)], others: &[CodeT
         let had_share = code.share.is_some();
         code.share = unit.covered.then_some(CodeShare { price: unit.price, amount: code.own_amount(unit.price) });
         if let (Some((discount, Per::Order)), Some(share)) = (code.discount, &mut code.share) {
-            let empty = (discount, Vec::new(), Vec::new(), 0);
-            let (_, shares, kept, joining) = uses.entry((code.voucher, code.hold)).or_insert(empty);
-            *joining += usize::from(!had_share);
+            let empty = (discount, Vec::new(), Vec::new(), false);
+            let (_, shares, kept, is_repriced) = uses.entry((code.voucher, code.hold)).or_insert(empty);
+            *is_repriced |= had_share;
             kept.push(&mut code.kept);
             shares.push((share, unit.terms.cap.is_some()));
         }
     }
-    for (key, (discount, mut shares, mut kept, joining)) in uses {
+    for (key, (discount, mut shares, mut kept, is_repriced)) in uses {
         let others = others.iter().filter(|code| (code.voucher, code.hold) == key);
         let paid_beside: i64 = others.clone().map(|code| code.kept).chain(kept.iter().map(|own| **own)).sum();
         let staying = others.clone().filter(|code| code.share.is_some()).count();
         let all = others.filter_map(|code| code.share).chain(shares.iter().map(|(share, _)| **share));
         let (list, given) = all.fold((0, 0), |(list, given), share| (list + share.price, given + share.amount));
-        // A ticket that stays may have paid all of one price, and one that joins would lower the others' parts each
-        // time. Refunding that ticket must not leave the others for nothing.
+        // A ticket that stays may have paid all of one price, and each exchange could lower another's part further.
+        // Refunding the first must not leave the others for nothing.
         let is_shared = matches!(discount, Discount::Fixed(_))
-            && (staying > 0 || (1..shares.len()).contains(&joining))
+            && (staying > 0 || is_repriced)
             && rules >= rules_version::BENEFIT_CONDITIONS;
         let for_all = if is_shared { list - discount.amount_off(list) } else { 0 };
         let equal_part = for_all / i64::try_from(staying + shares.len()).unwrap_or(i64::MAX);
