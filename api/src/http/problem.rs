@@ -325,19 +325,7 @@ impl Problem {
             Rejection::PlanChanged => {
                 Kind::Conflict.detail("the showtime has moved to another seating plan").with_reason("plan-changed")
             }
-            Rejection::PlacesInUse { lost, repriced, areas } => {
-                let area = |index: &u16| {
-                    plan?.areas.get(usize::from(*index)).map(|a| json!({ "id": *a.id, "label": *a.name }))
-                };
-                let areas: Vec<Value> = areas.iter().filter_map(area).collect();
-                let detail = "that plan would remove held, sold or blocked places, or change their price";
-                Kind::Conflict
-                    .detail(detail)
-                    .with_reason("places-in-use")
-                    .with("lost", seats_json(lost, plan))
-                    .with("repriced", seats_json(repriced, plan))
-                    .with("areas", areas)
-            }
+            Rejection::PlacesInUse { lost, repriced, areas } => Self::places_in_use(lost, repriced, areas, plan),
             Rejection::SeatsFree => Kind::SeatsAvailable.problem(),
             Rejection::TooManyTries { until_ms } => Kind::RateLimited
                 .detail(format!("too many wrong codes: try again after {}", Time(*until_ms)))
@@ -369,6 +357,16 @@ impl Problem {
             Rejection::TooManyForBuyer { showtime, max, has } => Self::too_many_for_buyer(*showtime, *max, *has),
             Rejection::PackageDate(refusal) => Self::package_date(refusal, plan),
         }
+    }
+
+    fn places_in_use(lost: &[u32], repriced: &[u32], areas: &[u16], plan: Option<&Plan>) -> Self {
+        let area = |index: &u16| plan?.areas.get(usize::from(*index)).map(|a| json!({ "id": *a.id, "label": *a.name }));
+        Kind::Conflict
+            .detail("that plan would remove held, sold or blocked places, or change their price")
+            .with_reason("places-in-use")
+            .with("lost", seats_json(lost, plan))
+            .with("repriced", seats_json(repriced, plan))
+            .with("areas", areas.iter().filter_map(area).collect::<Value>())
     }
 
     fn package_date(refusal: &DateRefusal, plan: Option<&Plan>) -> Self {
