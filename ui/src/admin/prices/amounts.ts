@@ -10,9 +10,9 @@ export function textOf(amount: number, currency: string): string {
   return new Intl.NumberFormat(language(), { minimumFractionDigits: digits, maximumFractionDigits: digits, useGrouping: false }).format(amount / 10 ** digits);
 }
 
-/** Hundredths of a per cent of what was typed: `7,5` and `7.5 %` are 750. */
+/** Hundredths of a per cent of what was typed: `7,5`, `7.5 %` and the Turkish `%7,5` are 750. */
 export function rateOf(text: string): number | undefined {
-  const found = /^(\d{1,3})(?:[.,](\d{0,2}))?%?$/.exec(text.replace(/\s/g, ''));
+  const found = /^%?(\d{1,3})(?:[.,](\d{0,2}))?%?$/.exec(text.replace(/\s/g, ''));
   const rate = found ? Number(found[1]) * 100 + Number((found[2] ?? '').padEnd(2, '0')) : Number.NaN;
   return rate <= 10_000 ? rate : undefined;
 }

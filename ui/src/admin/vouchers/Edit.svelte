@@ -10,10 +10,11 @@
   import { go, here } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
   import { merge } from '../merge';
+  import { textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import { Catalogue } from './catalogue.svelte';
   import Example from './Example.svelte';
-  import { does, point } from './says';
+  import { does } from './says';
   import { bodyOf, type Draft, draftOf, EMPTY, KINDS, type Voucher, type Wrong } from './voucher';
   import Where from './Where.svelte';
   import { type Key as VoucherKey, word } from 'texts:admin-vouchers';
@@ -58,7 +59,7 @@
     const one = await given(asked);
     const dates = await Promise.all((one.showtimes ?? []).map((showtime) => given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime } } })).catch(() => undefined)));
     const eventOf = Object.fromEntries(dates.flatMap((date) => (date ? [[date.id, date.event]] : [])));
-    return { draft: draftOf(one, eventOf, point()), version: (await asked).response.headers.get('etag') ?? '', voucher: one };
+    return { draft: draftOf(one, eventOf), version: (await asked).response.headers.get('etag') ?? '', voucher: one };
   }
   const load = () => work.do(async () => {
     const events = catalogue.load();
@@ -129,7 +130,7 @@
 </script>
 
 {#snippet mistake(name: keyof Wrong | 'taken', key: VoucherKey = `vouchers.wrong.${name}` as VoucherKey)}
-  {#if wrong[name]}<span class="wrong" id="wrong-{name}">{word(key, { example: draft.kind === 'share' ? '20' : `12${point()}50` })}</span>{/if}
+  {#if wrong[name]}<span class="wrong" id="wrong-{name}">{word(key, { example: draft.kind === 'share' ? '20' : textOf(1_250, 'EUR') })}</span>{/if}
 {/snippet}
 {#snippet number(name: 'uses' | 'usesEach' | 'tickets', label: VoucherKey, hint?: VoucherKey)}
   <label class="field"><span>{word(label)}</span><input inputmode="numeric" autocomplete="off" bind:value={draft[name]} aria-invalid={wrong[name]} aria-describedby="wrong-{name}" />{#if hint}<span class="hint">{word(hint)}</span>{/if}{@render mistake(name, name === 'tickets' ? 'vouchers.wrong.tickets' : 'vouchers.wrong.uses')}</label>

@@ -6,8 +6,6 @@ import type { Voucher } from './voucher';
 import { word } from 'texts:admin-vouchers';
 
 export const zone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
-/** What stands before decimals in the reader's language. */
-export const point = (): string => new Intl.NumberFormat(language()).formatToParts(0.5).find((part) => part.type === 'decimal')?.value ?? '.';
 
 function discount(of: Schemas['Discount']): string {
   const order = of.per === 'order';

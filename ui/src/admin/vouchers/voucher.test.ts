@@ -10,8 +10,8 @@ test('a voucher goes through the form unchanged', () => {
     unlocks_hidden: true, block: 'blk_1', max_uses: 30, max_uses_per_buyer: 1, max_tickets: 2, valid_from: '2026-10-20T07:30:00.000Z', valid_until: '2026-10-25T23:00:00.000Z',
   });
   const { id: _id, organization: _of, code: _code, created_at: _at, ended: _ended, uses: _uses, ...body } = voucher;
-  const draft = draftOf(voucher, { sht_2: 'evt_2', sht_3: 'evt_2' }, ',');
-  expect(draft).toMatchObject({ kind: 'amount', value: '12,50', picks: [{ event: 'evt_1' }, { event: 'evt_2', dates: ['sht_2', 'sht_3'] }], from: '2026-10-20', fromTime: '09:30', until: '2026-10-25', untilTime: '' });
+  const draft = draftOf(voucher, { sht_2: 'evt_2', sht_3: 'evt_2' });
+  expect(draft).toMatchObject({ kind: 'amount', value: '12.50', picks: [{ event: 'evt_1' }, { event: 'evt_2', dates: ['sht_2', 'sht_3'] }], from: '2026-10-20', fromTime: '09:30', until: '2026-10-25', untilTime: '' });
   expect(bodyOf(draft)).toEqual({ body, wrong: {} });
 });
 
@@ -61,4 +61,16 @@ test('those that were made together are one line as long as they do the same', (
 
 test('a table has no formulas', async () => {
   expect(await asTable([['Code', 'Note'], ['PRESS-1', '=1+1, "now"']]).text()).toBe('\ufeffCode,Note\r\nPRESS-1,"\'=1+1, ""now"""\r\n');
+});
+
+test.each(['12.5.0', '10%', '1,2,3', '12 apples', '1.000'])('“%s” is no amount', (value) => {
+  expect(bodyOf({ ...EMPTY, kind: 'amount', value }).wrong).toEqual({ value: true });
+});
+
+test.each(['1.2.5', '€10', '0.020'])('“%s” is no percentage', (value) => {
+  expect(bodyOf({ ...EMPTY, value }).wrong).toEqual({ value: true });
+});
+
+test.each(['12.5', '12,5 %', '%12,5'])('“%s” is a percentage', (value) => {
+  expect(bodyOf({ ...EMPTY, value }).body.discount?.basis_points).toBe(1_250);
 });

@@ -1,6 +1,6 @@
 //! A voucher as a form has it, and as the interface does; what state one is in; which were made together. Pure: the pages show it.
 import type { Schemas } from '../../api/client';
-import { basisPoints, minor, typed, typedSum, whole } from './amounts';
+import { amountOf, rateOf, rateText, textOf } from '../prices/amounts';
 
 export type Voucher = Schemas['Voucher'];
 export const KINDS = ['share', 'amount', 'fixed', 'none'] as const;
@@ -23,6 +23,13 @@ const USES_MAX = 1_000_000;
 const TICKETS_MAX = 100;
 const COUNT_MAX = 1_000;
 const PREFIX_MAX = 19;
+
+/** A whole number from 1 on. It is null for an empty field, and undefined for anything else. */
+function whole(typed: string, max: number): number | null | undefined {
+  const text = typed.trim();
+  const value = Number(text);
+  return !text ? null : /^\d+$/.test(text) && value >= 1 && value <= max ? value : undefined;
+}
 
 /** When a day and a time are, where the reader is; an end without a time is the end of that day. */
 export function momentOf(day: string, time: string, end: boolean): string | null {
@@ -56,10 +63,10 @@ export function bodyOf(draft: Draft): { body: Schemas['VoucherBody']; wrong: Wro
   const { kind, currency } = draft;
   let discount: Schemas['Discount'] | null = null;
   if (kind === 'share') {
-    const share = basisPoints(draft.value);
-    discount = { basis_points: check(share && share <= 10_000 ? share : undefined, 'value') ?? null, per: draft.per };
+    const share = rateOf(draft.value);
+    discount = { basis_points: check(share || undefined, 'value') ?? null, per: draft.per };
   } else if (kind !== 'none') {
-    const amount = minor(draft.value, currency);
+    const amount = amountOf(draft.value, currency);
     const sum = { amount: check(amount === 0 && kind === 'amount' ? undefined : amount, 'value') ?? 0, currency };
     discount = { [kind === 'amount' ? 'amount' : 'fixed_price']: sum, per: draft.per };
   }
@@ -83,8 +90,8 @@ export function bodyOf(draft: Draft): { body: Schemas['VoucherBody']; wrong: Wro
   return { body, wrong };
 }
 
-/** A voucher as the form has it. `eventOf` names the event of each of its showtimes; `point` is what the reader types in numbers. */
-export function draftOf(voucher: Voucher, eventOf: Record<string, string>, point: string): Draft {
+/** A voucher as the form has it. `eventOf` names the event of each of its showtimes. */
+export function draftOf(voucher: Voucher, eventOf: Record<string, string>): Draft {
   const { discount } = voucher;
   const sum = discount?.amount ?? discount?.fixed_price;
   const some = new Map<string, string[]>();
@@ -94,7 +101,7 @@ export function draftOf(voucher: Voucher, eventOf: Record<string, string>, point
   return {
     ...EMPTY, code: voucher.code ?? '', note: voucher.note ?? '',
     kind: !discount ? 'none' : discount.basis_points ? 'share' : discount.amount ? 'amount' : 'fixed',
-    value: discount?.basis_points ? typed(discount.basis_points, 2, point) : sum ? typedSum(sum, point) : '',
+    value: discount?.basis_points ? rateText(discount.basis_points) : sum ? textOf(sum.amount, sum.currency) : '',
     currency: sum?.currency ?? EMPTY.currency, per: discount?.per ?? 'ticket',
     picks: [...(voucher.events ?? []).map((event) => ({ event })), ...[...some].map(([event, dates]) => ({ event, dates }))],
     tiers: voucher.tiers ?? [], types: voucher.ticket_types ?? [], unlocks: voucher.unlocks_hidden ?? false, block: voucher.block ?? '',
