@@ -1,6 +1,7 @@
 //! A door by its list: codes that the house signed, once each, as long as the list says so.
 import { beforeAll, expect, test, vi } from 'vitest';
 import { oldCodeHash } from './codes';
+import cases from './door-cases.json';
 import { base45, claimOf, DoorList } from './door-list';
 import { ticketNumberOf } from './ticket-number';
 
@@ -135,4 +136,15 @@ test('an old or forged card, or one without a ticket tonight, admits nobody', as
   expect((await list.judge(await card({ version: 3 }), 'in')).word).toBe('no.code');
   expect(list.about(TICKET).inside).toBe(false);
   expect(await door().judge(await card({ showtime: 5 }), 'in')).toEqual({ word: 'card.no_ticket' });
+});
+
+type Case = { name: string; generation?: number; other_showtime?: boolean; slot_minutes?: number; scans: { way: 'in' | 'out'; generation?: number; minute?: number; verdict: string }[] };
+test.each(cases as Case[])('$name', async ({ generation = 0, other_showtime, slot_minutes, scans }) => {
+  const at = (minute: number) => Date.UTC(2030, 0, 1, 10, minute);
+  const slots = slot_minutes ? [{ id: SHOWTIME, starts_at: new Date(at(0)).toISOString(), ends_at: new Date(at(slot_minutes)).toISOString() }] : [];
+  const list = door({ generation, showtime: SHOWTIME }, slots);
+  for (const scan of scans) {
+    const text = await code({ generation: scan.generation, showtime: other_showtime ? 6 : 5 });
+    expect((await list.judge(text, scan.way, at(scan.minute ?? 0))).word).toBe(scan.verdict);
+  }
 });

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../api/client';
 import { areTogether, bestSeats } from './best';
+import cases from './best-cases.json';
 import { FREE, HELD, House, SOLD } from './house';
 import { tiersOf } from './tiers';
 
@@ -43,14 +44,9 @@ test('the best seats are always the same while nobody else is buying, and never 
   expect(new Set(firsts)).toEqual(new Set([2, 3, 4]));
 });
 
-test('no single seat is left over while there are others', () => {
-  // Seats 2 to 4 of the front row are free: two of them would leave one.
-  const seats = bestSeats(house(0, 1, 5, 6, 7), any, 0);
-  expect(seats).toEqual([11, 12]);
-  expect(bestSeats(house(0, 1, 5, 6, 7), { ...any, quantity: 3 }, 0)).toEqual([2, 3, 4]);
+test.each(cases)('$name', ({ quantity, wheelchairs = 0, tier, sold, seats }) => {
+  expect(bestSeats(house(...sold), { quantity, chairs: wheelchairs, tiers: new Set(tier === undefined ? [] : [tier]) }, 0)).toEqual(seats);
 });
-
-test('a price that was chosen is kept to', () => expect(bestSeats(house(), { ...any, tiers: new Set([1]) }, 0)).toEqual([19, 20]));
 
 test('wheelchair places are proposed to those who ask for one, with the seat beside it', () => {
   expect(bestSeats(house(), { ...any, chairs: 1 }, 0)).toEqual([24, 25]);

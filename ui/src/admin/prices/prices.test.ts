@@ -1,7 +1,7 @@
 //! Amounts as people write them, sums as the server reckons them, and prices that survive the way to the interface and back.
 import { expect, test } from 'vitest';
 import { amountOf, rateOf, textOf } from './amounts';
-import { alone, further, ticket } from './reckon';
+import { alone, further } from './reckon';
 import { faults, fitted, fullHouse, keyOf, pricesOf, type Priced, regrouped, sheetOf, takenOver, type Tier, totals, widened } from './sheet';
 
 test.each([
@@ -21,11 +21,9 @@ test('fees, taxes on top and taxes in the price are reckoned as on the server', 
   const fees = [{ name: 'Booking', basis_points: 250 }, { name: 'Post', amount: eur(290), per: 'order' as const }];
   const on = [{ name: 'VAT', basis_points: 1900, included: false }];
   // 33.33: a fee of 0.83 (half up) and one of 1.50; taxes 6.33 and 0.44.
-  expect(ticket(3333, 150, fees, on)).toBe(3333 + 150 + 83 + 633 + 44);
   expect(alone(3333, 150, fees, on)).toBe(3333 + 150 + 83 + 633 + 44 + 290 + 55);
   expect(alone(3333, 0, [], [{ name: 'VAT', basis_points: 1900, included: true }])).toBe(3333);
   expect([alone, further].map((sum) => sum(4999, 0, [{ name: 'Service', basis_points: 333, per: 'order' }, fees[1] as (typeof fees)[1]], []))).toEqual([5165 + 290, 5165]);
-  expect(ticket(1000, 100, [], [{ name: 'VAT', basis_points: 1000, included: false, on: ['fees'] }])).toBe(1110);
 });
 
 const tier = (id: string, categories: string[], price: number, more: object = {}): Tier => ({ id, name: id, categories, price: eur(price), fees: eur(0), ...more });

@@ -3,8 +3,8 @@
   import type { Schemas } from '../../api/client';
   import { dayShort, money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { total } from '../prices/reckon';
   import { toCome } from './catalogue.svelte';
-  import { total } from './reckon';
   import { word } from 'texts:admin-vouchers';
 
   let { body, sample, titles }: { body: Schemas['VoucherBody']; sample: Schemas['Showtime'][]; titles: Record<string, string> } = $props();
