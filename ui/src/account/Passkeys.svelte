@@ -1,7 +1,7 @@
 <!-- The passkeys of one's account: which there are, a new one, removing one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
-  import { day } from '../i18n/format';
+  import { day, localZone as zone } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
@@ -9,7 +9,6 @@
   import { tell } from 'texts:account';
 
   let { account, changed }: { account: Schemas['Account']; changed: () => Promise<void> } = $props();
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const work = new Work();
   let [name, password, code] = $state(['', '', '']);
 

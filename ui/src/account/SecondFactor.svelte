@@ -1,14 +1,13 @@
 <!-- The second factor of one's account: set up with an app, shown, turned off. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
-  import { day } from '../i18n/format';
+  import { day, localZone as zone } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { tell } from 'texts:account';
 
   let { account, changed }: { account: Schemas['Account']; changed: () => Promise<void> } = $props();
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const factor = $derived(account.second_factor);
   let offer: Schemas['SecondFactorOffer'] | undefined = $state.raw();
   let recovery: string[] | undefined = $state.raw();

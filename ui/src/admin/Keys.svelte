@@ -1,7 +1,7 @@
 <!-- The API keys of one's organization: which there are and whether they are used, new ones, ending one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
-  import { date } from '../i18n/format';
+  import { date, localZone as zone } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import { Work } from '../parts/work.svelte';
   import Head from './frame/Head.svelte';
@@ -15,7 +15,6 @@
   type Scope = Schemas['Scope'];
   const SCOPES: Scope[] = ['read', 'catalogue', 'sell', 'scan', 'keys', 'members', 'audit'];
   const PAGE = 100;
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   let items: Schemas['ApiKey'][] | undefined = $state.raw();
   let next: string | undefined = $state();

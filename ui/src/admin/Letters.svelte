@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
   import { every } from '../api/every';
-  import { date } from '../i18n/format';
+  import { date, localZone } from '../i18n/format';
   import { Work } from '../parts/work.svelte';
   import { word } from 'texts:admin-orders';
   import Refusal from './Refusal.svelte';
@@ -12,7 +12,7 @@
 
   let { order, valid }: { order: string; valid: boolean } = $props();
   const params = $derived({ path: { order } });
-  const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
+  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
 
   let letters: Schemas['OrderLetter'][] = $state.raw([]);
   const work = new Work();

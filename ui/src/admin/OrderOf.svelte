@@ -5,7 +5,7 @@
   import { client, given, type Schemas } from '../api/client';
   import { now as clock } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
-  import { date, money } from '../i18n/format';
+  import { date, localZone as zone, money } from '../i18n/format';
   import { hasOnlyLines, showsLines } from '../lines/lines';
   import Answered from '../parts/Answered.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -64,7 +64,6 @@
 
   let { id }: { id: string } = $props();
   const STEPS_SHOWN = 6;
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const at = (when: string) => date(when, zone, { dateStyle: 'medium', timeStyle: 'short' });
 
   let order: Schemas['Order'] | undefined = $state.raw();

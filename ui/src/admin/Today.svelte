@@ -3,7 +3,7 @@
   import { client, given } from '../api/client';
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
-  import { date as shown, dayKey } from '../i18n/format';
+  import { date as shown, dayKey, localZone as mine, percent } from '../i18n/format';
   import { language } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
   import { entriesOf } from './dates/days';
@@ -36,7 +36,6 @@
   const DOORS_MS = DAY_MS / 12;
   /** Dates that were called off may have refunds to be made for so long. */
   const BACK_MS = 60 * DAY_MS;
-  const mine = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   let all: Listed[] | undefined = $state.raw();
   /** All dates to come, and what was called off or postponed. */
@@ -100,6 +99,10 @@
     [season, calledOff, sales] = [ahead ?? season, off ?? calledOff, sums ?? sales];
     datesAre = ahead && off ? 'known' : 'failed';
   });
+  function filledText(taken: number, all: number): string {
+    const whole = Math.floor((taken / Math.max(1, all)) * 100);
+    return taken && !whole ? `< ${percent(0.01)}` : percent(whole / 100);
+  }
 </script>
 
 <Head title={tell('today')} sub={shown(iso(at), mine, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' })}>
@@ -127,7 +130,7 @@
           {#if sales.paid || sales.cash}<div><dt>{word(may('finance') ? 'programme.today.takings' : 'programme.today.orders')}</dt><dd>{#each (sales.paid || n(0)).split(/ (?=\+)/) as amount (amount)}<div><Exact text={amount} /></div>{/each}</dd>{#if sales.cash}<dd>{word('programme.today.cash', { price: sales.cash })}</dd>{/if}</div>{/if}
         {/if}
         <div><dt>{word('programme.today.week')}</dt><dd>{n(sold(week))}</dd><dd>{word('programme.of', { n: seats(week) })}</dd></div>
-        <div><dt>{word('programme.today.filled')}</dt><dd>{Math.floor((sold(week) / Math.max(1, seats(week))) * 100) || (sold(week) ? '< 1' : 0)} %</dd><dd>{word('programme.today.filled.more')}</dd></div>
+        <div><dt>{word('programme.today.filled')}</dt><dd>{filledText(sold(week), seats(week))}</dd><dd>{word('programme.today.filled.more')}</dd></div>
       </dl>
     {/if}
     <section class="card">

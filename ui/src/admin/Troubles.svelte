@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
   import { type Problem, problemOf } from '../api/problem';
-  import { dayShort, time } from '../i18n/format';
+  import { dayShort, localZone as zone, time } from '../i18n/format';
   import Confirm from './Confirm.svelte';
   import Exact from '../parts/Exact.svelte';
   import { failureText } from './orders/failure';
@@ -11,7 +11,6 @@
   import { tell } from 'texts:admin';
 
   const EVERY_MS = 10_000;
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   type Task = Schemas['Task'];
 
   let tasks: Task[] = $state.raw([]);

@@ -34,6 +34,9 @@ export function money({ amount, currency }: Money, short = false): string {
   return once(`${language()} ${currency} ${shown}`, format).format(amount / unit);
 }
 
+/** A share from 0 to 1, as the language writes it: 20% in English, 20 % in German and %20 in Turkish. */
+export const percent = (share: number, decimals = 0): string => share.toLocaleString(language(), { style: 'percent', maximumFractionDigits: decimals });
+
 const SERVER_FEES = new Map([['Fees', 'fees'], ['Exchange fee', 'fees.exchange'], ['Price difference', 'fees.difference']]);
 /** The name of a receipt's fee. Those that an organization has not named come from the server in English. */
 export const feeName = (name: string): string => sayIf(SERVER_FEES.get(name) ?? '') ?? name;
@@ -53,7 +56,7 @@ export const locale = (): string => navigator.languages?.find((of) => of.split('
 export const languageName = (tag: string): string => sayIf(`spoken.${tag}`) ?? or(() => new Intl.DisplayNames([language()], { type: 'language' }).of(tag), undefined) ?? tag;
 
 /** Where the visitor is. */
-const home = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
+export const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 /** Whether the browser has this zone's time. */
 const isKnown = (zone: string): boolean => once(`zone ${zone}`, () => or(() => !!new Intl.DateTimeFormat('en', { timeZone: zone }), false));
 
@@ -96,7 +99,7 @@ export function lasting(seconds: number): string {
 
 /** The time where the visitor is, if it differs from the venue's. */
 export function yourTime(at: string, zone: string): string | undefined {
-  const [when, mine] = [Date.parse(at), home()];
+  const [when, mine] = [Date.parse(at), localZone];
   if (Number.isNaN(when) || !isKnown(mine) || ahead(when, mine) === ahead(when, isKnown(zone) ? zone : 'UTC')) return undefined;
   return date(at, mine, { weekday: 'short', hour: 'numeric', minute: '2-digit', timeZoneName: 'short' });
 }

@@ -1,7 +1,6 @@
 <!-- What a scheme gives its members. -->
 <script lang="ts">
-  import { money } from '../i18n/format';
-  import { language } from '../i18n/words.svelte';
+  import { money, percent } from '../i18n/format';
   import { inLanguage } from '../parts/brand.svelte';
   import type { Scheme } from './api';
   import { tell } from './words';
@@ -11,8 +10,7 @@
   function discountLine({ discount, tickets_per_performance: n = 2 }: Scheme): string {
     if (!discount) return '';
     if (discount.fixed_price) return tell('benefit.fixed', { n, amount: money(discount.fixed_price, true) });
-    const percent = new Intl.NumberFormat(language(), { style: 'percent', maximumFractionDigits: 2 });
-    const amount = discount.amount ? money(discount.amount, true) : percent.format((discount.basis_points ?? 0) / 1e4);
+    const amount = discount.amount ? money(discount.amount, true) : percent((discount.basis_points ?? 0) / 1e4, 2);
     return tell('benefit.discount', { n, amount });
   }
   const lines = $derived(

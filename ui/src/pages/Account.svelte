@@ -5,7 +5,7 @@
   import { noteSignedIn } from '../api/kept';
   import { problemOf } from '../api/problem';
   import { checkSignedIn } from '../account/session';
-  import { day, time } from '../i18n/format';
+  import { day, localZone as zone, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
@@ -42,7 +42,6 @@
   /** Whoever is invited may have an account already. */
   let alone = $state(false);
 
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   async function look(): Promise<void> {
     account = (await checkSignedIn()) ? await given(client.GET('/api/v1/account')).catch(() => undefined) : undefined;

@@ -6,6 +6,7 @@
   import { follow } from '../api/follow';
   import { ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
   import { lostReason } from '../api/problem';
+  import { localZone } from '../i18n/format';
   import { say } from 'texts:order';
   import { printableGift } from '../lines/lines';
   import { home, wear } from '../parts/brand.svelte';
@@ -43,7 +44,7 @@
   const isUnknown = $derived(problem?.status === 404 || problem?.status === 401);
   const first = $derived(performances[0]);
   const event = $derived(first && open.events[first.event]);
-  const zone = $derived(first ? (first.zone ?? 'UTC') : Intl.DateTimeFormat().resolvedOptions().timeZone);
+  const zone = $derived(first ? (first.zone ?? 'UTC') : localZone);
   /** The performance whose tickets are being exchanged. */
   const changing = $derived(
     open.showtimes[open.valid.find(({ showtime }) => showtime === query.get('change'))?.showtime ?? ''],

@@ -1,10 +1,10 @@
 // What a tax is called on a receipt.
 import type { Schemas } from '../api/client';
-import { language, say } from '../i18n/words.svelte';
+import { percent } from '../i18n/format';
+import { say } from '../i18n/words.svelte';
 
 /** The server calls the tax on an order line "VAT" if no ticket has its rate, so only the rate tells two such apart. */
 export function taxName({ name, basis_points }: Schemas['ReceiptTax'], hasLines: boolean): string {
   if (!hasLines || name !== 'VAT') return name;
-  const rate = (basis_points / 10_000).toLocaleString(language(), { style: 'percent', maximumFractionDigits: 2 });
-  return `${say('vat')} ${rate}`;
+  return `${say('vat')} ${percent(basis_points / 10_000, 2)}`;
 }

@@ -1,7 +1,7 @@
 <!-- Programs of others that the house has connected: what each may do, and ending one. -->
 <script lang="ts">
   import { client, given } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import { every } from '../../api/every';
@@ -15,7 +15,7 @@
   let apps: App[] | undefined = $state.raw();
   let ends: App | undefined = $state.raw();
 
-  const day = (at: string) => date(at, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium' });
+  const day = (at: string) => date(at, localZone, { dateStyle: 'medium' });
   const may = (app: App) => (app.scopes ?? []).map((scope) => (scope === 'cluster' ? scope : tell(`scope.${scope}`))).join(' · ') || word('apps.may.none');
   const load = () => work.do(async () => {
     apps = await every((query) => given(client.GET('/api/v1/clients', { params: { query } })));

@@ -1,8 +1,7 @@
 <!-- Says that a list or a report lacks orders, because an operator has given up a lost file of the archive. -->
 <script lang="ts">
-  import { date } from '../../i18n/format';
+  import { date, localZone } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { localZone } from '../books/format';
   import { tell } from 'texts:admin';
   import { archive } from './gap.svelte';
 

@@ -1,13 +1,12 @@
 <!-- One audit entry: when, what happened, and the values that changed. -->
 <script lang="ts">
-  import { date } from '../../i18n/format';
+  import { date, localZone as zone } from '../../i18n/format';
   import { type Deed, sentence } from '../deeds';
   import { describe } from './changes';
   import { word } from './words';
 
   let { deed, onfilter }: { deed: Deed; onfilter: (only: { actor?: string; object?: string }) => void } = $props();
   const SHOWN_MAX = 3;
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const venueZone = $derived(deed.performance?.zone ?? zone);
   const changes = $derived((deed.changes ?? []).map((change) => describe(change, venueZone)));
   let showsAll = $state(false);

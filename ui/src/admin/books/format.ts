@@ -1,12 +1,8 @@
 //! Figures and times as the till, the reports and the invoices show them.
-import { date, money } from '../../i18n/format';
+import { date, localZone, money, percent } from '../../i18n/format';
 import { language } from '../../i18n/words.svelte';
 
-/** The reader's time zone. */
-export const localZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-
 export const count = (value: number): string => value.toLocaleString(language());
-export const percent = (share: number, decimals = 0): string => share.toLocaleString(language(), { style: 'percent', maximumFractionDigits: decimals });
 export const taxRate = (basisPoints: number): string => percent(basisPoints / 10_000, 2);
 
 /** Formats amounts of one currency, with a proper minus sign and never as minus zero. */

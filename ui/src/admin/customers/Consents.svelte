@@ -1,7 +1,7 @@
 <!-- A customer's answer about marketing for each channel, with its proof, and recording a new one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone as zone } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { CHANNELS } from '../../marketing/channels';
   import { Work } from '../../parts/work.svelte';
@@ -11,7 +11,6 @@
   import { word } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const work = new Work();
   let asked: Schemas['MarketingChannel'] | undefined = $state();
   let granted: boolean | undefined = $state();

@@ -1,6 +1,6 @@
 // Reading customers, and how their details are shown.
 import { client, given, type Schemas } from '../../api/client';
-import { date, list, type Money, money, time } from '../../i18n/format';
+import { date, list, localZone, type Money, money, time } from '../../i18n/format';
 
 export type Customer = Schemas['Customer'];
 export type Profile = Schemas['CustomerProfile'];
@@ -20,7 +20,6 @@ export const contactLine = ({ emails, phone, postal_address }: Details): string 
   [emails[0], phone, postal_address.split('\n')[0]].filter(Boolean).join(' · ');
 
 export const amounts = (all: Money[]): string => list(all.map((one) => money(one)));
-export const localDay = (at: string): string =>
-  date(at, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium' });
+export const localDay = (at: string): string => date(at, localZone, { dateStyle: 'medium' });
 export const startOf = ({ starts_at: at, zone }: Pick<Schemas['CustomerShowtime'], 'starts_at' | 'zone'>): string =>
   `${date(at, zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, ${time(at, zone)}`;

@@ -1,7 +1,8 @@
 <!-- An event's sales beside those of up to five others, by days before their opening. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { count, percent } from '../books/format';
+  import { percent } from '../../i18n/format';
+  import { count } from '../books/format';
   import Plot from '../sales/Plot.svelte';
   import Twin from '../sales/Twin.svelte';
   import { compare, type Curve, daysOf, type Measure, soldBy, stageOf } from './curves';

@@ -1,8 +1,8 @@
 <!-- The four questions about an event: its pace, its slow nights, its first-timers and its campaigns. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { localZone } from '../../i18n/format';
   import { go } from '../../router.svelte';
-  import { localZone } from '../books/format';
   import { readReport } from '../reports/reading';
   import { type Filter, urlOf } from '../sales/report';
   import AgainstEarlier from './AgainstEarlier.svelte';

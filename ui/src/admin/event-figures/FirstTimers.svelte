@@ -1,9 +1,9 @@
 <!-- How many of an event's customers came for the first time, how many of them came back, and what is not known. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone, percent } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
-  import { count, localZone, percent } from '../books/format';
+  import { count } from '../books/format';
   import Twin from '../sales/Twin.svelte';
   import { word as sales } from 'texts:admin-sales';
   import Columns from './Columns.svelte';

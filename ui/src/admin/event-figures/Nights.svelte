@@ -1,9 +1,10 @@
 <!-- How full each performance of an event is, and which are behind the others. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
+  import { percent } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
-  import { count, percent } from '../books/format';
+  import { count } from '../books/format';
   import Twin from '../sales/Twin.svelte';
   import { word as sales } from 'texts:admin-sales';
   import Columns from './Columns.svelte';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { time } from '../../i18n/format';
+  import { localZone, time } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
   import Confirm from '../Confirm.svelte';
@@ -74,7 +74,7 @@
   const status = $derived.by(() => {
     if (!ready || !editing.id) return '';
     const { changes: { length: n }, live, savedAt } = editing;
-    const saved = savedAt ? word('event.saved', { time: time(savedAt, Intl.DateTimeFormat().resolvedOptions().timeZone) }) : '';
+    const saved = savedAt ? word('event.saved', { time: time(savedAt, localZone) }) : '';
     const now = live && n ? word('event.unpublished', { n }) : editing.problem || editing.both.length || editing.lacks.length ? word('event.kept') : n ? word('event.saving') : saved;
     return [word(`event.is.${editing.state}`), now].filter(Boolean).join(' · ');
   });

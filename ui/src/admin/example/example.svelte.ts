@@ -1,5 +1,6 @@
 //! The example that a house may have been filled with: what belongs to it, and making it.
 import { client, given, type Schemas } from '../../api/client';
+import { localZone as zone } from '../../i18n/format';
 import { language } from '../../i18n/words.svelte';
 import { organization } from '../session.svelte';
 
@@ -19,7 +20,6 @@ export async function look(): Promise<Example | undefined> {
 }
 
 export async function fill(): Promise<void> {
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const { example: made } = await given(client.POST('/api/v1/organizations/{organization}/example', { ...path(), body: { language: language(), zone } }));
   state.now = made ?? undefined;
 }

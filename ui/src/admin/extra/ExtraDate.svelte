@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { date, day, time } from '../../i18n/format';
+  import { date, day, localZone as mine, time } from '../../i18n/format';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -12,7 +12,6 @@
   let { showtime, people, tickets }: { showtime: string; people: number; tickets: number } = $props();
   const READ_EVERY_MS = 4_000;
   const MINUTE_MS = 60_000;
-  const mine = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   let dates: Extra[] | undefined = $state.raw();
   let chosen = $state('');

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { date, money } from '../../i18n/format';
+  import { date, localZone, money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -23,7 +23,7 @@
   let asks: 'block' | 'unblock' | 'replace' | 'void' | undefined = $state();
   const work = new Work();
   let gift: Schemas['GiftVoucher'] | undefined = $state.raw();
-  const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
+  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
 
   const load = () => work.do(async () => (gift = await given(client.GET('/api/v1/gift-vouchers/{gift}', { params: { path: { gift: id } } }))));
   onMount(load);

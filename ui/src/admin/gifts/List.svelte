@@ -1,7 +1,7 @@
 <!-- Gift vouchers: the list, finding one by its code, and selling one. `/admin/gifts/ID` shows one beside the list. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, money } from '../../i18n/format';
+  import { date, localZone as zone, money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -16,7 +16,6 @@
   import { word } from 'texts:admin-gifts';
 
   let { id }: { id: string } = $props();
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const list = new Paged<Schemas['GiftVoucher']>();
   const code = $derived(new URLSearchParams(here.query).get('code') ?? '');
   let search = $derived(code);

@@ -1,6 +1,7 @@
 <!-- The nodes' figures, and what an operator does before working on one: moving leadership and taking it out of service. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
+  import { percent } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import NodeChange, { type NodeAction, type Proposal } from './NodeChange.svelte';
   import NodeDetails from './NodeDetails.svelte';
@@ -21,7 +22,7 @@
       ? `${number(ms / 1_000, { maximumFractionDigits: 1, signDisplay: 'exceptZero' })}\u00a0s`
       : '–';
   const disk = ({ disk_free_bytes: free, disk_size_bytes: size }: Node) =>
-    size ? number(1 - (free ?? 0) / size, { style: 'percent' }) : '–';
+    size ? percent(1 - (free ?? 0) / size) : '–';
 
   function actions({ id, state, role }: Node): NodeAction[] {
     if (state === 'damaged' || state === 'down') return [];

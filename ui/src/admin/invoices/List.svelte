@@ -2,11 +2,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone } from '../../i18n/format';
   import { save } from '../../parts/download';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { amountIn, localZone } from '../books/format';
+  import { amountIn } from '../books/format';
   import { Paged } from '../paged.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';

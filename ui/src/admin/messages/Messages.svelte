@@ -12,7 +12,7 @@
   import { onDestroy, onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { time } from '../../i18n/format';
+  import { localZone, time } from '../../i18n/format';
   import { LANGUAGES, language as spoken } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -177,7 +177,7 @@
   const chips = $derived(wantsCode || needsCode ? undefined : fields);
   const lacksLink = $derived(occasion === 'tickets' && ![wording.text, wording.html.trim() || wording.text].every(linksToOrder));
   let warning = $state(false);
-  const status = $derived(wrong ? tell('unsaved.wrong') : dirty ? tell('saving') : template?.changed_at ? tell('saved', { time: time(template.changed_at, Intl.DateTimeFormat().resolvedOptions().timeZone) }) : '');
+  const status = $derived(wrong ? tell('unsaved.wrong') : dirty ? tell('saving') : template?.changed_at ? tell('saved', { time: time(template.changed_at, localZone) }) : '');
   const inUse = $derived(template?.draft || dirty ? 'use.draft' : template?.own ? 'use.now' : 'use.original');
 </script>
 

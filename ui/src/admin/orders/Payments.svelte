@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { date, money } from '../../i18n/format';
+  import { date, localZone, money } from '../../i18n/format';
   import { say, sayIf } from '../../i18n/words.svelte';
   import { refundedLines } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
@@ -32,7 +32,7 @@
   const isPaidFromBank = $derived(fromBank(order.invoice_payments ?? [], postings).length > 0 || order.payments.some(({ method, captured }) => method === 'transfer' && captured.amount > (order.unpaid?.amount ?? 0)));
   const hasPosting = ({ exchange, method }: Schemas['OrderPayment']) => postings.some(({ kind }) => (exchange ? kind === 'exchange' && method === 'box_office' : kind === 'sale'));
   const WAITING = ['awaiting_transfer', 'reserved'];
-  const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
+  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
   const show = (amount: number) => money({ amount, currency: order.total.currency });
   const way = (method: string) => sayIf(`tender.${method === 'comp' ? 'free' : method}`) ?? method;
   function nameOf({ kind, method, reference }: Schemas['OrderPayment']): string {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { date, dayShort, type Money, money, time } from '../../i18n/format';
+  import { date, dayShort, localZone as zone, type Money, money, time } from '../../i18n/format';
   import { hasOnlyLines, lineName, linesOf } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -14,7 +14,6 @@
   import { word } from 'texts:admin-orders';
 
   let { orders, owed }: { orders: Schemas['Order'][]; owed?: { name: string; of: (order: Schemas['Order']) => Money } | undefined } = $props();
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const isThisYear = (at: string) => new Date(at).getFullYear() === new Date(now()).getFullYear();
   const playedOn = (at: string, local: string) => (isThisYear(at) ? dayShort(at, local) : date(at, local, { dateStyle: 'medium' }));
 </script>

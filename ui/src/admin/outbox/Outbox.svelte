@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { client, given } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone as zone } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
@@ -14,7 +14,6 @@
 
   let { id: _ }: { id: string } = $props();
   const PAUSE_MS = 250;
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   const work = new Work();
   let items: Mail[] | undefined = $state.raw();

@@ -1,14 +1,13 @@
 <!-- Says why no e-mails or text messages are going out, if that is so. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone as zone } from '../../i18n/format';
   import { repeat } from '../repeat.svelte';
   import NoMailServer from './NoMailServer.svelte';
   import { loadSending } from './sending';
   import { type Key as OutboxKey, word } from 'texts:admin-outbox';
 
   const EVERY_MS = 10_000;
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   let pauses: Schemas['SendingPause'][] = $state.raw([]);
 
   repeat(EVERY_MS, async () => {

@@ -1,7 +1,7 @@
 <!-- What keeps the organisation from taking or returning money online, each with its remedy. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, money } from '../../i18n/format';
+  import { date, localZone as zone, money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
@@ -10,7 +10,6 @@
 
   let { alerts, onchecked }: { alerts: Schemas['PaymentAlerts']; onchecked: () => Promise<void> } = $props();
   const work = new Work();
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const at = (when: string) => date(when, zone, { dateStyle: 'medium', timeStyle: 'short' });
   const { refusals, account_problem: problem, refunds_awaiting_balance: waiting } = $derived(alerts);
 

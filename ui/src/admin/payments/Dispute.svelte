@@ -1,14 +1,14 @@
 <!-- One dispute in a line: how much, how it stands, why, and until when to respond. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { date, money } from '../../i18n/format';
+  import { date, localZone, money } from '../../i18n/format';
   import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { word } from 'texts:admin-payments';
 
   let { dispute }: { dispute: Schemas['Dispute'] } = $props();
-  const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
+  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
 </script>
 
 <span data-dispute={dispute.state}><strong><Exact text={money(dispute.amount)} />: {word(`dispute.${dispute.state}` as 'dispute.won')}</strong>

@@ -1,7 +1,7 @@
 <!-- The secret key and the webhook secret of one mode. They are sent once and never shown again. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
@@ -9,7 +9,7 @@
 
   type Props = { mode: Schemas['StripeMode']; account: Schemas['StripeAccount'] | undefined; onchange: (now: Schemas['StripeSettings']) => void };
   let { mode, account, onchange }: Props = $props();
-  const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
+  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
   const work = new Work();
   let key = $state('');
   let secret = $state('');

@@ -1,6 +1,6 @@
 <!-- The dates as a calendar; on a phone only the days that have any. -->
 <script lang="ts">
-  import { date as shown } from '../../i18n/format';
+  import { date as shown, percent } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { weeksBegin, weeksOf } from '../../parts/weeks';
   import { type Entry, timesOf } from '../dates/days';
@@ -26,7 +26,7 @@
         {#each here as date (date.id)}
           {@const is = standing(date, at)}
           {@const part = filled(date.places)}
-          {@const says = is === 'on_sale' || is === 'over' ? `${part}%` : is === 'later' ? '' : word(`programme.is.${is}`)}
+          {@const says = is === 'on_sale' || is === 'over' ? percent(part / 100) : is === 'later' ? '' : word(`programme.is.${is}`)}
           <button type="button" class={is} popovertarget="ways" onclick={(e) => onmore(date, e)} data-date={date.id} title="{date.title}, {date.venue_name}: {date.places.sold} {word('programme.of', { n: seatsOf(date.places) })}">
             <span class="when"><Exact text={timesOf(date.slots ?? [date])} /><span>{says}</span></span>
             <b>{date.title}</b>

@@ -6,7 +6,7 @@
   import { now } from '../../api/now.svelte';
   import { type Problem, problemOf } from '../../api/problem';
   import { store, stored, visit } from '../../api/storage';
-  import { date as shown, dayKey, dayShort, time } from '../../i18n/format';
+  import { date as shown, dayKey, dayShort, localZone as mine, time } from '../../i18n/format';
   import { go, here } from '../../router.svelte';
   import Change from '../changes/Change.svelte';
   import Done from '../changes/Done.svelte';
@@ -38,7 +38,6 @@
   const STEP_MS = 15_000;
   /** Pages that are looked through for the next date that fits, where a month has none. */
   const AHEAD_PAGES = 5;
-  const mine = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const KEY = `usher.programme.${organization()}`;
 
   /** An older selection is forgotten, so that nobody cancels performances that they no longer remember ticking. */

@@ -1,7 +1,7 @@
 //! What was sold today: from the ledger, or from the day's orders for staff who may not read reports.
 import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
-import { dayKey, money, sum } from '../../i18n/format';
+import { dayKey, localZone as zone, money, sum } from '../../i18n/format';
 import { readReport } from '../reports/reading';
 import { sumOf } from '../sales/glance';
 
@@ -46,7 +46,6 @@ export class SalesOfToday {
 
   async look(readsReports: boolean): Promise<Sales> {
     if (readsReports) {
-      const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
       const today = dayKey(new Date(now()).toISOString(), zone);
       return reported(await readReport({ by: 'channel', from: today, until: today, time_zone: zone }));
     }

@@ -1,7 +1,7 @@
 <!-- A renewal at a glance: its phases and figures, the subscribers on the plan or as a list, and what is left to do. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { locale, money } from '../../i18n/format';
+  import { money, percent } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
@@ -118,7 +118,7 @@
   <dl class="figures">
     <div>
       <dt>{word('renew.rate')}</dt>
-      <dd data-figure>{share.toLocaleString(locale(), { style: 'percent' })}</dd>
+      <dd data-figure>{percent(share)}</dd>
       <dd>{word('renew.rate.more', { renewing, seats })}</dd>
     </div>
     <div>

@@ -1,7 +1,8 @@
 <!-- How full each date of a report is, and how many ticket holders stayed away. -->
 <script lang="ts">
   import { now } from '../../api/now.svelte';
-  import { count, percent } from '../books/format';
+  import { percent } from '../../i18n/format';
+  import { count } from '../books/format';
   import { noShows, type Row } from './figures';
   import { rowName } from './names';
   import { word } from 'texts:admin-reports';

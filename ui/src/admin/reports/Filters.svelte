@@ -3,9 +3,9 @@
   import { onMount } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { dayKey } from '../../i18n/format';
+  import { dayKey, localZone } from '../../i18n/format';
   import { go } from '../../router.svelte';
-  import { dateTime, localZone } from '../books/format';
+  import { dateTime } from '../books/format';
   import { datesOf, events as readEvents } from '../dates/reading';
   import { shown } from '../programme';
   import { type Filter, type Grouping, GROUPINGS, urlOf } from './filter';

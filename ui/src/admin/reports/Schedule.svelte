@@ -2,10 +2,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { languageName } from '../../i18n/format';
+  import { languageName, localZone } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { localZone } from '../books/format';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';

@@ -3,10 +3,9 @@
   import { untrack } from 'svelte';
   import { now } from '../../api/now.svelte';
   import { type Problem, problemOf } from '../../api/problem';
-  import { dayKey } from '../../i18n/format';
+  import { dayKey, localZone } from '../../i18n/format';
   import { here } from '../../router.svelte';
   import ArchiveGap from '../archive/ArchiveGap.svelte';
-  import { localZone } from '../books/format';
   import { organizationName } from '../books/organization';
   import '../books/print.css';
   import Head from '../frame/Head.svelte';

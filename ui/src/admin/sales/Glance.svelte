@@ -1,10 +1,10 @@
 <!-- Today and this week at a glance, refreshed every few seconds. -->
 <script lang="ts">
   import { now } from '../../api/now.svelte';
-  import { dayKey } from '../../i18n/format';
+  import { dayKey, localZone } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { amountIn, count, localZone } from '../books/format';
+  import { amountIn, count } from '../books/format';
   import { repeat } from '../repeat.svelte';
   import { mondayOf } from '../reports/periods';
   import { readReport } from '../reports/reading';

@@ -1,7 +1,6 @@
 <!-- How full each date is: a table with a bar in every row. -->
 <script lang="ts">
-  import { dayShort, time } from '../../i18n/format';
-  import { language } from '../../i18n/words.svelte';
+  import { dayShort, percent, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import type { Listed } from '../programme';
   import { filled, seatsOf } from '../programme/ways';
@@ -11,7 +10,6 @@
   let { title, dates, link }: { title: string; dates: Listed[]; link: (date: Listed) => string } = $props();
   const AT_FIRST = 10;
   let all = $state(false);
-  const percent = $derived(new Intl.NumberFormat(language(), { style: 'percent' }));
 </script>
 
 <section class="card" aria-labelledby="occupancy">
@@ -27,7 +25,7 @@
               <th scope="row" class="whole"><a href={link(date)}>{dayShort(date.starts_at, zone)}, <Exact text={time(date.starts_at, zone)} /></a></th>
               <td>{date.title}</td>
               <td class="n">{word('sales.of', { sold: date.places.sold, all: seatsOf(date.places) })}{#if date.reserved}<span class="dim" data-reserved>, {word('sales.reserved', { n: date.reserved })}</span>{/if}</td>
-              <td class="whole share"><div><svg aria-hidden="true"><rect width="{share}%" height="100%" /></svg><span class="n">{percent.format(share / 100)}</span></div></td>
+              <td class="whole share"><div><svg aria-hidden="true"><rect width="{share}%" height="100%" /></svg><span class="n">{percent(share / 100)}</span></div></td>
             </tr>
           {/each}
         </tbody>

@@ -5,7 +5,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
   import { type Problem, problemOf } from '../../api/problem';
-  import { date, dayKey, money } from '../../i18n/format';
+  import { date, dayKey, localZone as zone, money, percent } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -28,7 +28,6 @@
   let { id: _ }: { id: string } = $props();
   const REFRESH_MS = 60_000;
   const PLAYING = ['on_sale', 'closed'];
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   /** It stays on the page, with the filter it was made for, until the next one has arrived. */
   let report: { filter: Filter; current: Day[]; previous: Day[]; dates: Listed[] } | undefined = $state.raw();
@@ -39,7 +38,7 @@
   const loading = $derived(report?.filter !== filter && !problem);
   const to = (change: Partial<Filter>) => urlOf({ ...filter, ...change });
   const number = (value: number) => new Intl.NumberFormat(language()).format(value);
-  const signed = (share: number) => new Intl.NumberFormat(language(), { style: 'percent', signDisplay: 'exceptZero' }).format(share);
+  const signed = (share: number) => (share >= 0.005 ? '+' : '') + percent(Math.abs(share) < 0.005 ? 0 : share);
   const amountIn = (currency: string) => (amount: number, short = false) => money({ amount, currency }, short);
   const tickets = (day: Day) => day.tickets;
   const named = (day: Day | undefined) => date(day?.day ?? '', 'UTC', { day: 'numeric', month: 'long', year: 'numeric' });

@@ -1,8 +1,9 @@
 // Reads the current value of each setting.
 import { client, given } from '../../api/client';
 import { every } from '../../api/every';
-import { date, languageName, locale, money } from '../../i18n/format';
+import { date, languageName, localZone as zone, money } from '../../i18n/format';
 import { hasMailServer } from '../../i18n/words.svelte';
+import { taxRate } from '../books/format';
 import { readSettings } from '../customers/settings';
 import { readExtras, readFunds } from '../extras/read';
 import { readSchemes } from '../memberships/read';
@@ -79,11 +80,9 @@ export const READERS: Record<SettingName, () => Summary | Promise<Summary>> = {
   },
   async defaults() {
     const { fees, taxes } = await given(client.GET('/api/v1/price-defaults'));
-    const rate = (points: number) =>
-      (points / 10_000).toLocaleString(locale(), { style: 'percent', maximumFractionDigits: 2 });
     return listing([
-      ...taxes.map((tax) => `${tax.name} ${rate(tax.basis_points)}`),
-      ...fees.map((fee) => `${fee.name} ${fee.amount ? money(fee.amount) : rate(fee.basis_points ?? 0)}`),
+      ...taxes.map((tax) => `${tax.name} ${taxRate(tax.basis_points)}`),
+      ...fees.map((fee) => `${fee.name} ${fee.amount ? money(fee.amount) : taxRate(fee.basis_points ?? 0)}`),
     ]);
   },
   async invoices() {
@@ -135,7 +134,6 @@ export const READERS: Record<SettingName, () => Summary | Promise<Summary>> = {
     const { items } = await given(
       client.GET(may('own') ? '/api/v1/audit' : '/api/v1/cluster/audit', { params: { query: { limit: 1 } } }),
     );
-    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
     const when = items[0] ? date(items[0].at, zone, { dateStyle: 'medium', timeStyle: 'short' }) : '–';
     return { value: word('settings.audit.last', { when }) };
   },

@@ -1,7 +1,7 @@
 <!-- Who works for the house: members and those who were invited, with what each may do. The last owner stays one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone as zone } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import { every } from '../../api/every';
@@ -17,7 +17,6 @@
   let { id: _ }: { id: string } = $props();
   type Member = Schemas['Member'];
   type Invitation = Schemas['Invitation'];
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const of = organization() ?? '';
   const house = houses().find((one) => one.organization === of)?.name ?? '';
 

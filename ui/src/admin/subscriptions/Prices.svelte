@@ -1,7 +1,7 @@
 <!-- A subscription's price for each band and ticket type, beside what single tickets would cost. -->
 <script lang="ts">
   import { drawn, type Schemas } from '../../api/client';
-  import { locale, money } from '../../i18n/format';
+  import { money, percent } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { amountOf } from '../prices/amounts';
@@ -18,7 +18,6 @@
   };
   let { form = $bindable(), rows, dates, currency, preview }: Props = $props();
   const show = (amount: number | undefined) => (amount === undefined ? '–' : money({ amount, currency }));
-  const percent = (part: number) => new Intl.NumberFormat(locale(), { style: 'percent' }).format(part);
   const hasPassed = $derived(preview?.dates.some(({ status }) => status !== 'included'));
 </script>
 

@@ -1,7 +1,7 @@
 <!-- A closed till: its numbered report, ready to print. -->
 <script lang="ts">
-  import { dayKey } from '../../i18n/format';
-  import { dateTime, localZone } from '../books/format';
+  import { dayKey, localZone } from '../../i18n/format';
+  import { dateTime } from '../books/format';
   import Head from '../frame/Head.svelte';
   import { EVERYTHING, urlOf } from '../reports/filter';
   import Slip from './Slip.svelte';

@@ -1,6 +1,6 @@
 //! The calculations shown for a till, on the screen and in its closing report.
-import { time } from '../../i18n/format';
-import { amountIn, count, localZone, signedIn, taxRate } from '../books/format';
+import { localZone, time } from '../../i18n/format';
+import { amountIn, count, signedIn, taxRate } from '../books/format';
 import type { Line } from '../books/lines';
 import { methodName } from '../books/words';
 import { splitCount } from './cash';

@@ -2,7 +2,7 @@
 import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import { now } from '../../api/now.svelte';
-import { date, dayKey, dayShort } from '../../i18n/format';
+import { date, dayKey, dayShort, localZone as zone } from '../../i18n/format';
 import { isUnratedExtra, isUnratedScheme } from '../extras/unrated';
 import { addMonths } from '../month/months';
 import { loadSending } from '../outbox/sending';
@@ -22,7 +22,6 @@ type Source = { right: Right; read: () => Promise<Chore[]>; everyMs?: number; is
 type Page = { items: unknown[]; next_cursor?: string | null };
 
 const limit = 50;
-const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const today = () => dayKey(new Date(now()).toISOString(), zone);
 
 const counted = (kind: Chore['kind'], href: string, { items, next_cursor }: Page): Chore[] =>

@@ -2,8 +2,7 @@
 <script lang="ts">
   import { client, given } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { dayKey } from '../../i18n/format';
-  import { localZone } from '../books/format';
+  import { dayKey, localZone } from '../../i18n/format';
   import { repeat } from '../repeat.svelte';
   import { addDays } from '../wall';
   import { word } from 'texts:admin-unusual';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone } from '../../i18n/format';
   import { download } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
@@ -11,7 +11,7 @@
   import { isLetter } from '../frame/shortcuts.svelte';
   import Refusal from '../Refusal.svelte';
   import { Catalogue } from './catalogue.svelte';
-  import { does, until, where, zone } from './says';
+  import { does, until, where } from './says';
   import Slips from './Slips.svelte';
   import { asTable, beginOf, fits, groupsOf, STATES, stateOf, type Voucher } from './voucher';
   import { word } from 'texts:admin-vouchers';
@@ -74,7 +74,7 @@
     const begin = beginOf(group.map((one) => one.code ?? ''));
     return word(begin ? 'vouchers.codes' : 'vouchers.codes.plain', { begin, n: group.length });
   };
-  const day = (at: string) => date(at, zone(), { dateStyle: 'medium', timeStyle: 'short' });
+  const day = (at: string) => date(at, localZone, { dateStyle: 'medium', timeStyle: 'short' });
 
   const save = (vouchers: Voucher[]) => download(asTable([
     [word('vouchers.code'), word('vouchers.does'), word('vouchers.where'), word('vouchers.until'), word('vouchers.note')],

@@ -1,17 +1,14 @@
 //! What a voucher does, in words.
 import type { Schemas } from '../../api/client';
-import { date, list, money } from '../../i18n/format';
-import { language } from '../../i18n/words.svelte';
+import { date, list, localZone, money, percent } from '../../i18n/format';
 import type { Voucher } from './voucher';
 import { word } from 'texts:admin-vouchers';
-
-export const zone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 function discount(of: Schemas['Discount']): string {
   const order = of.per === 'order';
   if (of.fixed_price) return of.fixed_price.amount === 0 ? word('vouchers.free') : word(order ? 'vouchers.off.fixed.order' : 'vouchers.off.fixed', { price: money(of.fixed_price, true) });
   if (of.basis_points === 10_000) return word('vouchers.free');
-  const off = of.amount ? money(of.amount, true) : new Intl.NumberFormat(language(), { style: 'percent', maximumFractionDigits: 2 }).format((of.basis_points ?? 0) / 10_000);
+  const off = of.amount ? money(of.amount, true) : percent((of.basis_points ?? 0) / 10_000, 2);
   return word(order ? 'vouchers.off.share.order' : 'vouchers.off.share', { off });
 }
 export const does = (voucher: Pick<Voucher, 'discount' | 'unlocks_hidden' | 'block'>): string =>
@@ -29,5 +26,5 @@ export function until(voucher: Voucher): string | undefined {
   if (!voucher.valid_until) return undefined;
   const end = new Date(voucher.valid_until);
   const isWhole = end.getHours() + end.getMinutes() === 0;
-  return date(new Date(end.getTime() - (isWhole ? 1 : 0)).toISOString(), zone(), isWhole ? { dateStyle: 'medium' } : { dateStyle: 'medium', timeStyle: 'short' });
+  return date(new Date(end.getTime() - (isWhole ? 1 : 0)).toISOString(), localZone, isWhole ? { dateStyle: 'medium' } : { dateStyle: 'medium', timeStyle: 'short' });
 }

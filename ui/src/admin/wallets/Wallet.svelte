@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { date } from '../../i18n/format';
+  import { date, localZone } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
@@ -14,7 +14,7 @@
   type Props = { name: Name; wallet: Schemas['Wallet'] | null | undefined; save: (form: FormData) => Promise<void>; remove: (name: Name) => Promise<void>; children: Snippet };
   let { name, wallet, save, remove, children }: Props = $props();
   const WARNED_MS = 30 * 86_400_000;
-  const at = (when: string) => date(when, Intl.DateTimeFormat().resolvedOptions().timeZone, { dateStyle: 'medium', timeStyle: 'short' });
+  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
   const work = new Work();
   let saved = $state(false);
   let asks = $state(false);

@@ -1,7 +1,7 @@
 <!-- What a webhook was sent, the newest first: each attempt, the body, and sending it again. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date } from '../../i18n/format';
+  import { date, localZone as zone } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
@@ -11,7 +11,6 @@
   type Delivery = Schemas['WebhookDelivery'];
   let { webhook }: { webhook: Schemas['Webhook'] } = $props();
   const STATES = ['waiting', 'delivered', 'failed'] as const;
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const path = $derived({ webhook: webhook.id });
 
   const work = new Work();

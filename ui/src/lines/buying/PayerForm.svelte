@@ -10,7 +10,7 @@
   import { rememberedBuyer } from '../../api/kept';
   import { type Problem, problemOf, told } from '../../api/problem';
   import { leaveFor } from '../../basket/leave';
-  import { money } from '../../i18n/format';
+  import { localZone as zone, money } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
@@ -56,7 +56,6 @@
     terms,
   }: Props = $props();
   type Field = 'email' | 'name';
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const provider = new PaymentMethod();
   onMount(() => void provider.load(organization));
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { cluster } from '../../api/clock';
-  import { date, dayKey, languageName, money } from '../../i18n/format';
+  import { date, dayKey, languageName, localZone, money } from '../../i18n/format';
   import { span } from './when';
   import { tell } from 'texts:browse';
 
@@ -20,7 +20,7 @@
   });
   const monthName = (month: string) => date(`${month}-15T12:00:00Z`, 'UTC', { month: 'long', year: 'numeric' });
 
-  const dayAt = (ms: number) => (ms ? dayKey(new Date(ms).toISOString(), Intl.DateTimeFormat().resolvedOptions().timeZone) : '');
+  const dayAt = (ms: number) => (ms ? dayKey(new Date(ms).toISOString(), localZone) : '');
   const today = dayAt(cluster.now());
   const days = (day: string, count = 1) => span(new Date(`${day}T00:00`), 0, count, cluster.now());
   const wholeMonth = (month: string) => days(`${month}-01`, new Date(Number(month.slice(0, 4)), Number(month.slice(5)), 0).getDate());

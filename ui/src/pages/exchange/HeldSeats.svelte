@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { time } from '../../i18n/format';
+  import { localZone, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -112,10 +112,7 @@
     <Confirm {booking} event={show.event} showtime={show.showtime} {body} isChanging={work.busy} {mayGoOn}>
       {#if Date.parse(hold.expires_at) > now()}
         <p class="small dim">
-          <Filled
-            text={tell('change.held')}
-            time={time(hold.expires_at, Intl.DateTimeFormat().resolvedOptions().timeZone)}
-          />
+          <Filled text={tell('change.held')} time={time(hold.expires_at, localZone)} />
         </p>
       {:else}
         <div class="note warn" role="alert">

@@ -1,7 +1,7 @@
 <!-- An exchange whose difference has not been paid: paying after all, giving up, or why it has ended. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { dayAndTime, money, time } from '../../i18n/format';
+  import { dayAndTime, localZone, money, time } from '../../i18n/format';
   import { say } from 'texts:order';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -60,10 +60,7 @@
           {#if isDeclined}{say('order.declined.more')}{/if}
           {tell('change.safe')}
           {#if payment.pays_until}
-            <Filled
-              text={say('order.until')}
-              time={time(payment.pays_until, Intl.DateTimeFormat().resolvedOptions().timeZone)}
-            />
+            <Filled text={say('order.until')} time={time(payment.pays_until, localZone)} />
           {/if}
         </p>
         <p class="row">

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { date, money, sum } from '../../i18n/format';
+  import { date, localZone as ownZone, money, sum } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
@@ -13,7 +13,6 @@
 
   type Row = Schemas['ShowtimeFigures'];
   let { id: _ }: { id: string } = $props();
-  const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const work = new Work();
   let figures: Schemas['EventFigures'] | undefined = $state.raw();
   const token = $derived(here.hash.slice(1));

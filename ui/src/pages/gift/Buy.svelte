@@ -5,7 +5,7 @@
   import { keep, rememberedBuyer } from '../../api/kept';
   import { type Problem, problemOf, told } from '../../api/problem';
   import { holdsOf, sellerOf, Wanted } from '../../basket/wanted.svelte';
-  import { money } from '../../i18n/format';
+  import { localZone as zone, money } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -21,7 +21,6 @@
   let { organization, offer }: { organization: string; offer: Schemas['GiftShopOffer'] } = $props();
   type Field = 'amount' | 'message' | 'email' | 'name';
   const MESSAGE_MAX = 500;
-  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
   // The page is made anew for each organization.
   const { amounts, currency } = untrack(() => offer);

@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { allKept } from '../../api/kept';
   import { basketOf, forgetOrdered } from '../../basket/ordered';
-  import { money, time } from '../../i18n/format';
+  import { localZone as ownZone, money, time } from '../../i18n/format';
   import { say } from 'texts:order';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
@@ -15,7 +15,6 @@
   type Props = { open: OpenOrder; order: Schemas['Order']; zone: string; again: string };
   let { open, order, zone, again }: Props = $props();
   const work = new Work();
-  const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const { paying, onlyLines } = $derived(open);
   const payment = $derived(order.payments[0]);
   const renewal = $derived(allKept().find((one) => one.order === order.id && one.renewal)?.renewal);

@@ -2,6 +2,7 @@
 // without places.
 import type { Schemas } from '../../api/client';
 import type { Kept } from '../../api/kept';
+import { localZone as zone } from '../../i18n/format';
 import { hasOnlyLines, isDonated, lineName, linesOf } from '../../lines/lines';
 import { currentItems, isOnResale, packageOf, packagesIn } from '../order/items';
 import type { Received } from './received';
@@ -87,14 +88,12 @@ function fromPackages(order: Order, token: string | undefined, now: number, perf
 function fromOrder(order: Order, token?: string): Booking[] {
   const common = { order: order.id, href: orderLink(order.id, token), reference: order.booking_reference };
   if (order.gift) {
-    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
     const status = statusOf(order, false);
     return [
       { ...common, key: order.id, title: '', startsAt: order.placed_at, zone, giftValue: order.gift.value, status },
     ];
   }
   if (hasOnlyLines(order)) {
-    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
     const [title, status] = [linesOf(order).map(lineName).join(' · '), statusOf(order, true)];
     return [{ ...common, key: order.id, title, startsAt: order.placed_at, zone, isOther: true, status }];
   }

@@ -7,7 +7,7 @@
   import type { Show } from '../../show/show';
   import { client, given } from '../../api/client';
   import { type Entry, ofEntry } from '../../api/waitlist';
-  import { date, dayKey, dayShort, list, money, time } from '../../i18n/format';
+  import { date, dayKey, dayShort, list, localZone, money, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -70,7 +70,7 @@
 
   /** Until when, by the visitor's own clock on the wall. */
   const until = $derived.by(() => {
-    const [at, mine] = [ends, Intl.DateTimeFormat().resolvedOptions().timeZone];
+    const [at, mine] = [ends, localZone];
     const far = Date.parse(at) - Date.parse(entry.now) > 6 * DAY_MS ? ({ day: 'numeric', month: 'long' } as const) : {};
     return dayKey(at, mine) === dayKey(entry.now, mine) ? time(at, mine) : date(at, mine, { weekday: 'long', ...far, hour: 'numeric', minute: '2-digit' });
   });
