@@ -1,18 +1,16 @@
 //! A connected app as a form has it, and as the interface does. Pure: the pages show it.
 import type { Schemas } from '../../api/client';
+import { CLIENT_URI_CHARS_MAX, CLIENT_URIS_MAX } from '../limits';
 
 export type App = Schemas['Client'];
 /** All that is typed is text: an address a line. */
 export type Draft = { name: string; server: boolean; back: string; out: string; scopes: Schemas['Scope'][] };
 export const EMPTY: Draft = { name: '', server: true, back: '', out: '', scopes: ['read'] };
 
-const ADDRESSES_MAX = 20;
-const ADDRESS_CHARS_MAX = 500;
-
 /** Whether people may be sent there: https, http to this computer, or an app's own scheme, as the server has it. */
 export function isTarget(address: string): boolean {
   const [, scheme = '', rest = ''] = /^([^:]*):(.*)$/.exec(address) ?? [];
-  if (!scheme || address.length > ADDRESS_CHARS_MAX || !/^[\x21-\x7e]+$/.test(address) || /[#"<>\\*]/.test(address)) return false;
+  if (!scheme || address.length > CLIENT_URI_CHARS_MAX || !/^[\x21-\x7e]+$/.test(address) || /[#"<>\\*]/.test(address)) return false;
   const authority = rest.startsWith('//') ? rest.slice(2).split(/[/?]/)[0] : undefined;
   const host = authority === undefined || authority.includes('@') ? '' : (/^(?:\[[^\]]*\]|[^:]*)/.exec(authority)?.[0] ?? '');
   if (scheme === 'https') return host !== '';
@@ -26,7 +24,7 @@ export type Wrong = { name?: true; back?: string[]; out?: string[]; scopes?: tru
 
 export function bodyOf(draft: Draft): { body: Schemas['ClientBody']; wrong: Wrong } {
   const [redirect_uris, logout_uris] = [lines(draft.back), lines(draft.out)];
-  const bad = (of: string[]) => [...of.filter((one) => !isTarget(one)), ...of.slice(ADDRESSES_MAX)];
+  const bad = (of: string[]) => [...of.filter((one) => !isTarget(one)), ...of.slice(CLIENT_URIS_MAX)];
   const wrong: Wrong = {
     ...(draft.name.trim() ? {} : { name: true as const }),
     ...(bad(redirect_uris).length ? { back: bad(redirect_uris) } : {}),

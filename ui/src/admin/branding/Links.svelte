@@ -3,11 +3,11 @@
   import { tick } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
+  import { LINKS_MAX } from '../limits';
   import { mistakeIn, withScheme } from './web-address';
   import { word } from 'texts:admin-branding';
 
   let { links = $bindable() }: { links: NonNullable<Schemas['Brand']['links']> } = $props();
-  const LINKS_MAX = 6;
   let element: HTMLElement | undefined = $state();
 
   async function change(to: typeof links, focus: string): Promise<void> {

@@ -4,6 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { grouped } from '../../parts/grouped';
   import { Work } from '../../parts/work.svelte';
+  import { PLAN_PLACES_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import Preview from './Preview.svelte';
   import { type Edit, type Row, rowsForPlan } from './rows';
@@ -11,7 +12,6 @@
 
   type Props = { showtimes: Schemas['Showtime'][]; ondone: (changed: Row[]) => unknown; onclose: () => void };
   let { showtimes, ondone, onclose }: Props = $props();
-  const PLACES_MAX = 100_000;
   const TYPING_PAUSE_MS = 600;
 
   const work = new Work();
@@ -61,7 +61,8 @@
     const [mine, values] = [++turn, Object.values(wanted).filter((value) => typeof value === 'number')];
     clearTimeout(timer);
     edits = undefined;
-    if (!values.length || values.some((value) => !Number.isInteger(value) || value < 1 || value > PLACES_MAX)) return;
+    if (!values.length || values.some((value) => !Number.isInteger(value) || value < 1 || value > PLAN_PLACES_MAX))
+      return;
     timer = setTimeout(() => (queue = queue.then(() => work.do(() => prepare(mine)))), TYPING_PAUSE_MS);
   }
 
@@ -93,7 +94,7 @@
     {#each grouped(areas, (area) => area.name) as [name, alike] (name)}
       <label class="field">
         <span>{name}</span>
-        <input type="number" min="1" max={PLACES_MAX} bind:value={wanted[name]} oninput={typed} />
+        <input type="number" min="1" max={PLAN_PLACES_MAX} bind:value={wanted[name]} oninput={typed} />
         <span class="hint">
           {word('change.capacity.now', { numbers: [...new Set(alike.map((area) => area.capacity))].join(', ') })}
         </span>

@@ -2,12 +2,13 @@
 <script lang="ts">
   import { onMount, type Snippet, untrack } from 'svelte';
   import type { Schemas } from '../../api/client';
+  import { CHANGED_SHOWTIMES_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
   import Customers from './Customers.svelte';
   import { pending } from './pending.svelte';
   import { Review } from './review.svelte';
-  import { changesSchedule, type Edit, type Row, ROWS_MAX } from './rows';
+  import { changesSchedule, type Edit, type Row } from './rows';
   import Rows from './Rows.svelte';
   import Totals from './Totals.svelte';
   import { word } from 'texts:admin-changes';
@@ -45,7 +46,7 @@
     refunds,
     choice,
     pricesOf,
-    partSize = ROWS_MAX,
+    partSize = CHANGED_SHOWTIMES_MAX,
     action,
     isGrave,
     mayReinstate = false,

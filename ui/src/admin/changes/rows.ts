@@ -2,17 +2,16 @@
 import type { Schemas } from '../../api/client';
 import { cluster } from '../../api/clock';
 import { date, time } from '../../i18n/format';
+import { CHANGED_SEATS_MAX, CHANGED_SHOWTIMES_MAX } from '../limits';
 
 export type Edit = Schemas['ShowtimeEdit'];
 export type Row = Schemas['ChangePreviewRow'];
 /** Each decision by the id of its performance, with the warnings that staff saw when they made it. */
 export type Decisions = Record<string, { include: boolean; seen: Row['warnings'] }>;
 
-export const ROWS_MAX = 1_000;
-const SEATS_MAX = 2_000_000;
-
 /** How many performances the server moves to a plan of this size in one change. */
-export const rowsForPlan = (seats: number): number => Math.max(1, Math.min(ROWS_MAX, Math.floor(SEATS_MAX / seats)));
+export const rowsForPlan = (seats: number): number =>
+  Math.max(1, Math.min(CHANGED_SHOWTIMES_MAX, Math.floor(CHANGED_SEATS_MAX / seats)));
 
 export function statusOf(row: Row): 'ready' | 'refused' | 'out' | 'same' {
   if (row.refusal) return 'refused';

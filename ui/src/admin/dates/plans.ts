@@ -1,13 +1,13 @@
 // Which of a venue's seating plans are offered for new performances.
 import type { Schemas } from '../../api/client';
+import { NAME_CHARS_MAX } from '../limits';
 
 type Plan = Pick<Schemas['Plan'], 'id' | 'name'>;
 export const COPY_MARK = ' · ';
-const NAME_MAX = 200;
 
 /** The name of the copy that an event gets when its seats are painted. */
 export const copyName = (plan: string, title: string): string =>
-  plan.endsWith(COPY_MARK + title) ? plan : (plan + COPY_MARK + title).slice(0, NAME_MAX);
+  plan.endsWith(COPY_MARK + title) ? plan : (plan + COPY_MARK + title).slice(0, NAME_CHARS_MAX);
 
 /** `plans` has the newest first. */
 export const isNewest = (plan: Plan, plans: Plan[]): boolean => plans.find(({ name }) => name === plan.name) === plan;

@@ -8,6 +8,7 @@
   import type { House } from '../../seats/house';
   import RecordNotices from '../customers/RecordNotices.svelte';
   import Head from '../frame/Head.svelte';
+  import { GROUP_PLACES_MAX } from '../limits';
   import type { LiveHouse } from '../live-house.svelte';
   import { OwnTill } from '../paying/till.svelte';
   import TillNote from '../paying/TillNote.svelte';
@@ -27,7 +28,6 @@
   import { recallSale, rememberSale } from './last-sale';
   import LastSale from './LastSale.svelte';
   import NextDates from './NextDates.svelte';
-  import { GROUP_MAX } from './overrides';
   import Pay from './Pay.svelte';
   import { Sale, type Sold } from './sale.svelte';
   import Seats from './Seats.svelte';
@@ -155,7 +155,7 @@
     {#each sale.overrides as override (override)}
       {@const opens = showtime.on_sale_from ?? ''}
       <label class="note warn check override"><input type="checkbox" value={override} bind:group={sale.allowed} onchange={() => { if (sale.refused?.code === 'not-on-sale') sale.refused = undefined; }} /><span><strong>{word(`desk.override.${override}`)}</strong><br />
-        {word(`desk.override.${override}.more`, { when: `${dayShort(opens, zone)}, ${time(opens, zone)}`, limit: showtime.max_places_per_order ?? GROUP_MAX, most: GROUP_MAX })} {word('desk.override.log')}</span></label>
+        {word(`desk.override.${override}.more`, { when: `${dayShort(opens, zone)}, ${time(opens, zone)}`, limit: showtime.max_places_per_order ?? GROUP_PLACES_MAX, most: GROUP_PLACES_MAX })} {word('desk.override.log')}</span></label>
       {#if override === 'before_sale' && showtime.presales?.length}{#await import('../presales/Summary.svelte') then { default: Presales }}<div><Presales of={showtime} {zone} /><div class="small dim">{word('desk.presales')}</div></div>{/await}{/if}
     {/each}
     <p class="keys"><span><kbd>←</kbd><kbd>→</kbd><kbd>↑</kbd><kbd>↓</kbd>{word('desk.key.move')}</span><span><kbd>0</kbd>–<kbd>9</kbd>{word('desk.key.count')}</span><span><kbd>↵</kbd>{word('desk.key.enter')}</span></p>

@@ -3,9 +3,9 @@
   import { client, given } from '../../api/client';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { GROUP_PLACES_MAX } from '../limits';
   import { repeat } from '../repeat.svelte';
   import { columnsOf, type Offer } from './basket';
-  import { GROUP_MAX } from './overrides';
   import { quotasLeft } from './quotas';
   import type { Sale } from './sale.svelte';
   import { word } from 'texts:admin-desk';
@@ -43,7 +43,7 @@
     }
   }
   function set(field: HTMLInputElement, offer: Offer, type: number): void {
-    sale.setCount(offer, type, Math.min(GROUP_MAX, Number(field.value.replace(/\D/g, ''))));
+    sale.setCount(offer, type, Math.min(GROUP_PLACES_MAX, Number(field.value.replace(/\D/g, ''))));
     field.value = String(sale.counts(offer)[type] || '');
     // Chosen seats still count after the field was emptied: the next digit replaces their number.
     if (!sale.typed[offer.key]?.[type]) field.select();

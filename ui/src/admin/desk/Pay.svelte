@@ -9,6 +9,7 @@
   import Chosen from '../customers/Chosen.svelte';
   import NameField from '../customers/NameField.svelte';
   import UseCredit from '../customers/UseCredit.svelte';
+  import { GROUP_PLACES_MAX } from '../limits';
   import Choose from '../lines/Choose.svelte';
   import { word as linesWord } from 'texts:admin-lines';
   import type { Way } from '../paying/tenders';
@@ -22,7 +23,7 @@
   import { setBuyer, setCustomer } from './customer';
   import Held from './Held.svelte';
   import { LinesOffer } from './lines-offer.svelte';
-  import { GROUP_MAX, lifting } from './overrides';
+  import { lifting } from './overrides';
   import { ticketsIn } from './places';
   import type { Sale } from './sale.svelte';
   import Step from './Step.svelte';
@@ -66,7 +67,7 @@
     const override = lifting(problem);
     if (problem.reason === 'quota-exceeded') return { ...problem, detail: word('desk.quota') };
     if (override && sale.overrides.includes(override) && (!ready || override === 'before_sale') && !sale.allowed.includes(override)) return { ...problem, detail: word('desk.override.tick', { option: word(`desk.override.${override}`) }) };
-    if (override === 'group') return { ...problem, detail: word('desk.limit', { max: problem.max ?? GROUP_MAX }) };
+    if (override === 'group') return { ...problem, detail: word('desk.limit', { max: problem.max ?? GROUP_PLACES_MAX }) };
     return isOverLimit ? { ...problem, detail: '' } : problem;
   }
 

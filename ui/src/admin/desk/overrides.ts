@@ -1,11 +1,10 @@
 //! The rules that staff may set aside for a sale, and when to offer that.
 import type { Schemas } from '../../api/client';
 import type { Problem } from '../../api/problem';
+import { GROUP_PLACES_MAX } from '../limits';
 
 export type Override = 'before_sale' | 'after_sale' | 'group';
 type Showtime = Pick<Schemas['Showtime'], 'state' | 'starts_at' | 'on_sale_from' | 'on_sale_until' | 'max_places_per_order'>;
-
-export const GROUP_MAX = 500;
 
 /** The overrides that selling so many tickets would need now. */
 export function needed(showtime: Showtime, tickets: number, now: number): Override[] {
@@ -13,7 +12,7 @@ export function needed(showtime: Showtime, tickets: number, now: number): Overri
   const all: Override[] = [];
   if (showtime.state === 'closed' || (isOpen && now >= Date.parse(showtime.on_sale_until ?? showtime.starts_at))) all.push('after_sale');
   else if (isOpen && showtime.on_sale_from && now < Date.parse(showtime.on_sale_from)) all.push('before_sale');
-  if (tickets > (showtime.max_places_per_order ?? GROUP_MAX)) all.push('group');
+  if (tickets > (showtime.max_places_per_order ?? GROUP_PLACES_MAX)) all.push('group');
   return all;
 }
 

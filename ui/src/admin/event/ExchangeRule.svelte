@@ -1,8 +1,9 @@
 <!-- The fields of a rule for exchanges, which events and subscriptions share. -->
 <script lang="ts">
+  import { BUYER_EXCHANGES_MAX } from '../limits';
   import { amountOf, textOf } from '../prices/amounts';
   import Deadline from './Deadline.svelte';
-  import { EXCHANGES_MAX, type Fields, USUAL_EXCHANGES } from './fields';
+  import { type Fields, USUAL_EXCHANGES } from './fields';
   import { word } from 'texts:admin-event';
 
   type Rule = NonNullable<Fields['exchanges']>;
@@ -57,13 +58,13 @@
     <input
       type="number"
       min="1"
-      max={EXCHANGES_MAX}
+      max={BUYER_EXCHANGES_MAX}
       value={rule.max || ''}
       aria-invalid={wrongCount === 'max'}
       oninput={(event) => set({ max: event.currentTarget.valueAsNumber || 0 })}
     />
     {#if wrongCount === 'max'}
-      <span class="wrong" role="alert">{word('event.exchanges.max.wrong', { max: EXCHANGES_MAX })}</span>
+      <span class="wrong" role="alert">{word('event.exchanges.max.wrong', { max: BUYER_EXCHANGES_MAX })}</span>
     {/if}
   </label>
   <label class="field">

@@ -4,6 +4,7 @@
   import { type Problem, problemOf } from '../../api/problem';
   import { sayIf } from '../../i18n/words.svelte';
   import FocusOf from '../FocusOf.svelte';
+  import { IMAGES_PER_EVENT_MAX } from '../limits';
   import Both from './Both.svelte';
   import type { Editing } from './editing.svelte';
   import { moved, type Picture } from './fields';
@@ -12,7 +13,6 @@
   import { word } from 'texts:admin-event';
 
   let { editing }: { editing: Editing } = $props();
-  const MAX = 20;
   /** As `pages/Event.svelte`, `pages/Browse.svelte` and previews of links cut them. */
   const CROPS = $derived([{ name: word('event.crop.poster'), ratio: 5 / 4 }, { name: word('event.crop.card'), ratio: 4 / 5 }, { name: word('event.crop.wide'), ratio: 1.91 }]);
 
@@ -29,7 +29,7 @@
 
   async function upload(files: File[]): Promise<void> {
     if (uploading || !files.length) return;
-    const room = MAX - all.length;
+    const room = IMAGES_PER_EVENT_MAX - all.length;
     [refused, many] = [[], files.length > room];
     const chosen = files.slice(0, room);
     for (const [at, file] of chosen.entries()) {
@@ -87,14 +87,14 @@
         <span class="paper-of" style:background-color={paper.paper} style:color={paper.ink}>{word('event.paper.light')}</span><span class="paper-of" style:background-color={paper.dark_paper} style:color={INK_IN_THE_DARK}>{word('event.paper.dark')}</span></div>
     {:else if !all.length}<p class="dim">{word('event.images.none')}</p>{/if}
     <div class="row">
-      <label class="button"><input id="event-images" class="vh" type="file" accept="image/*" multiple disabled={!!uploading || all.length >= MAX} onchange={(e) => { void upload([...(e.currentTarget.files ?? [])]); e.currentTarget.value = ''; }} />{word('event.images.choose')}</label>
+      <label class="button"><input id="event-images" class="vh" type="file" accept="image/*" multiple disabled={!!uploading || all.length >= IMAGES_PER_EVENT_MAX} onchange={(e) => { void upload([...(e.currentTarget.files ?? [])]); e.currentTarget.value = ''; }} />{word('event.images.choose')}</label>
       <span class="dim">{word('event.images.drop')}</span>
     </div>
     <div role="status" class="told">
       {#if uploading}<p>{word('event.images.uploading', uploading)}</p>{/if}
       {#if removed}<span>{word('event.removed', { name: removed.image.alt || word('event.picture', { n: removed.at + 1 }) })}</span> <button class="button quiet" type="button" onclick={undo}>{word('event.undo')}</button>{/if}
     </div>
-    {#if many}<p class="bad" role="alert">{word('event.images.many', { n: MAX })}</p>{/if}
+    {#if many}<p class="bad" role="alert">{word('event.images.many', { n: IMAGES_PER_EVENT_MAX })}</p>{/if}
     {#each refused as { name, problem }, n (n)}<p class="bad" role="alert">{word('event.images.refused', { name })}. {why(problem)}</p>{/each}
     <Both {editing} field="images" />
   </div>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { drawn } from '../../api/client';
+  import { QUESTIONS_MAX } from '../limits';
   import Both from './Both.svelte';
   import type { Editing } from './editing.svelte';
   import { moved, type Question } from './fields';
@@ -9,7 +10,6 @@
   import { word } from 'texts:admin-event';
 
   let { editing }: { editing: Editing } = $props();
-  const MAX = 20;
   const KINDS = ['text', 'choice', 'yes_no'] as const;
   const PER = ['order', 'ticket'] as const;
   let removed: { question: Question; at: number } | undefined = $state.raw();
@@ -57,7 +57,7 @@
     </ol>
   {/if}
   <footer class="row">
-    <button class="button" type="button" id="event-questions" disabled={all.length >= MAX} onclick={add}>{word('event.questions.add')}</button>
+    <button class="button" type="button" id="event-questions" disabled={all.length >= QUESTIONS_MAX} onclick={add}>{word('event.questions.add')}</button>
     {#if removed}<span role="status">{word('event.removed', { name: removed.question.text })}</span><button class="button quiet" type="button" onclick={undo}>{word('event.undo')}</button>{/if}
   </footer>
   <div class="both"><Both {editing} field="questions" /></div>

@@ -1,6 +1,7 @@
 //! What staff write of an event, field by field: what was changed, what cannot be saved yet, and how changes of two people come together. Pure.
 import type { Schemas } from '../../api/client';
 import { LANGUAGES } from '../../i18n/words.svelte';
+import { BUYER_EXCHANGES_MAX } from '../limits';
 
 export type Question = Required<Schemas['Question']>;
 export type Picture = Schemas['EventImage'];
@@ -48,13 +49,12 @@ export const changed = (was: Fields, mine: Fields): Field[] => FIELDS.filter((fi
 export const part = (of: Fields, fields: readonly Field[]): Partial<Fields> => Object.fromEntries(fields.map((field) => [field, of[field]]));
 export const sent = (of: Fields, fields: readonly Field[]): Partial<Fields> => Object.fromEntries(fields.map((field) => [field, clean(field, of[field])]));
 
-export const EXCHANGES_MAX = 20;
 export const USUAL_EXCHANGES: NonNullable<Fields['exchanges']> = { until_minutes_before_start: 1440, any_event: false, max: 3, free: 0, fee: 0, lower_price: 'refund' };
 const isCount = (count: number, min: number, max: number): boolean => Number.isInteger(count) && count >= min && count <= max;
 
 export function exchangeLacks(rule: Fields['exchanges']): Lack[] {
   const { max = 1, free = 0 } = rule ?? {};
-  if (!isCount(max, 1, EXCHANGES_MAX)) return [{ field: 'exchanges', why: 'max' }];
+  if (!isCount(max, 1, BUYER_EXCHANGES_MAX)) return [{ field: 'exchanges', why: 'max' }];
   return isCount(free, 0, max) ? [] : [{ field: 'exchanges', why: 'free' }];
 }
 

@@ -11,8 +11,8 @@
   import { offersOf } from '../desk/basket';
   import { chosenAt } from '../desk/finding';
   import Held from '../desk/Held.svelte';
-  import { GROUP_MAX } from '../desk/overrides';
   import { word as deskWord } from 'texts:admin-desk';
+  import { GROUP_PLACES_MAX } from '../limits';
   import { LiveHouse } from '../live-house.svelte';
   import Refusal from '../Refusal.svelte';
   import type { NewHold } from './new-hold.svelte';
@@ -70,7 +70,7 @@
     target.pick({ ...places, seats: places.seats.map((one) => (one === seat ? { ...one, ticket_type } : one)) });
   }
   function setCount(area: string, ticket_type: string | undefined, typed: number): void {
-    const quantity = Math.min(GROUP_MAX, Math.max(0, Math.floor(typed) || 0));
+    const quantity = Math.min(GROUP_PLACES_MAX, Math.max(0, Math.floor(typed) || 0));
     const others = places.areas.filter((one) => !inArea(area, ticket_type).includes(one));
     target.pick({ ...places, areas: [...others, { area, ticket_type, quantity }] });
   }
@@ -152,7 +152,7 @@
           <input
             type="number"
             min="0"
-            max={GROUP_MAX}
+            max={GROUP_PLACES_MAX}
             placeholder="0"
             value={inArea(area, type.id).reduce((sum, { quantity }) => sum + quantity, 0) || ''}
             oninput={(event) => setCount(area, type.id, event.currentTarget.valueAsNumber)}

@@ -8,13 +8,14 @@
   import Amount from '../books/Amount.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
+  import { EXTRA_VARIANTS_MAX } from '../limits';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { currencies } from '../till/currencies';
   import { Catalogue } from '../vouchers/catalogue.svelte';
   import { houseCurrency } from './currency';
   import EventChoice from './EventChoice.svelte';
-  import { type Draft, draftOf, emptyDraft, type Fault, readDraft, VARIANTS_MAX } from './extra';
+  import { type Draft, draftOf, emptyDraft, type Fault, readDraft } from './extra';
   import Field from './Field.svelte';
   import { word } from 'texts:admin-extras';
 
@@ -135,7 +136,7 @@
             </button>
           </div>
         {/each}
-        {#if variants.length < VARIANTS_MAX}
+        {#if variants.length < EXTRA_VARIANTS_MAX}
           <button class="button" type="button" onclick={addVariant}>{word('setup.extra.variant.add')}</button>
         {/if}
       </section>

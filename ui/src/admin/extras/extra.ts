@@ -1,9 +1,8 @@
 // An extra as its form has it, and as the API takes it.
 import type { Schemas } from '../../api/client';
+import { EXTRA_STOCK_MAX } from '../limits';
 import { amountOf, rateOf, rateText, textOf } from '../prices/amounts';
 
-export const VARIANTS_MAX = 50;
-const STOCK_MAX = 1_000_000;
 const MINUTES_MAX = 365 * 24 * 60;
 
 export type Draft = {
@@ -80,7 +79,7 @@ export function readDraft(draft: Draft): { body: Schemas['NewExtra']; faults: Fa
     price: { amount: amount ?? 0, currency },
     vat_rate: rateOf(draft.vat) ?? null,
     variants,
-    stock: optional('stock', draft.stock, wholeOf(draft.stock, STOCK_MAX)),
+    stock: optional('stock', draft.stock, wholeOf(draft.stock, EXTRA_STOCK_MAX)),
     closes_minutes_before: optional('closes', draft.closes, wholeOf(draft.closes, MINUTES_MAX)) ?? 0,
     one_per_ticket: draft.isOnePerTicket,
     events: draft.events,

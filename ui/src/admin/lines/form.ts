@@ -1,9 +1,9 @@
 // Reads the fields in which a clerk enters extras, donations, memberships and a gift voucher.
 import type { Schemas } from '../../api/client';
+import { EXTRA_QUANTITY_MAX } from '../limits';
 import { amountOf, textOf } from '../prices/amounts';
 import type { WantedLine } from './wanted';
 
-const QUANTITY_MAX = 500;
 export const [GIFT, MESSAGE] = ['gift', 'message'];
 
 export type Performance = {
@@ -56,7 +56,10 @@ export const schemeRowsOf = ({
 /** How many can be sold, of all variants together. */
 export function mostOf({ tickets, owned = [] }: Performance, extra: Schemas['OfferedExtra']): number {
   const had = owned.reduce((n, line) => n + (line.extra === extra.id ? line.quantity - line.refunded : 0), 0);
-  return Math.max(0, Math.min(extra.left ?? QUANTITY_MAX, extra.one_per_ticket ? tickets - had : QUANTITY_MAX));
+  return Math.max(
+    0,
+    Math.min(extra.left ?? EXTRA_QUANTITY_MAX, extra.one_per_ticket ? tickets - had : EXTRA_QUANTITY_MAX),
+  );
 }
 
 /** `wrong` has the keys of the fields that cannot be sold as they are. */

@@ -11,23 +11,14 @@
   import Field from '../extras/Field.svelte';
   import { word as setup } from 'texts:admin-extras';
   import Head from '../frame/Head.svelte';
+  import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '../limits';
   import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { currencies } from '../till/currencies';
   import { Catalogue } from '../vouchers/catalogue.svelte';
   import { benefitsOf } from './benefits';
   import HiddenTypes from './HiddenTypes.svelte';
-  import {
-    DISCOUNTS,
-    type Draft,
-    draftOf,
-    emptyDraft,
-    type Fault,
-    hasAllowance,
-    MONTHS_MAX,
-    readDraft,
-    TICKETS_MAX,
-  } from './scheme';
+  import { DISCOUNTS, type Draft, draftOf, emptyDraft, type Fault, hasAllowance, readDraft } from './scheme';
   import { word } from 'texts:admin-memberships';
 
   let { id }: { id: string } = $props();
@@ -99,7 +90,7 @@
             label={word('mem.months')}
             inputmode="numeric"
             hint={word('mem.months.hint')}
-            wrong={wrong('months', word('mem.whole', { max: MONTHS_MAX }))}
+            wrong={wrong('months', word('mem.whole', { max: MEMBERSHIP_MONTHS_MAX }))}
             bind:text={draft.months}
           />
         </div>
@@ -187,7 +178,7 @@
             label={word('mem.tickets')}
             inputmode="numeric"
             hint={word('mem.tickets.hint')}
-            wrong={wrong('tickets', word('mem.whole', { max: TICKETS_MAX }))}
+            wrong={wrong('tickets', word('mem.whole', { max: PLACES_PER_ORDER_MAX }))}
             bind:text={draft.tickets}
           />
         {/if}

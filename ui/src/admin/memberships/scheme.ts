@@ -2,10 +2,10 @@
 import type { Schemas } from '../../api/client';
 import { isRateWrong, wholeOf } from '../extras/extra';
 import { isUnratedScheme } from '../extras/unrated';
+import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '../limits';
 import { amountOf, rateOf, rateText, textOf } from '../prices/amounts';
 
 export const DISCOUNTS = ['none', 'percent', 'amount', 'fixed'] as const;
-export const [MONTHS_MAX, TICKETS_MAX] = [1_200, 100];
 
 type Body = Schemas['NewMembershipScheme'];
 export type Draft = {
@@ -74,7 +74,10 @@ function discountOf({ discount, value, currency }: Draft): Body['discount'] {
 export function readDraft(draft: Draft): { body: Body; faults: Fault[] } {
   const { currency, isSold } = draft;
   const [amount, vat, discount] = [amountOf(draft.price, currency), rateOf(draft.vat), discountOf(draft)];
-  const [months, tickets] = [wholeOf(draft.months, MONTHS_MAX), wholeOf(draft.tickets, TICKETS_MAX)];
+  const [months, tickets] = [
+    wholeOf(draft.months, MEMBERSHIP_MONTHS_MAX),
+    wholeOf(draft.tickets, PLACES_PER_ORDER_MAX),
+  ];
   const checks: [Fault, boolean][] = [
     ['name', !draft.name.trim()],
     ['months', !months],

@@ -10,13 +10,14 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
+  import { IMPORTED_SHOWTIMES_MAX, IMPORTED_TICKETS_MAX } from '../limits';
   import { playing } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { organization, works } from '../session.svelte';
   import { CODE_PAGES, type CodePage } from '../venues/text';
   import { type Column, COLUMNS } from './columns';
   import Findings from './Findings.svelte';
-  import { moving, SHOWS_MAX, TICKETS_MAX, type Told } from './moving.svelte';
+  import { moving, type Told } from './moving.svelte';
   import NewDates from './NewDates.svelte';
   import Review from './Review.svelte';
   import ShowList from './ShowList.svelte';
@@ -85,7 +86,7 @@
   const abandon = () => work.do(() => it.abandon());
   /** An earlier import was interrupted, or could not clear up. */
   const leftOver = $derived(journal.made.length > 0 && !it.created && !work.busy);
-  const limit = $derived(it.tooManyShows ? word('moving.limit.dates', { max: SHOWS_MAX }) : it.tickets > TICKETS_MAX ? word('moving.limit.tickets', { n: it.tickets, max: TICKETS_MAX }) : '');
+  const limit = $derived(it.tooManyShows ? word('moving.limit.dates', { max: IMPORTED_SHOWTIMES_MAX }) : it.tickets > IMPORTED_TICKETS_MAX ? word('moving.limit.tickets', { n: it.tickets, max: IMPORTED_TICKETS_MAX }) : '');
   /** Why the main button cannot be used yet. */
   const why = $derived.by(() => {
     if (leftOver) return word('moving.gap.left');

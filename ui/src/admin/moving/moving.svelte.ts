@@ -4,6 +4,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { store, stored } from '../../api/storage';
 import { language } from '../../i18n/words.svelte';
 import { Work } from '../../parts/work.svelte';
+import { IMPORTED_SHOWTIMES_MAX, IMPORTED_TICKETS_MAX } from '../limits';
 import { organization } from '../session.svelte';
 import type { NotASheet, Sheet } from '../venues/sheets';
 import { headerOf, isNamed, type Remembered, squeezed, tableOf } from '../venues/table';
@@ -20,8 +21,6 @@ import type { Made } from './steps';
 import type { First } from './when';
 
 export type Told = Schemas['Import'];
-/** What the server takes in one import. */
-export const [TICKETS_MAX, SHOWS_MAX] = [20_000, 1_000];
 const BYTES_MAX = 40 * 1024 * 1024;
 const CHOSEN = 'usher.moving-columns';
 const DATES = 'usher.moving-dates';
@@ -64,7 +63,7 @@ export class Moving {
   readonly review = $derived(reviewOf({ ...this.sheets[this.sheet], lines: this.lines, header: this.header, columns: this.columns, entries: this.entries }, this.answers));
   readonly otherSheets = $derived(this.sheets.map((of, index) => ({ ...of, index })).filter(({ index }) => index !== this.sheet && !this.imported.includes(index)));
   private readonly all = $derived(showsIn(this.review.sold, this.first));
-  readonly tooManyShows = $derived(this.all.length > SHOWS_MAX);
+  readonly tooManyShows = $derived(this.all.length > IMPORTED_SHOWTIMES_MAX);
   readonly shows: Show[] = $derived(this.tooManyShows ? [] : this.all);
   readonly dates = $derived(this.setup.dates.filter(({ state }) => state !== 'cancelled'));
   /** For each show what was chosen for an earlier file, otherwise the best guess. */
@@ -83,7 +82,7 @@ export class Moving {
   readonly tickets = $derived(this.included.reduce((sum, show) => sum + show.tickets, 0));
   readonly ticketsLeftOut = $derived(this.shows.reduce((sum, show) => sum + show.tickets, 0) - this.tickets);
   /** The shows to create. None above the limit, so that no time is spent on their plans and prices. */
-  readonly wanted: Show[] = $derived(this.tickets > TICKETS_MAX ? [] : this.shows.filter(({ text }) => this.matched[text] === CREATE));
+  readonly wanted: Show[] = $derived(this.tickets > IMPORTED_TICKETS_MAX ? [] : this.shows.filter(({ text }) => this.matched[text] === CREATE));
   readonly hasPlace = $derived((['place', 'seat', 'section'] as Column[]).some((column) => this.columns.includes(column)));
 
   async take(file: File): Promise<void> {
@@ -177,7 +176,7 @@ export class Moving {
   }
   /** A file that names no show says nothing about the next such file. */
   private remember(dates: Record<string, string>): void {
-    store(DATES, Object.fromEntries(Object.entries({ ...stored<Record<string, string>>(DATES, {}), ...dates }).filter(([show]) => show).slice(-SHOWS_MAX)));
+    store(DATES, Object.fromEntries(Object.entries({ ...stored<Record<string, string>>(DATES, {}), ...dates }).filter(([show]) => show).slice(-IMPORTED_SHOWTIMES_MAX)));
   }
 
   private send(preview: boolean): Promise<Told> {
@@ -187,7 +186,7 @@ export class Moving {
   }
   /** Has the server check the tickets, once each has a date. */
   ask(): void {
-    this.trial.ask(this.open.length || this.wanted.length || !this.tickets || this.tickets > TICKETS_MAX ? undefined : () => this.send(true));
+    this.trial.ask(this.open.length || this.wanted.length || !this.tickets || this.tickets > IMPORTED_TICKETS_MAX ? undefined : () => this.send(true));
   }
 
   /** Creates the missing dates, then has the tickets checked. */

@@ -1,15 +1,14 @@
 //! Works out the ticket types and prices of new dates from what was paid. Pure.
 import type { Schemas } from '../../api/client';
 import { parseAmount } from '../../paying/amount';
+import { LABEL_CHARS_MAX, TICKET_TYPES_MAX } from '../limits';
 import { idOf } from '../prices/sheet';
 import { type Entry, isTicket } from './columns';
-import { type Categories, LABEL_MAX } from './seating';
+import { type Categories } from './seating';
 import { grouped, keyOf } from './shows';
 
 export const CURRENCIES = ['EUR', 'CHF', 'GBP', 'TRY', 'USD', 'CAD', 'AUD', 'CZK', 'DKK', 'HUF', 'JPY', 'NOK', 'PLN', 'SEK'];
 const SIGNS: Record<string, string> = { '€': 'EUR', '£': 'GBP', '₺': 'TRY', TL: 'TRY', $: 'USD' };
-/** The server allows no more in one price group. Tickets of rarer types are imported as the first type. */
-const TYPES_MAX = 20;
 
 /** The currency that the file writes beside its prices. */
 export function currencyIn(entries: Entry[]): string | undefined {
@@ -31,7 +30,7 @@ export type Pricing = { currency: string; type: string; fallback: number | undef
 
 /** Prices for the dates of one event on one plan. What was not sold on a date costs what it does on the others. */
 export function pricesOf(dates: Entry[][], categories: Pick<Categories, 'all' | 'of'>, { currency, type: standard, fallback }: Pricing): Priced[] {
-  const typeOf = (entry: Entry, category: string) => (entry.ticket_type || (keyOf(entry.category) === keyOf(category) ? '' : entry.category) || standard).slice(0, LABEL_MAX);
+  const typeOf = (entry: Entry, category: string) => (entry.ticket_type || (keyOf(entry.category) === keyOf(category) ? '' : entry.category) || standard).slice(0, LABEL_CHARS_MAX);
   const paid = dates.map((entries) => entries.flatMap((entry): Paid[] => {
     const amount = paidOf(entry.price, currency);
     return amount === undefined ? [] : categories.of(entry).map((category) => ({ category, type: typeOf(entry, category), amount: Math.round(amount / entry.covers) }));
@@ -47,7 +46,8 @@ export function pricesOf(dates: Entry[][], categories: Pick<Categories, 'all' | 
   const ids: string[] = [];
   const groups = [...grouped(counted, ({ category }) => category)].map(([name, sold]) => {
     const taken: string[] = [];
-    const types = [...grouped(sold, key)].sort(([, a], [, b]) => b.length - a.length).slice(0, TYPES_MAX).map(([at, same]) => ({ at, id: id(same[0].type, taken), name: same[0].type, amount: usual(same) }));
+    // Tickets of rarer types than a price group has room for are imported as the first type.
+    const types = [...grouped(sold, key)].sort(([, a], [, b]) => b.length - a.length).slice(0, TICKET_TYPES_MAX).map(([at, same]) => ({ at, id: id(same[0].type, taken), name: same[0].type, amount: usual(same) }));
     // Buyers get the first type unless they choose another, so it should be the full price.
     return { id: id(name, ids), name, types: types.sort((a, b) => b.amount - a.amount) };
   });

@@ -1,5 +1,6 @@
 //! The seats and areas that a file names: as a new seating plan, or looked up in an existing one for their price category. Pure.
 import type { Schemas } from '../../api/client';
+import { LABEL_CHARS_MAX } from '../limits';
 import { csvOf } from '../venues/table';
 import { type Entry, isTicket, ticketsIn, UNRESERVED } from './columns';
 import { grouped, keyOf } from './shows';
@@ -10,7 +11,6 @@ export type Seating = { seats: Seat[]; areas: Area[] };
 /** Names for what the file does not name, in the user's language. */
 export type Names = { section: string; area: string; type: string; plan: string };
 
-export const LABEL_MAX = 64;
 /** The server ignores the same words when it looks for a seat (`api/src/moving/seats.rs`). */
 const FILLERS = new Set('row seat no nr number reihe platz sitz sitzplatz nummer rang siege place numero sira koltuk numara fila asiento posto rij stoel'.split(' '));
 const wordsOf = (...parts: string[]): string =>
@@ -53,7 +53,7 @@ export function drafted(dates: Entry[][], names: Names): Drafted {
       areas.set(key, { ...area, sold: Math.max(area.sold, ticketsIn(all)) });
     }
   }
-  for (const [id, same] of grouped([...seats.values()], (seat) => seat.id)) if (same.length > 1 || id.length > LABEL_MAX) for (const seat of same) seat.id = '';
+  for (const [id, same] of grouped([...seats.values()], (seat) => seat.id)) if (same.length > 1 || id.length > LABEL_CHARS_MAX) for (const seat of same) seat.id = '';
   const { compare } = new Intl.Collator('en', { numeric: true });
   const sections = [...grouped([...seats.values()], (seat) => seat.section).values()];
   return { seats: sections.flatMap((all) => all.sort((a, b) => compare(a.row, b.row) || compare(a.seat, b.seat))), areas: [...areas.values()], unreadable };

@@ -5,10 +5,11 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { TENDERS_MAX } from '../limits';
   import { amountOf } from '../prices/amounts';
   import GiftCode from './GiftCode.svelte';
   import type { Payment } from './payment.svelte';
-  import { isOpen, PARTS_MAX, type Way } from './tenders';
+  import { isOpen, type Way } from './tenders';
   import { word } from 'texts:admin-paying';
 
   /** `keys` are the shortcuts to show; the page handles them. `change` is whether to ask for the cash that was given.
@@ -60,7 +61,7 @@
     {#each payment.ways as way (way)}
       <button type="button" aria-pressed={payment.way === way} aria-keyshortcuts={keys[way]} disabled={!isOpen(way, payment.parts)} onclick={() => choose(way)}>{word(`tender.${way}`)}{#if keys[way]}<kbd aria-hidden="true">{keys[way]}</kbd>{/if}</button>
     {/each}
-    {#if payment.ways.length > 1}<button type="button" aria-pressed={payment.splitting} disabled={payment.way === 'free' || payment.parts.length >= PARTS_MAX - 1} onclick={split}>{word('tender.split')}</button>{/if}
+    {#if payment.ways.length > 1}<button type="button" aria-pressed={payment.splitting} disabled={payment.way === 'free' || payment.parts.length >= TENDERS_MAX - 1} onclick={split}>{word('tender.split')}</button>{/if}
   </div>
 
   {#if payment.way === 'gift' && !out}<GiftCode {payment} onfound={focus} />

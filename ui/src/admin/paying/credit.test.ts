@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { TENDERS_MAX } from '../limits';
 import { creditParts } from './credit';
-import { PARTS_MAX } from './tenders';
 
 const voucher = (code: string, amount: number, currency = 'EUR') => ({ id: code, code, balance: { amount, currency } });
 const due = { amount: 50, currency: 'EUR' };
@@ -18,5 +18,5 @@ test('many small vouchers leave room for paying the rest', () => {
       due,
       [],
     ),
-  ).toHaveLength(PARTS_MAX - 1);
+  ).toHaveLength(TENDERS_MAX - 1);
 });

@@ -1,6 +1,7 @@
 // Paying with a customer's credit, which consists of gift vouchers.
 import type { Schemas } from '../../api/client';
-import { type Part, PARTS_MAX, restOf } from './tenders';
+import { TENDERS_MAX } from '../limits';
+import { type Part, restOf } from './tenders';
 
 /** The parts to add to those that are `settled`. One place is left for another way to pay the rest. */
 export function creditParts(credit: Schemas['CustomerCredit'][], due: Schemas['Money'], settled: Part[]): Part[] {
@@ -8,7 +9,8 @@ export function creditParts(credit: Schemas['CustomerCredit'][], due: Schemas['M
   for (const { code, balance } of credit) {
     const amount = Math.min(balance.amount, restOf(due.amount, parts));
     const isUsable = balance.currency === due.currency && !parts.some(({ reference }) => reference === code);
-    if (isUsable && amount > 0 && parts.length < PARTS_MAX - 1) parts.push({ method: 'gift', amount, reference: code });
+    if (isUsable && amount > 0 && parts.length < TENDERS_MAX - 1)
+      parts.push({ method: 'gift', amount, reference: code });
   }
   return parts.slice(settled.length);
 }

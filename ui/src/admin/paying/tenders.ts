@@ -5,9 +5,6 @@ export type Method = 'cash' | 'card' | 'transfer' | 'invoice' | 'gift' | 'regist
 export type Way = Method | 'free';
 export type Part = { method: Method; amount: number; reference?: string };
 
-/** The most that the API accepts for one payment. */
-export const PARTS_MAX = 10;
-
 /** Rounds half up to a multiple of the smallest coin, as the server does. */
 export const roundCash = (amount: number, step: number): number => (step > 1 ? Math.floor((2 * amount + step) / (2 * step)) * step : amount);
 

@@ -3,9 +3,10 @@
   import { tick, untrack } from 'svelte';
   import { say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { PRESALES_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import { type Group, readGroups } from './groups';
-  import { PRESALES_MAX, type Row } from './rows';
+  import { type Row } from './rows';
   import { word } from 'texts:admin-presales';
 
   let { rows = $bindable() }: { rows: Row[] } = $props();

@@ -2,7 +2,6 @@
 import type { Schemas } from '../../api/client';
 import { atClock, momentOf, wallOf } from '../wall';
 
-export const PRESALES_MAX = 20;
 const KINDS = ['scheme', 'package', 'voucher'] as const;
 
 export type Presale = Schemas['Presale'];

@@ -5,6 +5,7 @@
   import type { House } from '../../seats/house';
   import Confirm from '../Confirm.svelte';
   import { seatsIn } from '../desk/places';
+  import { WISHES_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
   import ChooseSeats from './ChooseSeats.svelte';
@@ -14,7 +15,6 @@
   let { right, house, ondone, onno }: { right: Right; house: House; ondone: () => Promise<void>; onno: () => void } =
     $props();
   type Named = Wish & { label: string };
-  const WISHES_MAX = 5;
   const work = new Work();
   let wishes: Named[] = $state.raw(untrack(() => right.wishes ?? []));
   let isExact = $state(false);

@@ -7,13 +7,13 @@
   import { Work } from '../../parts/work.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
+  import { REPORT_RECIPIENTS_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import { addressesOf } from '../staff/addresses';
   import { REPORT_LANGUAGES } from './languages';
   import { word } from 'texts:admin-reports';
   import Zones from './Zones.svelte';
 
-  const MOST = 10;
   const work = new Work();
   let schedule: Schemas['ReportSchedule'] | undefined = $state();
   let text = $state('');
@@ -21,7 +21,7 @@
   let saved = $state(false);
 
   const { good, wrong } = $derived(addressesOf(text));
-  const error = $derived(wrong.length ? word('reports.schedule.wrong', { addresses: wrong.join(', ') }) : good.length > MOST ? word('reports.schedule.many', { n: MOST }) : '');
+  const error = $derived(wrong.length ? word('reports.schedule.wrong', { addresses: wrong.join(', ') }) : good.length > REPORT_RECIPIENTS_MAX ? word('reports.schedule.many', { n: REPORT_RECIPIENTS_MAX }) : '');
 
   const load = () => work.do(async () => {
     const found = await given(client.GET('/api/v1/report-schedule'));
@@ -50,7 +50,7 @@
     <div class="field">
       <label for="schedule-to">{word('reports.schedule.to')}</label>
       <textarea id="schedule-to" rows="4" autocapitalize="off" spellcheck="false" aria-invalid={tried && !!error} aria-describedby="schedule-note" bind:value={text}></textarea>
-      <span id="schedule-note" class={tried && error ? 'wrong' : 'hint'} aria-live="polite">{(tried && error) || word('reports.schedule.hint', { n: MOST })}</span>
+      <span id="schedule-note" class={tried && error ? 'wrong' : 'hint'} aria-live="polite">{(tried && error) || word('reports.schedule.hint', { n: REPORT_RECIPIENTS_MAX })}</span>
     </div>
     <div class="fields">
       <label class="field"><span>{word('reports.schedule.every')}</span>

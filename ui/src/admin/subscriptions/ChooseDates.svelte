@@ -4,10 +4,11 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { ticks, toggled } from '../dates/days';
+  import { PACKAGE_SHOWTIMES_MAX } from '../limits';
   import type { Listed } from '../programme';
   import { wallOf } from '../wall';
   import { tell } from 'texts:admin';
-  import { DATES_MAX, DATES_MIN } from './form';
+  import { DATES_MIN } from './form';
   import { startOf } from './subscription';
   import { word } from 'texts:admin-subscriptions';
 
@@ -50,8 +51,8 @@
 <section class="card" id="subs-dates">
   <header>
     <h2>{word('subs.dates')}</h2>
-    <span role="status" class={chosen.length > DATES_MAX ? 'bad' : 'dim'}>
-      {word('subs.chosen', { n: chosen.length, min: DATES_MIN, max: DATES_MAX })}
+    <span role="status" class={chosen.length > PACKAGE_SHOWTIMES_MAX ? 'bad' : 'dim'}>
+      {word('subs.chosen', { n: chosen.length, min: DATES_MIN, max: PACKAGE_SHOWTIMES_MAX })}
     </span>
     <label class="check push"><input type="checkbox" bind:checked={filter.isChosen} />{word('subs.chosen.only')}</label>
   </header>

@@ -9,6 +9,7 @@
   import ExchangeRule from '../event/ExchangeRule.svelte';
   import { exchangeLacks, USUAL_EXCHANGES } from '../event/fields';
   import Head from '../frame/Head.svelte';
+  import { PACKAGE_SHOWTIMES_MAX } from '../limits';
   import { Once } from '../paying/once';
   import PresaleFields from '../presales/Fields.svelte';
   import type { Listed } from '../programme';
@@ -16,18 +17,7 @@
   import { tell } from 'texts:admin';
   import ChooseDates from './ChooseDates.svelte';
   import Dates from './Dates.svelte';
-  import {
-    bodyOf,
-    carriedPrices,
-    DATES_MAX,
-    DATES_MIN,
-    formAfter,
-    formOf,
-    type Gap,
-    gapsOf,
-    patchOf,
-    rowsOf,
-  } from './form';
+  import { bodyOf, carriedPrices, DATES_MIN, formAfter, formOf, type Gap, gapsOf, patchOf, rowsOf } from './form';
   import Prices from './Prices.svelte';
   import Shares from './Shares.svelte';
   import { changeSubscription, type Subscription } from './subscription';
@@ -144,7 +134,7 @@
       <Dates dates={saved.dates} />
     {:else}<ChooseDates dates={programme} bind:chosen={form.showtimes} />{/if}
     <Prices bind:form {rows} {dates} currency={currency ?? 'EUR'} {preview} />
-    {#if dates.length >= DATES_MIN && dates.length <= DATES_MAX}<Shares
+    {#if dates.length >= DATES_MIN && dates.length <= PACKAGE_SHOWTIMES_MAX}<Shares
         bind:weights={form.weights}
         {dates}
         {preview}
@@ -220,7 +210,7 @@
         {#each gaps as gap (gap)}
           <li>
             <button class="button quiet" type="button" onclick={() => goTo(gap)}>
-              {word(`subs.gap.${gap}`, { min: DATES_MIN, max: DATES_MAX })}
+              {word(`subs.gap.${gap}`, { min: DATES_MIN, max: PACKAGE_SHOWTIMES_MAX })}
             </button>
           </li>
         {/each}

@@ -2,12 +2,13 @@
 import type { Schemas } from '../../api/client';
 import { listed } from '../../seats/tiers';
 import { commonest } from '../dates/commonest';
+import { PACKAGE_SHOWTIMES_MAX } from '../limits';
 import { amountOf, textOf } from '../prices/amounts';
 import { isComplete, presalesOf, type Row as PresaleRow, rowsOf as presaleRowsOf } from '../presales/rows';
 import { momentOf, wallOf } from '../wall';
 import type { Subscription } from './subscription';
 
-export const [DATES_MIN, DATES_MAX] = [2, 60];
+export const DATES_MIN = 2;
 
 export type Form = {
   name: string;
@@ -154,7 +155,7 @@ export function gapsOf(form: Form, rows: Row[], currency: string, zone = 'UTC', 
   const checks: [Gap, unknown][] = [
     ['name', !form.name.trim()],
     ['few', showtimes.length < DATES_MIN],
-    ['many', showtimes.length > DATES_MAX],
+    ['many', showtimes.length > PACKAGE_SHOWTIMES_MAX],
     ['prices', !sold.length],
     ['amount', sold.some(({ key }) => amountOf(form.prices[key] ?? '', currency) === undefined)],
     ['type', sold.some(({ isOwn, name }) => isOwn && !name.trim())],

@@ -4,13 +4,13 @@
   import { client, given, type Schemas } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
   import Head from '../frame/Head.svelte';
+  import { VENUE_NOTE_CHARS_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import Views from './Views.svelte';
   import { tell } from 'texts:admin-venue';
 
   let { id }: { id: string } = $props();
   const NOTES = ['entrance', 'travel', 'access'] as const;
-  const CHARS_MAX = 1_000;
 
   let venue: Schemas['Venue'] | undefined = $state.raw();
   let notes = $state({ entrance: '', travel: '', access: '' });
@@ -42,7 +42,7 @@
   <p class="dim">{tell('notes.lead')}</p>
   <form class="slip stack" onsubmit={save}>
     {#each NOTES as name (name)}
-      <label class="field"><span>{tell(`notes.${name}`)}</span><textarea class="input" rows="3" maxlength={CHARS_MAX} bind:value={notes[name]}></textarea><span class="hint">{tell(`notes.${name}.hint`)}</span></label>
+      <label class="field"><span>{tell(`notes.${name}`)}</span><textarea class="input" rows="3" maxlength={VENUE_NOTE_CHARS_MAX} bind:value={notes[name]}></textarea><span class="hint">{tell(`notes.${name}.hint`)}</span></label>
     {/each}
     <p><button class="button main" disabled={work.busy}>{tell('notes.save')}</button></p>
   </form>

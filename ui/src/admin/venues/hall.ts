@@ -1,6 +1,7 @@
 //! The plan of a simple hall as the server would make it of the same numbers (`plans/generate.rs`), so that it is drawn while somebody
 //! types. The server makes the plan that is stored.
 import type { Schemas } from '../../api/client';
+import { PLAN_PLACES_MAX } from '../limits';
 import { AREA, Making, ROW_GAP, SEAT_GAP } from './making';
 import type { Plan } from './scene';
 
@@ -9,8 +10,6 @@ const MARGIN = 60;
 const AISLE = 30;
 /** I and O are taken for figures. */
 const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
-/** More than a plan may have is not drawn. */
-const SEATS_MAX = 100_000;
 
 /** The n-th label of rows, from 1. */
 export function rowLabel(labels: Block['row_labels'], n: number): string {
@@ -65,7 +64,7 @@ function add(making: Making, block: Block, x: number, y: number): number {
 /** The hall, where the server would put it; nothing if it has more seats than a plan may have. */
 export function hallOf({ sections = [], areas = [] }: Schemas['GeneratedPlan']): Plan | undefined {
   const count = sections.reduce((all, { rows, seats }) => all + (Array.isArray(seats) ? seats.reduce((a, b) => a + b, 0) : rows * seats), 0);
-  if (!(count <= SEATS_MAX)) return undefined;
+  if (!(count <= PLAN_PLACES_MAX)) return undefined;
   const making = new Making();
   let below = 0;
   for (const block of sections) below = Math.max(below, add(making, block, block.position?.x ?? 0, block.position?.y ?? below) + MARGIN);

@@ -1,8 +1,9 @@
 //! Tables that have a line for each row of the hall, with its seats as `1-24` or `1–10, 13–24`, become those with a line for each seat.
+import { PLAN_PLACES_MAX } from '../limits';
 import type { Line } from './table';
 
 /** More seats has no row, and no plan: whatever goes on after that is refused by the server. */
-const [ROW_MAX, PLAN_MAX] = [500, 100_000];
+const ROW_MAX = 500;
 const RANGE = /^(\d{1,4})(?:\s*(?:[-–—]|bis|to)\s*(\d{1,4}))?$/i;
 
 /** The numbers of several seats; nothing if it is one seat, also where that is written `1,0`. */
@@ -23,7 +24,7 @@ export function seatsOf(text: string): string[] | undefined {
 export function seatBySeat(lines: Line[], at: number): Line[] {
   const all: Line[] = [];
   for (const line of lines) {
-    const seats = all.length <= PLAN_MAX ? seatsOf(line.cells[at] ?? '') : undefined;
+    const seats = all.length <= PLAN_PLACES_MAX ? seatsOf(line.cells[at] ?? '') : undefined;
     if (seats) for (const seat of seats) all.push({ ...line, cells: line.cells.map((cell, i) => (i === at ? seat : cell)) });
     else all.push(line);
   }

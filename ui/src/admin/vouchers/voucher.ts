@@ -1,5 +1,6 @@
 //! A voucher as a form has it, and as the interface does; what state one is in; which were made together. Pure: the pages show it.
 import type { Schemas } from '../../api/client';
+import { PLACES_PER_ORDER_MAX, VOUCHER_USES_MAX, VOUCHERS_PER_COMMAND_MAX } from '../limits';
 import { amountOf, rateOf, rateText, textOf } from '../prices/amounts';
 
 export type Voucher = Schemas['Voucher'];
@@ -19,9 +20,6 @@ export const EMPTY: Draft = {
   unlocks: false, block: '', uses: '', usesEach: '', tickets: '', from: '', fromTime: '', until: '', untilTime: '',
 };
 
-const USES_MAX = 1_000_000;
-const TICKETS_MAX = 100;
-const COUNT_MAX = 1_000;
 const PREFIX_MAX = 19;
 
 /** A whole number from 1 on. It is null for an empty field, and undefined for anything else. */
@@ -74,7 +72,7 @@ export function bodyOf(draft: Draft): { body: Schemas['VoucherBody']; wrong: Wro
   const [from, until] = [momentOf(draft.from, draft.fromTime, false), momentOf(draft.until, draft.untilTime, true)];
   if (from && until && until <= from) wrong.until = true;
   if (draft.many) {
-    check(whole(draft.count, COUNT_MAX) || undefined, 'count');
+    check(whole(draft.count, VOUCHERS_PER_COMMAND_MAX) || undefined, 'count');
     if (!new RegExp(`^[A-Z0-9_-]{0,${PREFIX_MAX}}$`, 'i').test(draft.prefix.trim())) wrong.prefix = true;
   } else if (draft.code.trim() && !/^[A-Z0-9_-]{3,32}$/i.test(draft.code.trim())) wrong.code = true;
   const body = {
@@ -82,9 +80,9 @@ export function bodyOf(draft: Draft): { body: Schemas['VoucherBody']; wrong: Wro
     events: draft.picks.filter((pick) => !pick.dates).map((pick) => pick.event),
     showtimes: draft.picks.flatMap((pick) => pick.dates ?? []),
     tiers: draft.tiers, ticket_types: draft.types, unlocks_hidden: draft.unlocks, block: draft.block || null,
-    max_uses: check(whole(draft.uses, USES_MAX), 'uses') ?? null,
-    max_uses_per_buyer: check(whole(draft.usesEach, USES_MAX), 'usesEach') ?? null,
-    max_tickets: check(whole(draft.tickets, TICKETS_MAX), 'tickets') ?? null,
+    max_uses: check(whole(draft.uses, VOUCHER_USES_MAX), 'uses') ?? null,
+    max_uses_per_buyer: check(whole(draft.usesEach, VOUCHER_USES_MAX), 'usesEach') ?? null,
+    max_tickets: check(whole(draft.tickets, PLACES_PER_ORDER_MAX), 'tickets') ?? null,
     valid_from: from, valid_until: until,
   };
   return { body, wrong };
