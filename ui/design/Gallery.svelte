@@ -2,6 +2,11 @@
 <script lang="ts">
   import Confirm from '../src/admin/Confirm.svelte';
   import Counts from '../src/admin/Counts.svelte';
+  import ActionDialog from '../src/admin/kit/ActionDialog.svelte';
+  import DataTable from '../src/admin/kit/DataTable.svelte';
+  import Field from '../src/admin/kit/Field.svelte';
+  import Loaded from '../src/admin/kit/Loaded.svelte';
+  import { Query } from '../src/admin/kit/query.svelte';
   import Refusal from '../src/admin/Refusal.svelte';
   import Choices from '../src/parts/Choices.svelte';
   import Combobox from '../src/parts/Combobox.svelte';
@@ -30,6 +35,10 @@
   const fields = fieldsOf('evt', questions, []);
   let answers: Answers = $state({});
   let asks = $state(false);
+  let acts = $state(false);
+  let sought = $state('');
+  const HALLS = [{ id: 'main', name: 'Main house', seats: 640 }, { id: 'studio', name: 'Studio', seats: 90 }];
+  const halls = new Query(() => sought, async (text) => HALLS.filter(({ name }) => name.includes(text)), { waitMs: 250 });
   let declines = $state(false);
   let wishes = $state(empty());
   const nothing = () => undefined;
@@ -77,6 +86,18 @@
   <div class="note warn"><h2>Soon</h2><p>Your seats are kept for another minute.</p></div>
   <ProblemBox problem={{ code: 'no-majority', status: 503, request_id: '9e85745d5722e922' }} retry={nothing} />
   <Refusal problem={{ code: 'forbidden', status: 403, detail: 'Selling needs the role of box office.' }} />
+
+  <h2 class="rule" id="kit">The kit for staff pages</h2>
+  <Field label="Hall" hint="The table follows what you type." optional bind:value={sought} />
+  <Loaded of={halls}>
+    {#snippet children(rows)}
+      <DataTable columns={['Hall', { name: 'Seats', class: 'n' }]} {rows} empty="No hall has this name.">
+        {#snippet row(hall)}<tr><th scope="row">{hall.name}</th><td class="n">{hall.seats}</td></tr>{/snippet}
+      </DataTable>
+    {/snippet}
+  </Loaded>
+  <p><button class="button" type="button" onclick={() => (acts = true)}>Send a request that fails</button></p>
+  {#if acts}<ActionDialog title="Close the studio?" does="Close" run={() => Promise.reject(new Error('No answer.'))} onno={() => (acts = false)}><p>Pressing again sends the same idempotency key.</p></ActionDialog>{/if}
 
   <h2 class="rule" id="tickets">Tickets</h2>
   <div class="on paper"><Ticket><h3>The ticket</h3><p>On the paper of its event.</p>{#snippet stub()}<strong>Sold out</strong>{/snippet}</Ticket></div>

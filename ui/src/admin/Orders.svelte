@@ -12,10 +12,10 @@
   import { sellsLines } from './extras/read';
   import Head from './frame/Head.svelte';
   import Waiting from './frame/Waiting.svelte';
+  import { Paged } from './kit/paged.svelte';
   import { toPayOut, transferDue } from './orders/owed';
   import Table from './orders/Table.svelte';
   import { word } from 'texts:admin-orders';
-  import { Paged } from './paged.svelte';
   import Refusal from './Refusal.svelte';
   import { credentials, may } from './session.svelte';
   import { tell } from 'texts:admin';

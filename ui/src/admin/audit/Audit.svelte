@@ -9,7 +9,7 @@
   import { startOf } from '../days';
   import { actorOf, type Deed } from '../deeds';
   import Head from '../frame/Head.svelte';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { credentials, may, operates } from '../session.svelte';
   import { actionsOf, GROUPS } from './groups';

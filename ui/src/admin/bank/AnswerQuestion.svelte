@@ -7,7 +7,7 @@
   import { Work } from '../../parts/work.svelte';
   import { calendarDay } from '../books/format';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { word } from 'texts:admin-bank';
 

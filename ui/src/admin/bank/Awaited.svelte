@@ -3,10 +3,10 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import { transferDue } from '../orders/owed';
   import Table from '../orders/Table.svelte';
   import { word } from 'texts:admin-orders';
-  import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
 
   const list = new Paged<Schemas['Order']>((query) => given(client.GET('/api/v1/awaited-transfers', { params: { query } })));

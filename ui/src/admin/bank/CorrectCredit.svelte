@@ -8,7 +8,7 @@
   import { calendarDay } from '../books/format';
   import Confirm from '../Confirm.svelte';
   import { word as correctionWord } from 'texts:admin-corrections';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { signedAmount } from './lists';
   import { word } from 'texts:admin-bank';

@@ -9,7 +9,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { calendarDay } from '../books/format';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import AnswerQuestion from './AnswerQuestion.svelte';
   import ConfirmAmount from './ConfirmAmount.svelte';

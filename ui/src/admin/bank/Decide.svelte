@@ -8,9 +8,9 @@
   import Copy from '../books/Copy.svelte';
   import { shared } from '../books/words';
   import Confirm from '../Confirm.svelte';
+  import { Once } from '../kit/once';
   import { transferDue } from '../orders/owed';
   import TransferEffect from '../orders/TransferEffect.svelte';
-  import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import ChooseOrder from './ChooseOrder.svelte';
   import { type Decision, inFours, openDoubt, suggestionFor, undecided } from './credits';

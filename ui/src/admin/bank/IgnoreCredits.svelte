@@ -6,7 +6,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { signedAmount, totals } from './lists';
   import StillPays from './StillPays.svelte';

@@ -6,7 +6,7 @@
   import Amount from '../books/Amount.svelte';
   import { amountIn, signedIn } from '../books/format';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import { amountOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import type { Till } from '../till/till';

@@ -8,7 +8,7 @@
   import { amountIn, dateTime, signedIn } from '../books/format';
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import { Payment, recordsOnlyTransfers } from '../paying/payment.svelte';
   import type { Method } from '../paying/tenders';
   import Tenders from '../paying/Tenders.svelte';

@@ -7,7 +7,7 @@
   import { go, here } from '../../router.svelte';
   import { saveConfirmed } from '../frame/confirmed-download';
   import Head from '../frame/Head.svelte';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { tell } from 'texts:admin';

@@ -6,8 +6,8 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { signedIn } from '../books/format';
+  import { Paged } from '../kit/paged.svelte';
   import State from '../orders/State.svelte';
-  import { Paged } from '../paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { localDay, type Profile } from './customer';
   import { type Entry, historyOf } from './history';

@@ -2,7 +2,7 @@
 import { client, given } from '../../api/client';
 import { problemOf } from '../../api/problem';
 import { Work } from '../../parts/work.svelte';
-import { Once } from '../paying/once';
+import { Once } from '../kit/once';
 import { organization } from '../session.svelte';
 import {
   additionsTo,

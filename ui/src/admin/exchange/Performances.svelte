@@ -8,7 +8,7 @@
   import { Work } from '../../parts/work.svelte';
   import { signedIn } from '../books/format';
   import { events } from '../dates/reading';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { momentOf } from '../wall';
   import { word } from 'texts:admin-exchange';

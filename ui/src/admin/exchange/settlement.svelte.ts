@@ -2,8 +2,8 @@
 import { untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
 import { type Problem, problemOf } from '../../api/problem';
+import { Once } from '../kit/once';
 import { usualPayout } from '../orders/owed';
-import { Once } from '../paying/once';
 import { Payment } from '../paying/payment.svelte';
 import { restOf } from '../paying/tenders';
 import { OwnTill } from '../paying/till.svelte';

@@ -8,15 +8,15 @@
   import Amount from '../books/Amount.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
+  import Field from '../kit/Field.svelte';
+  import { Once } from '../kit/once';
   import { EXTRA_VARIANTS_MAX } from '../limits';
-  import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { currencies } from '../till/currencies';
   import { Catalogue } from '../vouchers/catalogue.svelte';
   import { houseCurrency } from './currency';
   import EventChoice from './EventChoice.svelte';
   import { type Draft, draftOf, emptyDraft, type Fault, readDraft } from './extra';
-  import Field from './Field.svelte';
   import { word } from 'texts:admin-extras';
 
   let { id }: { id: string } = $props();
@@ -82,13 +82,13 @@
           label={word('setup.name')}
           maxlength={200}
           wrong={wrong('name', 'setup.name.needed')}
-          bind:text={draft.name}
+          bind:value={draft.name}
         />
         <Field
           label={word('setup.description')}
           maxlength={500}
           hint={word('setup.extra.description.hint')}
-          bind:text={draft.description}
+          bind:value={draft.description}
         />
         <div class="fields">
           <Amount
@@ -103,7 +103,7 @@
             inputmode="decimal"
             hint={word('setup.extra.vat.hint')}
             wrong={wrong('vat', 'setup.extra.vat.wrong')}
-            bind:text={draft.vat}
+            bind:value={draft.vat}
           />
           <label class="field">
             <span>{word('setup.extra.currency')}</span>
@@ -123,7 +123,7 @@
               label={word('setup.extra.variant', { n: nth + 1 })}
               maxlength={64}
               wrong={wrong(`variant.${nth}.name`, 'setup.extra.variant.wrong')}
-              bind:text={variant.name}
+              bind:value={variant.name}
             />
             <Amount label={word('setup.extra.variant.price')} {currency} bind:text={variant.price} />
             <button
@@ -148,14 +148,14 @@
             inputmode="numeric"
             hint={word('setup.extra.stock.hint')}
             wrong={wrong('stock', 'setup.whole')}
-            bind:text={draft.stock}
+            bind:value={draft.stock}
           />
           <Field
             label={word('setup.extra.closes')}
             inputmode="numeric"
             hint={word('setup.extra.closes.hint')}
             wrong={wrong('closes', 'setup.whole')}
-            bind:text={draft.closes}
+            bind:value={draft.closes}
           />
         </div>
         <div>

@@ -6,10 +6,10 @@
   import Amount from '../books/Amount.svelte';
   import { shared } from '../books/words';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import Field from '../kit/Field.svelte';
+  import { Once } from '../kit/once';
   import { amountOf, textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
-  import Field from './Field.svelte';
   import { word } from 'texts:admin-extras';
 
   type Props = { fund: Schemas['Fund'] | undefined; currency: string; ondone: () => void; onno: () => void };
@@ -49,7 +49,7 @@
   onyes={() => work.do(save)}
   {onno}
 >
-  <Field label={word('setup.name')} required pattern=".*\S.*" maxlength={200} bind:text={typed.name} />
+  <Field label={word('setup.name')} required pattern=".*\S.*" maxlength={200} bind:value={typed.name} />
   <label class="field">
     <span>{word('setup.description')}</span>
     <textarea rows="3" maxlength="500" bind:value={typed.description}></textarea>

@@ -6,7 +6,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { word } from 'texts:admin-gifts';
 

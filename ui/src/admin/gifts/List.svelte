@@ -7,7 +7,7 @@
   import Filled from '../../parts/Filled.svelte';
   import { go, here } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
   import Gift from './Gift.svelte';

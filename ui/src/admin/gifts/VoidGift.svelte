@@ -9,8 +9,8 @@
   import { go } from '../../router.svelte';
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';
+  import { Once } from '../kit/once';
   import { refundsDue } from '../orders/owed';
-  import { Once } from '../paying/once';
   import { Payment } from '../paying/payment.svelte';
   import Tenders from '../paying/Tenders.svelte';
   import { OwnTill } from '../paying/till.svelte';

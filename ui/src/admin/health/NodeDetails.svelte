@@ -4,9 +4,9 @@
   import { type Problem, problemOf } from '../../api/problem';
   import { language } from '../../i18n/words.svelte';
   import { type Change, changes, nameOf } from '../cluster';
+  import Field from '../kit/Field.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
-  import Field from '../services/Field.svelte';
   import { when } from '../services/standing';
   import type { Proposal } from './NodeChange.svelte';
   import { word } from 'texts:admin-health';
@@ -91,6 +91,7 @@
       {word('cluster.term')}: {number(cluster.term)} · {word('cluster.committed')}: {number(cluster.committed)}
     </p>
     <Field
+      verbatim
       label={word('node.address')}
       hint={word('node.address.hint')}
       required

@@ -9,7 +9,7 @@
   import { inWords } from '../../show/rows';
   import Confirm from '../Confirm.svelte';
   import { sumOf } from '../desk/basket';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { tell } from 'texts:admin';

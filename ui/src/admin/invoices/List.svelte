@@ -7,9 +7,9 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { amountIn } from '../books/format';
-  import { Paged } from '../paged.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { credentials, may } from '../session.svelte';
   import { word } from 'texts:admin-invoices';

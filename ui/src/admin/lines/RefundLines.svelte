@@ -9,12 +9,12 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { Once } from '../kit/once';
   import Ending from '../memberships/Ending.svelte';
   import InvoiceEffect from '../orders/InvoiceEffect.svelte';
   import { RefundPreview } from '../orders/refund-preview.svelte';
   import Returned from '../orders/Returned.svelte';
   import { word as orders } from 'texts:admin-orders';
-  import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { Justification } from '../unusual/justification.svelte';
   import Reason from '../unusual/Reason.svelte';

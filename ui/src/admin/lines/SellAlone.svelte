@@ -11,8 +11,8 @@
   import type { Customer } from '../customers/customer';
   import Chosen from '../customers/Chosen.svelte';
   import NameField from '../customers/NameField.svelte';
+  import { Once } from '../kit/once';
   import { boxOfficePayment } from '../paying/box-office';
-  import { Once } from '../paying/once';
   import { Payment } from '../paying/payment.svelte';
   import Tenders from '../paying/Tenders.svelte';
   import { OwnTill } from '../paying/till.svelte';

@@ -7,7 +7,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import Effects from './Effects.svelte';
   import { planOf, Queue } from './plan';

@@ -8,11 +8,11 @@
   import { shared } from '../books/words';
   import { houseCurrency } from '../extras/currency';
   import EventChoice from '../extras/EventChoice.svelte';
-  import Field from '../extras/Field.svelte';
   import { word as setup } from 'texts:admin-extras';
   import Head from '../frame/Head.svelte';
+  import Field from '../kit/Field.svelte';
+  import { Once } from '../kit/once';
   import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '../limits';
-  import { Once } from '../paying/once';
   import Refusal from '../Refusal.svelte';
   import { currencies } from '../till/currencies';
   import { Catalogue } from '../vouchers/catalogue.svelte';
@@ -84,21 +84,21 @@
             label={setup('setup.name')}
             maxlength={200}
             wrong={wrong('name', setup('setup.name.needed'))}
-            bind:text={draft.name}
+            bind:value={draft.name}
           />
           <Field
             label={word('mem.months')}
             inputmode="numeric"
             hint={word('mem.months.hint')}
             wrong={wrong('months', word('mem.whole', { max: MEMBERSHIP_MONTHS_MAX }))}
-            bind:text={draft.months}
+            bind:value={draft.months}
           />
         </div>
         <Field
           label={setup('setup.description')}
           maxlength={500}
           hint={word('mem.description.hint')}
-          bind:text={draft.description}
+          bind:value={draft.description}
         />
       </div>
       <section class="slip stack">
@@ -125,7 +125,7 @@
               inputmode="decimal"
               hint={word('mem.vat.hint')}
               wrong={wrong('vat', setup('setup.extra.vat.wrong'))}
-              bind:text={draft.vat}
+              bind:value={draft.vat}
             />
           {/if}
           {#if draft.isSold || discount === 'amount' || discount === 'fixed'}
@@ -161,7 +161,7 @@
               label={word('mem.value.percent')}
               inputmode="decimal"
               wrong={wrong('value', word('mem.value.percent.wrong'))}
-              bind:text={draft.value}
+              bind:value={draft.value}
             />
           {:else if discount !== 'none'}
             <Amount
@@ -179,7 +179,7 @@
             inputmode="numeric"
             hint={word('mem.tickets.hint')}
             wrong={wrong('tickets', word('mem.whole', { max: PLACES_PER_ORDER_MAX }))}
-            bind:text={draft.tickets}
+            bind:value={draft.tickets}
           />
         {/if}
         <div>

@@ -7,7 +7,7 @@
   import { calendarDay } from '../books/format';
   import Confirm from '../Confirm.svelte';
   import { type Customer, customerName } from '../customers/customer';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { benefitsOf } from './benefits';
   import type { Scheme } from './read';

@@ -9,7 +9,7 @@
   import CountryField from '../invoices/CountryField.svelte';
   import Preview from '../invoices/Preview.svelte';
   import { word as invoices } from 'texts:admin-invoices';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { word } from 'texts:admin-orders';

@@ -8,7 +8,7 @@
   import Copy from '../books/Copy.svelte';
   import { shared } from '../books/words';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import { Payment } from '../paying/payment.svelte';
   import Tenders from '../paying/Tenders.svelte';
   import { OwnTill } from '../paying/till.svelte';

@@ -6,7 +6,7 @@
   import { Work } from '../../parts/work.svelte';
   import Amount from '../books/Amount.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import { amountOf, textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import TransferEffect from './TransferEffect.svelte';

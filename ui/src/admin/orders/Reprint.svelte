@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Setup from '../printing/Setup.svelte';
   import { printTickets } from '../printing/tickets';
   import { word as printing } from 'texts:admin-printing';

@@ -6,7 +6,7 @@
   import { Work } from '../../parts/work.svelte';
   import Copy from '../books/Copy.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../paying/once';
+  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import type { Ticket } from './groups';
   import { word } from 'texts:admin-orders';

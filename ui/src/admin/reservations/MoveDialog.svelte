@@ -10,7 +10,7 @@
   import { placesIn, ticketsIn } from '../desk/places';
   import NewSeats from '../exchange/NewSeats.svelte';
   import { word as exchangeWord } from 'texts:admin-exchange';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { momentOf } from '../wall';
   import DeadlineFields from './DeadlineFields.svelte';

@@ -12,7 +12,7 @@
   import RecordNotices from '../customers/RecordNotices.svelte';
   import { placesIn, ticketsIn } from '../desk/places';
   import Head from '../frame/Head.svelte';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
   import MoveDialog from './MoveDialog.svelte';

@@ -6,8 +6,8 @@ import { type Problem, problemOf } from '../../api/problem';
 import { ticketsIn } from '../desk/places';
 import { NewHold } from '../exchange/new-hold.svelte';
 import { countOf, holdBody } from '../exchange/places';
+import { Once } from '../kit/once';
 import { namesOf } from '../orders/groups';
-import { Once } from '../paying/once';
 import { bodyOf, type Dated, type Deadline, isAhead, movedDeadline } from './deadline';
 import { proposePlaces } from './proposal';
 

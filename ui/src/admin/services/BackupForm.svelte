@@ -3,9 +3,9 @@
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
+  import Field from '../kit/Field.svelte';
   import Refusal from '../Refusal.svelte';
   import { toForm, toRequest } from './backup';
-  import Field from './Field.svelte';
   import { word } from 'texts:admin-services';
 
   type Props = {
@@ -45,6 +45,7 @@
   </div>
   {#if form.kind === 'folder'}
     <Field
+      verbatim
       label={word('services.backup.folder')}
       required
       placeholder="/mnt/backup"
@@ -55,13 +56,15 @@
     <p class="small dim">{word('services.backup.bucket.hint')}</p>
     <div class="fields">
       <Field
+        verbatim
         label={word('services.backup.endpoint')}
         required
         placeholder="https://s3.example.com"
         bind:value={form.endpoint}
       />
-      <Field label={word('services.backup.region')} placeholder="us-east-1" bind:value={form.region} />
+      <Field verbatim label={word('services.backup.region')} placeholder="us-east-1" bind:value={form.region} />
       <Field
+        verbatim
         label={word('services.backup.bucket')}
         required
         placeholder="theatre-backups/usher"
@@ -69,8 +72,9 @@
       />
     </div>
     <div class="fields">
-      <Field label={word('services.backup.access_key')} required bind:value={form.accessKeyId} />
+      <Field verbatim label={word('services.backup.access_key')} required bind:value={form.accessKeyId} />
       <Field
+        verbatim
         label={word('services.backup.secret')}
         type="password"
         autocomplete="new-password"
@@ -95,6 +99,7 @@
       bind:value={form.keepDays}
     />
     <Field
+      verbatim
       label={word('services.backup.old_key')}
       hint={word('services.backup.old_key.hint')}
       bind:value={form.recoveryKey}

@@ -5,8 +5,8 @@
   import { sayIf } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import { TOPICS } from '../frame/help';
+  import Field from '../kit/Field.svelte';
   import { who } from '../session.svelte';
-  import Field from './Field.svelte';
   import { keepsSecret, PRESETS, toForm, toRequest, USUAL_PORTS } from './mail';
   import MailRefusal from './MailRefusal.svelte';
   import { word } from 'texts:admin-services';
@@ -57,11 +57,12 @@
       </select>
     </label>
     <Field
+      verbatim
       label={word('services.mail.host')}
       required
       placeholder="smtp.example.org"
       hint={form.host === 'smtp.mailgun.org' ? word('services.mail.mailgun') : ''}
-      wrong={wrong('/server/host')}
+      refused={wrong('/server/host')}
       bind:value={form.host}
     />
   </div>
@@ -88,6 +89,7 @@
     </label>
     {#if form.signIn !== 'none'}
       <Field
+        verbatim
         label={word(isMicrosoft ? 'services.mail.mailbox' : 'services.mail.user')}
         required
         bind:value={form.user}
@@ -101,45 +103,53 @@
     </p>
     <div class="fields">
       <Field
+        verbatim
         label={word('services.mail.tenant')}
         required
-        wrong={wrong('/server/oauth/token_url')}
+        refused={wrong('/server/oauth/token_url')}
         bind:value={form.tenant}
       />
-      <Field label={word('services.mail.client')} required bind:value={form.clientId} />
+      <Field verbatim label={word('services.mail.client')} required bind:value={form.clientId} />
     </div>
   {/if}
   {#if form.signIn !== 'none'}
     <Field
+      verbatim
       label={word(isMicrosoft ? 'services.mail.client_secret' : 'services.mail.password')}
       type="password"
       autocomplete="new-password"
       maxlength={900}
       required={!isKept}
       hint={word(isKept ? 'services.secret.kept' : status.server ? 'services.secret.again' : 'services.secret.new')}
-      wrong={wrong('/secret')}
+      refused={wrong('/secret')}
       bind:value={form.secret}
     />
   {/if}
   <div class="fields">
     <Field
+      verbatim
       label={word('services.mail.sender')}
       required
       placeholder="tickets@example.org"
       hint={word('services.mail.sender.hint')}
-      wrong={wrong('/server/sender')}
+      refused={wrong('/server/sender')}
       bind:value={form.sender}
     />
-    <Field label={word('services.mail.reply_to')} wrong={wrong('/server/reply_to')} bind:value={form.replyTo} />
+    <Field
+      verbatim
+      label={word('services.mail.reply_to')}
+      refused={wrong('/server/reply_to')}
+      bind:value={form.replyTo}
+    />
   </div>
   <fieldset class="stack">
     <legend class="strong">{word('services.mail.limits')}</legend>
     <p class="small dim">{word('services.mail.limits.hint')}</p>
     {#if form.host === 'smtp.gmail.com'}<p class="small dim">{word('services.mail.gmail')}</p>{/if}
     <div class="fields limits">
-      <Field label={word('services.mail.per_minute')} {...QUOTA} bind:value={form.perMinute} />
-      <Field label={word('services.mail.per_hour')} {...QUOTA} bind:value={form.perHour} />
-      <Field label={word('services.mail.per_day')} {...QUOTA} bind:value={form.perDay} />
+      <Field verbatim label={word('services.mail.per_minute')} {...QUOTA} bind:value={form.perMinute} />
+      <Field verbatim label={word('services.mail.per_hour')} {...QUOTA} bind:value={form.perHour} />
+      <Field verbatim label={word('services.mail.per_day')} {...QUOTA} bind:value={form.perDay} />
       <Field
         label={word('services.mail.connections')}
         type="number"
@@ -150,7 +160,7 @@
       />
     </div>
   </fieldset>
-  <Field label={word('services.mail.test.to')} type="email" wrong={wrong('/to')} bind:value={to} />
+  <Field verbatim label={word('services.mail.test.to')} type="email" refused={wrong('/to')} bind:value={to} />
   {#if work.problem && !mistake}<MailRefusal problem={work.problem} />{/if}
   {#if status.outbox.waiting || status.outbox.too_old}
     <p class="note warn">

@@ -9,8 +9,8 @@
   import ExchangeRule from '../event/ExchangeRule.svelte';
   import { exchangeLacks, USUAL_EXCHANGES } from '../event/fields';
   import Head from '../frame/Head.svelte';
+  import { Once } from '../kit/once';
   import { PACKAGE_SHOWTIMES_MAX } from '../limits';
-  import { Once } from '../paying/once';
   import PresaleFields from '../presales/Fields.svelte';
   import type { Listed } from '../programme';
   import Refusal from '../Refusal.svelte';

@@ -4,7 +4,7 @@
   import { every } from '../../api/every';
   import { problemOf } from '../../api/problem';
   import Head from '../frame/Head.svelte';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
   import History from './History.svelte';

@@ -2,8 +2,8 @@
 <script lang="ts">
   import Exact from '../../parts/Exact.svelte';
   import { amountIn, dateTime, signedIn } from '../books/format';
-  import type { Paged } from '../paged.svelte';
   import { shared } from '../books/words';
+  import type { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { cardDifference, takings, type Till } from './till';
   import { word } from 'texts:admin-till';

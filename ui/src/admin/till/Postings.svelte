@@ -8,7 +8,7 @@
   import { methodName, shared } from '../books/words';
   import CorrectFloat from '../corrections/CorrectFloat.svelte';
   import { word as correctionWord } from 'texts:admin-corrections';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import type { Till } from './till';
   import { may } from '../session.svelte';

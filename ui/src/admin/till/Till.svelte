@@ -6,8 +6,8 @@
   import { type Problem, problemOf } from '../../api/problem';
   import { go, here } from '../../router.svelte';
   import TillMovements from '../corrections/TillMovements.svelte';
-  import { Paged } from '../paged.svelte';
   import Head from '../frame/Head.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import RegisterNote from '../register/RegisterNote.svelte';
   import { repeat } from '../repeat.svelte';

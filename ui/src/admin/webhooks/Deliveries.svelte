@@ -3,7 +3,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { date, localZone as zone } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import { type Key as WebhookKey, word } from 'texts:admin-webhooks';

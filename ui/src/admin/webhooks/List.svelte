@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import Head from '../frame/Head.svelte';
-  import { Paged } from '../paged.svelte';
+  import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import Standing from './Standing.svelte';

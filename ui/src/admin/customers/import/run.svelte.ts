@@ -1,7 +1,7 @@
 // Sends rows to the server in batches, as a preview or for good. After a failure it carries on where it stopped.
 import { client, given, type Schemas } from '../../../api/client';
 import { CHANNELS } from '../../../marketing/channels';
-import { Once } from '../../paying/once';
+import { Once } from '../../kit/once';
 import { personKey, refusalOnly } from './refusals';
 import { reasonOf, type Row } from './rows';
 

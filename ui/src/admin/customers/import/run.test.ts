@@ -4,7 +4,7 @@ import { read } from './read-for-tests';
 import { Run } from './run.svelte';
 
 const requests = vi.hoisted(() => [] as Schemas['ImportedCustomer'][][]);
-vi.mock('../../paying/once', () => ({
+vi.mock('../../kit/once', () => ({
   Once: class {
     send = (request: (headers: object) => unknown) => request({});
   },

@@ -1,6 +1,6 @@
 // Sends the members to the server in batches, as a preview or for good. After a failure it carries on where it stopped.
 import { client, given } from '../../../api/client';
-import { Once } from '../../paying/once';
+import { Once } from '../../kit/once';
 import { reasonOf, type Row } from './rows';
 
 const BATCH = { preview: 20_000, import: 500 };

@@ -1,6 +1,6 @@
 // Sends the seats to the server in batches, as a preview or for good. After a failure it carries on where it stopped.
 import { reasonOf } from '../../customers/import/rows';
-import { Once } from '../../paying/once';
+import { Once } from '../../kit/once';
 import { importSubscribers, type Outcome } from '../renewal';
 import { batchesOf, type Row, SEAT_REASONS } from './rows';
 

@@ -1,9 +1,10 @@
-//! A list that is read a page at a time. An answer to an older search is dropped.
-import { type Problem, problemOf } from '../api/problem';
-import { here } from '../router.svelte';
+// A list that is read a page at a time. An answer to an older search is dropped.
+import type { Problem } from '../../api/problem';
+import { here } from '../../router.svelte';
+import { Latest } from './latest';
 
-type Query = { limit: number; cursor?: string };
-type Read<T> = (query: Query) => Promise<{ items: T[]; next_cursor?: string | null }>;
+type PageQuery = { limit: number; cursor?: string };
+type Read<T> = (query: PageQuery) => Promise<{ items: T[]; next_cursor?: string | null }>;
 
 const PAGE = 50;
 
@@ -14,7 +15,8 @@ export class Paged<T> {
   /** For a search whose pages can end early: it then goes on by itself. */
   fillsPages = false;
   #read: Read<T> | undefined;
-  #latest = 0;
+  #isStarted = false;
+  readonly #latest = new Latest();
   /** Reading goes on until there are this many items. After Back or a reload, these are as many as were shown. */
   #wanted = $state(0);
   readonly #step = here.steps;
@@ -42,19 +44,21 @@ export class Paged<T> {
   }
 
   #want(count: number): void {
-    const restored = this.#latest ? undefined : (history.state as { shown?: number } | null)?.shown;
+    const restored = this.#isStarted ? undefined : (history.state as { shown?: number } | null)?.shown;
     this.#wanted = restored ?? (this.fillsPages ? count : 0);
+    this.#isStarted = true;
   }
 
-  async #page(cursor: string | undefined): Promise<void> {
-    const turn = ++this.#latest;
-    try {
-      const page = await this.#read?.({ limit: PAGE, ...(cursor ? { cursor } : {}) });
-      if (!page || turn !== this.#latest) return;
-      [this.items, this.next, this.problem] = [[...(cursor ? (this.items ?? []) : []), ...page.items], page.next_cursor ?? undefined, undefined];
-      if (this.isFilling && this.#step === here.steps) await this.#page(this.next);
-    } catch (error) {
-      if (turn === this.#latest) this.problem = problemOf(error);
-    }
+  #page(cursor: string | undefined): Promise<void> {
+    return this.#latest.run({
+      read: async () => this.#read?.({ limit: PAGE, ...(cursor ? { cursor } : {}) }),
+      onvalue: async (page) => {
+        if (!page) return;
+        this.items = [...(cursor ? (this.items ?? []) : []), ...page.items];
+        [this.next, this.problem] = [page.next_cursor ?? undefined, undefined];
+        if (this.isFilling && this.#step === here.steps) await this.#page(this.next);
+      },
+      onproblem: (problem) => (this.problem = problem),
+    });
   }
 }
