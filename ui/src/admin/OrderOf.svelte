@@ -17,6 +17,7 @@
   import ExchangeActions from './exchange/Actions.svelte';
   import Resale from './exchange/Resale.svelte';
   import type { OrderPage } from './exchange/task.svelte';
+  import { Query } from './kit/query.svelte';
   import { nameOf } from './owners';
   import Head from './frame/Head.svelte';
   import Letters from './Letters.svelte';
@@ -43,7 +44,7 @@
   import RecordPayment from './orders/RecordPayment.svelte';
   import RecordWithdrawal from './orders/RecordWithdrawal.svelte';
   import RecordTransfer from './orders/RecordTransfer.svelte';
-  import { previewRefund, RefundPreview } from './orders/refund-preview.svelte';
+  import { previewRefund, refundPreview } from './orders/refund-preview.svelte';
   import Reprint from './orders/Reprint.svelte';
   import Returned from './orders/Returned.svelte';
   import Receipts from './receipts/Receipts.svelte';
@@ -98,22 +99,19 @@
   const isUnspentGift = $derived(order?.state === 'paid' && !!order.gift && order.gift.balance?.amount === order.gift.value.amount);
   const giftRest = $derived(order && giftToSetOff(order));
   /** What would go back for the chosen tickets, and for all. */
-  const preview = new RefundPreview(() => (asks === 'refund' ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees, to_gift_voucher: toVoucher, donate_to: fund } } : undefined));
-  const sum = $derived(preview.answer?.amount);
+  const preview = refundPreview(() => (asks === 'refund' ? { order: id, body: { tickets: [...chosen], keep_fees: keepFees, to_gift_voucher: toVoucher, donate_to: fund } } : undefined));
+  const sum = $derived(preview.value?.amount);
   const isDisputed = $derived(!!order?.balance?.disputed.amount);
   /** Tickets that have not been paid for are cancelled, not refunded. */
   const refundLabel = $derived(!chosen.length ? word(order?.unpaid ? 'orders.cancel_tickets' : 'orders.refund_tickets') : order?.unpaid ? word('owed.cancel.do', { n: chosen.length }) : tell('refund.do', { n: chosen.length }));
   let whole: Schemas['RefundPreview'] | undefined = $state.raw();
-  const justification = new Justification({ choices: () => [asks, chosen], previewed: () => (asks === 'cancel' ? whole : preview.answer)?.unusual });
+  const justification = new Justification({ choices: () => [asks, chosen], previewed: () => (asks === 'cancel' ? whole : preview.value)?.unusual });
   const recordsPayments = $derived(may('sell') || may('bank'));
 
-  let payBy = $state('');
+  // The list of invoices reports it if they cannot be read.
+  const deadline = new Query(() => (order?.unpaid?.amount ? order : undefined), (unpaid) => dueAt(unpaid));
+  const payBy = $derived(deadline.value ?? '');
   const isOverdue = $derived(Date.parse(payBy) < clock());
-  $effect(() => {
-    const asked = order;
-    // The list of invoices reports it if they cannot be read.
-    if (asked?.unpaid?.amount) dueAt(asked).then((when) => asked === order && (payBy = when), () => undefined);
-  });
 
   async function load(): Promise<void> {
     problem = undefined;
@@ -342,8 +340,8 @@
       {#if preview.problem}<Refusal problem={preview.problem} />{/if}
       {#if sum?.amount && order.unpaid}<InvoiceEffect amount={sum} unpaid={order.unpaid} />
       {:else if sum}<p><strong data-preview><Filled text={fund ? word('owed.donate.preview') : tell('refund.preview')} price={preview.isCurrent ? money(sum) : '–'} /></strong></p>{/if}
-      {@render lines(order, preview.answer, chosen)}
-      {#if !fund}{@render destinations(preview.answer, !preview.isCurrent)}{/if}
+      {@render lines(order, preview.value, chosen)}
+      {#if !fund}{@render destinations(preview.value, !preview.isCurrent)}{/if}
       {#if sum?.amount && !order.unpaid?.amount}<label class="check"><input type="checkbox" disabled={!!fund} bind:checked={toVoucher} /><span><strong>{word('owed.to_voucher')}</strong><br /><span class="dim">{word('owed.to_voucher.more')}</span></span></label><DonateInstead disabled={toVoucher} bind:fund />{/if}
     </Confirm>
   {:else if asks === 'cancel'}

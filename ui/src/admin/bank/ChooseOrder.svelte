@@ -7,6 +7,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { has } from '../fold';
+  import { Query } from '../kit/query.svelte';
   import { transferDue } from '../orders/owed';
   import State from '../orders/State.svelte';
   import { word as orders } from 'texts:admin-orders';
@@ -24,13 +25,14 @@
   const SEARCH_MIN = 3;
   /** A short search can match most of an organisation's orders, so only so many are read. */
   const SEARCHED = 500;
-  const [loading, searching] = [new Work(), new Work()];
+  const loading = new Work();
   let awaited: Order[] = $state.raw([]);
-  let searched: Order[] = $state.raw([]);
-  /** The order of the invoice whose number is being searched for. */
-  let invoiced: Order[] = $state.raw([]);
   let search = $state('');
-  const found = $derived(candidates(credit, [...invoiced, ...[...awaited, ...(search.trim() ? searched : [])].filter((order) => isFoundBy(order, search.trim()))]));
+  const searching = new Query(() => (search.trim().length < SEARCH_MIN ? undefined : search.trim()), (wanted) => Promise.all([findOrders(wanted), findInvoiced(wanted)]), { waitMs: PAUSE_MS });
+  const searched = $derived(searching.value?.[0] ?? []);
+  /** The order of the invoice whose number is being searched for. */
+  const invoiced = $derived(searching.current?.[1] ?? []);
+  const found = $derived(candidates(credit, [...invoiced, ...[...awaited, ...searched].filter((order) => isFoundBy(order, search.trim()))]));
   /** What is chosen stays in view. */
   const shown = $derived(found.filter((order, n) => n < SHOWN || order.id === chosen?.id));
   const problem = $derived(loading.problem ?? searching.problem);
@@ -51,21 +53,12 @@
     const invoice = await given(client.GET('/api/v1/invoices/{invoice}', { params: { path: { invoice: String(sequence) } } })).catch(() => undefined);
     return typeof invoice === 'object' && has(invoice.number, number) ? readOrder(invoice.order) : [];
   }
-  $effect(() => {
-    const wanted = search.trim();
-    if (wanted.length < SEARCH_MIN) return;
-    const timer = setTimeout(() => searching.do(async () => {
-      const results = await Promise.all([findOrders(wanted), findInvoiced(wanted)]);
-      if (wanted === search.trim()) [searched, invoiced] = results;
-    }), PAUSE_MS);
-    return () => clearTimeout(timer);
-  });
 </script>
 
 <label class="field"><span>{word('bank.find')}</span>
-  <input type="search" autocomplete="off" maxlength="200" bind:value={search} oninput={() => ([chosen, invoiced] = [undefined, []])} onkeydown={(e) => e.key === 'Enter' && e.preventDefault()} /><span class="hint">{word('bank.find.hint')}</span></label>
+  <input type="search" autocomplete="off" maxlength="200" bind:value={search} oninput={() => (chosen = undefined)} onkeydown={(e) => e.key === 'Enter' && e.preventDefault()} /><span class="hint">{word('bank.find.hint')}</span></label>
 {#if problem}<Refusal {problem} />{/if}
-<div role="radiogroup" aria-label={word('bank.find.orders')} aria-busy={loading.busy || searching.busy}>
+<div role="radiogroup" aria-label={word('bank.find.orders')} aria-busy={loading.busy || searching.isLoading}>
   {#each shown as order (order.id)}
     {@const suggestion = suggestionFor(credit, order)}
     <label class="check">
@@ -76,7 +69,7 @@
   {/each}
 </div>
 {#if found.length > shown.length}<p class="small dim">{word('bank.find.more', { n: found.length - shown.length })}</p>
-{:else if !found.length && !loading.busy && !searching.busy}<p class="dim">{word(credit.doubt === 'returned' ? 'bank.find.none.returned' : 'bank.find.none')}</p>{/if}
+{:else if !found.length && !loading.busy && !searching.isLoading}<p class="dim">{word(credit.doubt === 'returned' ? 'bank.find.none.returned' : 'bank.find.none')}</p>{/if}
 
 <style>
   label.check { display: flex; padding-block: var(--s2); border-block-end: 1px solid var(--hair); }

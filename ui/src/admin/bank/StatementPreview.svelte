@@ -2,9 +2,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
+  import type { Problem } from '../../api/problem';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { Latest } from '../kit/latest';
   import Refusal from '../Refusal.svelte';
   import ColumnMapping from './ColumnMapping.svelte';
   import { isComplete, type Role } from './columns';
@@ -36,7 +37,7 @@
   /** The share of the file that has been sent, while a request is under way. */
   let progress: number | undefined = $state();
   let heading: HTMLElement | undefined = $state();
-  let latestRequest = 0;
+  const latest = new Latest();
   const isBusy = $derived(work.busy || isImporting || progress !== undefined);
   const isCurrent = $derived(!problem && (!draft || isComplete(draft)));
   const summary = $derived(isCurrent ? preview?.summary : undefined);
@@ -48,22 +49,17 @@
   const edit = () => (draft = preview?.columns?.columns.map(({ role }) => role));
 
   async function load(roles?: Role[]): Promise<void> {
-    const request = ++latestRequest;
     [draft, problem, progress] = [roles, undefined, undefined];
-    if (roles && !isComplete(roles)) return;
+    if (roles && !isComplete(roles)) return latest.cancel();
     progress = 0;
-    try {
-      const result = await previewStatement(file, roles, (share) => {
-        if (request === latestRequest) progress = share;
-      });
-      if (request !== latestRequest) return;
-      preview = result;
-      if (!roles && !result.summary) edit();
-    } catch (error) {
-      if (request !== latestRequest) return;
-      problem = problemOf(error);
-    }
-    progress = undefined;
+    await latest.run({
+      read: (signal) => previewStatement(file, roles, (share) => signal.aborted || (progress = share)),
+      onvalue: (result) => {
+        [preview, progress] = [result, undefined];
+        if (!roles && !result.summary) edit();
+      },
+      onproblem: (refusal) => ([problem, progress] = [refusal, undefined]),
+    });
   }
 
   async function stopEditing(): Promise<void> {

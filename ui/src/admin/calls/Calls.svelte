@@ -1,13 +1,12 @@
 <!-- Who has to be rung about a performance that was cancelled, postponed or moved, and what its customers have chosen. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import { printSheet } from '../front-of-house/print';
+  import { Query } from '../kit/query.svelte';
   import type { Shown } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
   import Call from './Call.svelte';
   import { changeInWords, OUTCOMES } from './outcomes';
   import { word } from 'texts:admin-calls';
@@ -17,9 +16,12 @@
   const PAGE = 50;
   const work = new Work();
   const most = $state({ ring: PAGE, no_contact: PAGE, by_email: PAGE, has_chosen: PAGE });
-  let list: Schemas['CallList'] | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
-  let latest = 0;
+  const callList = new Query(
+    () => shown.showtime.id,
+    (showtime) => given(client.GET('/api/v1/showtimes/{showtime}/calls', { params: { path: { showtime } } })),
+    { everyMs: EVERY_MS, isPaused: (): boolean => !!list && !list.changed_at },
+  );
+  const { value: list, problem } = $derived(callList);
 
   const having = (...statuses: Schemas['CallStatus'][]) =>
     list?.items.filter(({ status }) => statuses.includes(status)) ?? [];
@@ -31,26 +33,13 @@
     !!shown.showtime.choice || !!list?.outcomes.some(({ outcome }) => outcome !== 'undecided'),
   );
 
-  async function load(): Promise<void> {
-    const [asked, path] = [++latest, { showtime: shown.showtime.id }];
-    try {
-      const answer = await given(client.GET('/api/v1/showtimes/{showtime}/calls', { params: { path } }));
-      if (asked === latest) [list, problem] = [answer, undefined];
-    } catch (error) {
-      problem = problemOf(error);
-    }
-  }
-  repeat(EVERY_MS, async () => {
-    if (!list || list.changed_at) await load();
-  });
-
   async function tick(call: Schemas['Call'], box: HTMLInputElement): Promise<void> {
     const [path, rung] = [{ showtime: shown.showtime.id, call: call.id }, box.checked];
     await work.do(() =>
       given(client.PUT('/api/v1/showtimes/{showtime}/calls/{call}', { params: { path }, body: { rung } })),
     );
     if (work.problem) box.checked = !rung;
-    await load();
+    await callList.reload();
   }
 </script>
 
@@ -77,7 +66,7 @@
   {/if}
 {/snippet}
 
-{#if problem}<Refusal {problem} retry={load} />{/if}
+{#if problem}<Refusal {problem} retry={callList.reload} />{/if}
 {#if list?.items.length}
   {@const { counts, outcomes } = list}
   {#if hasOutcomes}

@@ -4,6 +4,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { grouped } from '../../parts/grouped';
   import { Work } from '../../parts/work.svelte';
+  import { Latest } from '../kit/latest';
   import { PLAN_PLACES_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import Preview from './Preview.svelte';
@@ -22,7 +23,7 @@
   const wanted: Record<string, number | null> = $state({});
   /** The versions that were created for the preview and that no performance has got. */
   let spare: string[] = [];
-  let turn = 0;
+  const latest = new Latest();
   let timer: ReturnType<typeof setTimeout> | undefined;
   let queue = Promise.resolve();
 
@@ -38,19 +39,19 @@
     });
   onMount(load);
 
-  async function prepare(mine: number): Promise<void> {
+  async function prepare(signal: AbortSignal): Promise<void> {
     const versions: Record<string, string> = {};
     for (const [plan, own] of grouped(
       areas.filter(({ name }) => wanted[name]),
       (area) => area.plan,
     )) {
-      if (mine !== turn) return;
+      if (signal.aborted) return;
       const body = { areas: own.map(({ id, name }) => ({ area: id, quantity: wanted[name] ?? 0 })) };
       const request = client.POST('/api/v1/plans/{plan}/capacity', { params: { path: { plan } }, body });
       versions[plan] = (await given(request)).id ?? plan;
       if ((await request).response.status === 201) spare.push(versions[plan]);
     }
-    if (mine !== turn) return;
+    if (signal.aborted) return;
     // Fewer places are intended here, so that warning leaves nothing out.
     edits = showtimes.flatMap(({ id, plan }) =>
       plan && versions[plan] ? { id, patch: { plan: versions[plan] }, include: true } : [],
@@ -58,12 +59,12 @@
   }
 
   function typed(): void {
-    const [mine, values] = [++turn, Object.values(wanted).filter((value) => typeof value === 'number')];
+    const [signal, values] = [latest.start(), Object.values(wanted).filter((value) => typeof value === 'number')];
     clearTimeout(timer);
     edits = undefined;
     if (!values.length || values.some((value) => !Number.isInteger(value) || value < 1 || value > PLAN_PLACES_MAX))
       return;
-    timer = setTimeout(() => (queue = queue.then(() => work.do(() => prepare(mine)))), TYPING_PAUSE_MS);
+    timer = setTimeout(() => (queue = queue.then(() => work.do(() => prepare(signal)))), TYPING_PAUSE_MS);
   }
 
   function done(rows: Row[]): unknown {
@@ -73,7 +74,7 @@
   }
 
   onDestroy(async () => {
-    turn += 1;
+    latest.cancel();
     await queue;
     await Promise.allSettled(
       spare.map((plan) => client.DELETE('/api/v1/plans/{plan}', { params: { path: { plan } } })),

@@ -1,6 +1,7 @@
 // The changes that can still be undone, for the undo bar and the pages that list performances.
 import { untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
+import { Latest } from '../kit/latest';
 
 class Pending {
   changes: Schemas['PendingChange'][] = $state.raw([]);
@@ -11,17 +12,18 @@ class Pending {
     ),
   );
   readonly ids = $derived(this.changes.map((change) => change.id).join());
-  #turn = 0;
+  readonly #latest = new Latest();
 
-  async load(): Promise<void> {
-    const turn = ++this.#turn;
-    // Without an answer the bar keeps what it knows, and the next poll tries again.
-    const answer = await given(client.GET('/api/v1/showtime-changes')).catch(() => undefined);
-    if (answer && turn === this.#turn) this.changes = answer.changes;
+  /** Without an answer the bar keeps what it knows, and the next poll tries again. */
+  load(): Promise<void> {
+    return this.#latest.run({
+      read: () => given(client.GET('/api/v1/showtime-changes')),
+      onvalue: ({ changes }) => (this.changes = changes),
+    });
   }
 
   clear(): void {
-    this.#turn += 1;
+    this.#latest.cancel();
     this.changes = [];
   }
 }

@@ -2,6 +2,7 @@
 import { client, drawn, given, type Schemas } from '../../api/client';
 import { type Problem, problemOf } from '../../api/problem';
 import { setHasMailServer } from '../../i18n/words.svelte';
+import { Latest } from '../kit/latest';
 import { type Decisions, isReinstated, type Row, withNewWarnings } from './rows';
 
 type Change = Schemas['ShowtimeChange'];
@@ -18,8 +19,7 @@ export class Review {
   readonly included = $derived(this.preview?.showtimes.filter((row) => row.included) ?? []);
 
   #change: Change | undefined;
-  #turn = 0;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #latest = new Latest();
   #idempotencyKey = '';
 
   constructor(
@@ -44,38 +44,43 @@ export class Review {
   }
 
   refresh(): void {
-    clearTimeout(this.#timer);
-    const [change, turn] = [this.#change, ++this.#turn];
+    const change = this.#change;
     this.problem = undefined;
     this.isCurrent = change?.showtimes.length === 0;
-    if (!change?.showtimes.length) this.preview = undefined;
-    else this.#timer = setTimeout(() => this.#load(change, turn), this.preview ? TYPING_PAUSE_MS : 0);
+    if (!change?.showtimes.length) {
+      this.preview = undefined;
+      return this.#latest.cancel();
+    }
+    void this.#load(change, this.preview ? TYPING_PAUSE_MS : 0);
   }
 
-  async #load(change: Change, turn: number): Promise<void> {
+  #load(change: Change, waitMs = 0): Promise<void> {
     const showtimes = change.showtimes.map((edit) => ({
       ...edit,
       include: this.decisions[edit.id]?.include ?? edit.include,
     }));
-    try {
-      const preview = await given(client.POST('/api/v1/showtime-changes/preview', { body: { ...change, showtimes } }));
-      if (turn !== this.#turn) return;
-      for (const row of preview.showtimes) row.warnings = row.warnings.filter(({ kind }) => kind !== this.intended);
-      const undecided = withNewWarnings(preview.showtimes, this.decisions);
-      if (undecided.length) {
-        this.decisions = Object.fromEntries(Object.entries(this.decisions).filter(([id]) => !undecided.includes(id)));
-        return await this.#load(change, turn);
-      }
-      // A page that has missed a colleague's cancellation would take it back with any patch of the state.
-      const revived = preview.showtimes.filter((row) => row.included && isReinstated(row) && !this.decisions[row.id]);
-      if (revived.length && !this.mayReinstate) return this.decide(revived, false);
-      setHasMailServer(preview.has_mail_server);
-      this.preview = preview;
-      this.isCurrent = true;
-      this.#idempotencyKey = drawn();
-    } catch (error) {
-      if (turn === this.#turn) this.problem = problemOf(error);
+    return this.#latest.run({
+      waitMs,
+      read: () => given(client.POST('/api/v1/showtime-changes/preview', { body: { ...change, showtimes } })),
+      onvalue: (preview) => this.#take(change, preview),
+      onproblem: (problem) => (this.problem = problem),
+    });
+  }
+
+  async #take(change: Change, preview: Schemas['ChangePreview']): Promise<void> {
+    for (const row of preview.showtimes) row.warnings = row.warnings.filter(({ kind }) => kind !== this.intended);
+    const undecided = withNewWarnings(preview.showtimes, this.decisions);
+    if (undecided.length) {
+      this.decisions = Object.fromEntries(Object.entries(this.decisions).filter(([id]) => !undecided.includes(id)));
+      return this.#load(change);
     }
+    // A page that has missed a colleague's cancellation would take it back with any patch of the state.
+    const revived = preview.showtimes.filter((row) => row.included && isReinstated(row) && !this.decisions[row.id]);
+    if (revived.length && !this.mayReinstate) return this.decide(revived, false);
+    setHasMailServer(preview.has_mail_server);
+    this.preview = preview;
+    this.isCurrent = true;
+    this.#idempotencyKey = drawn();
   }
 
   /** Returns the rows that were changed, or nothing if the server refused. */

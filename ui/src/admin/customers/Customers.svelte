@@ -1,13 +1,14 @@
 <!-- The list of customers, with its search, filters and segments. What is looked for is in the address. -->
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
-  import { client, given, type Schemas } from '../../api/client';
+  import { onMount } from 'svelte';
+  import { client, given } from '../../api/client';
   import { language, say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
   import { saveConfirmed } from '../frame/confirmed-download';
   import Head from '../frame/Head.svelte';
   import { Paged } from '../kit/paged.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { tell } from 'texts:admin';
@@ -26,34 +27,29 @@
   const filters = $derived(filtersOf(query));
   const active = $derived(FILTERS.filter((name) => filters[name]).length);
   let typed = $state('');
-  let count: number | undefined = $state();
+  const counted = new Query(() => filters, load);
+  const count = $derived(counted.current);
   let isLinking = $state(false);
   let isAdding = $state(false);
   let showsFilters = $state(false);
   let timer: ReturnType<typeof setTimeout> | undefined;
   onMount(() => () => clearTimeout(timer));
 
-  async function load(wanted: Filters): Promise<void> {
+  /** Loads the list, and returns how many customers match. */
+  async function load(wanted: Filters, signal: AbortSignal): Promise<number | undefined> {
     clearTimeout(timer);
     // A space that was just typed between two names stays.
     if (typed.trim() !== (wanted.q ?? '')) typed = wanted.q ?? '';
-    count = undefined;
     await list.load(async (page) => {
       const found = await given(client.GET('/api/v1/customers', { params: { query: { ...wanted, ...page } } }));
       isLinking = found.linking;
       return found;
     });
     // Counting reads every match, which is too much work for each letter that is typed.
-    if (wanted !== filters || list.problem || (list.next && wanted.q)) return;
-    const all = list.next ? (await countOf(wanted))?.customers : list.items?.length;
-    if (wanted === filters) count = all;
+    if (signal.aborted || list.problem || (list.next && wanted.q)) return undefined;
+    if (!list.next) return list.items?.length;
+    return (await given(client.GET('/api/v1/customer-counts', { params: { query: wanted } }))).customers;
   }
-  const countOf = (query: Filters): Promise<Schemas['CustomerCounts'] | undefined> =>
-    given(client.GET('/api/v1/customer-counts', { params: { query } })).catch(() => undefined);
-  $effect(() => {
-    const wanted = filters;
-    void untrack(() => load(wanted));
-  });
 
   const find = (change: Filters = {}) => go(listAddress({ ...filters, q: typed, ...change }), true);
   function findSoon(): void {
@@ -105,7 +101,7 @@
     </div>
     {#if showsFilters}<FilterFields {filters} onchange={find} />{/if}
     {#if list.problem}
-      <div class="in"><Refusal problem={list.problem} retry={() => load(filters)} /></div>
+      <div class="in"><Refusal problem={list.problem} retry={counted.reload} /></div>
     {:else if !list.items}
       <div class="skeleton" aria-hidden="true"><div></div></div>
     {:else if list.items.length}

@@ -1,12 +1,11 @@
 <!-- Shows what two customers become, for the record that staff choose to keep, and merges them. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { client, given, type Schemas } from '../../api/client';
-  import { problemOf } from '../../api/problem';
+  import { client, given } from '../../api/client';
   import { sum } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
-  import { Work } from '../../parts/work.svelte';
-  import Confirm from '../Confirm.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
   import { amounts, contactLine, type Customer, customerName, pairOf, type Profile } from './customer';
@@ -16,7 +15,6 @@
   type Props = { pair: [Customer, Customer]; ondone: (kept: Profile) => unknown; onno: () => void };
   let { pair, ondone, onno }: Props = $props();
   const FIELDS = ['name', 'emails', 'phone', 'postal_address', 'access_needs', 'tags', 'notes'] as const;
-  const work = new Work();
   // The page behind the dialog reads its customer again after the merge, which must not start another preview.
   const [first, second] = untrack(() => pair);
   const credit = [...first.totals.credit, ...second.totals.credit];
@@ -27,8 +25,12 @@
     ),
   );
   let keptId = $state(second.totals.orders > first.totals.orders ? second.id : first.id);
-  let preview: Schemas['MergePreview'] | undefined = $state.raw();
   const request = $derived(pairOf(keptId, keptId === first.id ? second.id : first.id));
+  const merged = new Query(
+    () => request,
+    (asked) => given(client.GET('/api/v1/customers/{customer}/merges/{other}/preview', asked)),
+  );
+  const preview = $derived(merged.current);
   const stopsMarketing = $derived(
     [...first.consents, ...second.consents].some(
       ({ channel, state }) =>
@@ -36,24 +38,16 @@
     ),
   );
 
-  $effect(() => {
-    const asked = keptId;
-    preview = work.problem = undefined;
-    given(client.GET('/api/v1/customers/{customer}/merges/{other}/preview', request)).then(
-      (found) => asked === keptId && (preview = found),
-      (error: unknown) => asked === keptId && (work.problem = problemOf(error)),
-    );
-  });
-  const merge = () =>
-    work.do(async () => ondone(await given(client.PUT('/api/v1/customers/{customer}/merges/{other}', request))));
+  const merge = async (headers: Record<string, string>) =>
+    ondone(await given(client.PUT('/api/v1/customers/{customer}/merges/{other}', { ...request, headers })));
 </script>
 
-<Confirm
+<ActionDialog
   title={word('cus.merge.keep')}
   does={word('cus.merge.do', { name: customerName(keptId === first.id ? first : second) })}
-  busy={work.busy}
   ready={!!preview}
-  onyes={merge}
+  {request}
+  run={merge}
   {onno}
 >
   {#each [first, second] as one (one.id)}
@@ -80,8 +74,8 @@
   {/if}
   {#if stopsMarketing}<p class="note warn">{word('cus.merge.refusal')}</p>{/if}
   <p class="dim">{word('cus.merge.more')}</p>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+  {#if merged.problem}<Refusal problem={merged.problem} retry={merged.reload} />{/if}
+</ActionDialog>
 
 <style>
   dd,

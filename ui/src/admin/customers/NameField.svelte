@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { say } from '../../i18n/words.svelte';
+  import { Latest } from '../kit/latest';
   import Badges from './Badges.svelte';
   import { contactLine, type Customer, customerName, findCustomers } from './customer';
   import { word } from 'texts:admin-customers';
@@ -23,13 +24,12 @@
   let found: Customer[] = $state.raw([]);
   let active = $state(-1);
   let status = $state('');
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let latest = 0;
+  const latest = new Latest();
 
   export const focus = () => input?.focus();
   function stop(): void {
-    clearTimeout(timer);
-    [latest, active] = [latest + 1, -1];
+    latest.cancel();
+    active = -1;
   }
   function close(): void {
     stop();
@@ -37,19 +37,18 @@
   }
   onMount(() => stop);
 
-  async function search(): Promise<void> {
-    const turn = latest;
-    if (value.trim().length < LETTERS_MIN) return close();
-    const all = await findCustomers(value.trim(), SHOWN).catch(() => undefined);
-    if (turn !== latest) return;
+  function suggest(all?: Customer[]): void {
     const activeId = found[active]?.id;
     found = all?.filter((one) => one.id !== except) ?? [];
     active = found.findIndex((one) => one.id === activeId);
     status = found.length ? '' : word(all ? 'cus.no_match' : 'cus.search.failed');
   }
-  function oninput(): void {
+  function oninput(event: { currentTarget: HTMLInputElement }): void {
+    const text = event.currentTarget.value.trim();
+    if (text.length < LETTERS_MIN) return close();
     stop();
-    timer = setTimeout(search, PAUSE_MS);
+    const read = () => findCustomers(text, SHOWN);
+    void latest.run({ read, waitMs: PAUSE_MS, onvalue: suggest, onproblem: () => suggest() });
   }
   function pick(customer: Customer): void {
     close();

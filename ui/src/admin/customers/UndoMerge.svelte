@@ -2,16 +2,15 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { Work } from '../../parts/work.svelte';
-  import Confirm from '../Confirm.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import BookingOwner from './BookingOwner.svelte';
   import { customerName, pairOf, type Profile } from './customer';
-  import { type Names, opposite, type Preview } from './unmerge';
+  import { type Names, opposite } from './unmerge';
   import { word } from 'texts:admin-customers';
 
   type Props = {
@@ -21,7 +20,6 @@
     onno: () => void;
   };
   let { customer, other, ondone, onno }: Props = $props();
-  const work = new Work();
   // The page behind the dialog reads its customer again afterwards, which must not start another preview.
   const [request, keptName, otherName] = untrack(
     () => [pairOf(customer.id, other.id), customerName(customer), customerName(other)] as const,
@@ -34,50 +32,36 @@
         }
       : { customer: keptName, other: otherName };
   let move: string[] = $state.raw([]);
-  let previewed: string[] | undefined = $state.raw();
-  let preview: Preview | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
+  const separated = new Query(
+    () => ({ move, correct_contacts: false, restore_credit: false }),
+    (body) => given(client.POST('/api/v1/customers/{customer}/merges/{other}/undo/preview', { ...request, body })),
+  );
+  const { value: preview, problem } = $derived(separated);
   let correctsContacts = $state(true);
   let restoresCredit = $state(true);
   const misaddressed = $derived(preview?.bookings.filter(({ wrong_contact }) => wrong_contact) ?? []);
 
-  async function refresh(): Promise<void> {
-    const body = { move, correct_contacts: false, restore_credit: false };
-    problem = undefined;
-    try {
-      const found = await given(
-        client.POST('/api/v1/customers/{customer}/merges/{other}/undo/preview', { ...request, body }),
-      );
-      if (body.move === move) [preview, previewed] = [found, move];
-    } catch (error) {
-      if (body.move === move) problem = problemOf(error);
-    }
-  }
-  void refresh();
-
   function toggle(id: string): void {
     move = move.includes(id) ? move.filter((one) => one !== id) : [...move, id];
-    void refresh();
   }
-  const undo = () =>
-    work.do(async () => {
-      // Only what the dialog has shown is put right, even if something was booked since it opened.
-      const body = {
-        move,
-        correct_contacts: correctsContacts && misaddressed.length > 0,
-        restore_credit: restoresCredit && !!preview?.credit.length,
-      };
-      await given(client.POST('/api/v1/customers/{customer}/merges/{other}/undo', { ...request, body }));
-      await ondone();
-    });
+  // Only what the dialog has shown is put right, even if something was booked since it opened.
+  const body = $derived({
+    move,
+    correct_contacts: correctsContacts && misaddressed.length > 0,
+    restore_credit: restoresCredit && !!preview?.credit.length,
+  });
+  async function undo(headers: Record<string, string>): Promise<void> {
+    await given(client.POST('/api/v1/customers/{customer}/merges/{other}/undo', { ...request, headers, body }));
+    await ondone();
+  }
 </script>
 
-<Confirm
+<ActionDialog
   title={word('cus.unmerge')}
   does={word('cus.unmerge')}
-  busy={work.busy}
-  ready={previewed === move}
-  onyes={undo}
+  ready={separated.isCurrent}
+  request={body}
+  run={undo}
   {onno}
 >
   <p>{word('cus.unmerge.more', { name: otherName })}</p>
@@ -121,8 +105,8 @@
       {/each}
     </div>
   {/if}
-  {#if problem}<Refusal {problem} retry={refresh} />{:else if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+  {#if problem}<Refusal {problem} retry={separated.reload} />{/if}
+</ActionDialog>
 
 <style>
   .effect {

@@ -1,5 +1,6 @@
 <!-- Offers to put new contact details on the customer's upcoming bookings, if there are any that would change. -->
 <script lang="ts">
+  import { Query } from '../kit/query.svelte';
   import { changesContact, countBookings } from './bookings';
   import type { Details } from './customer';
   import { word } from 'texts:admin-customers';
@@ -7,22 +8,13 @@
   type Props = { customer: string; patch: Partial<Details>; checked: boolean };
   let { customer, patch, checked = $bindable() }: Props = $props();
   const PAUSE_MS = 300;
-  let count = $state(0);
-
-  $effect(() => {
-    const [id, wanted] = [customer, patch];
-    let isLatest = true;
-    async function preview(): Promise<void> {
-      // A half-typed address is refused, which must not make the box flicker. Saving counts again and reports errors.
-      const found = await countBookings(id, wanted).catch(() => count);
-      if (isLatest) count = found;
-    }
-    const timer = setTimeout(preview, changesContact(wanted) ? PAUSE_MS : 0);
-    return () => {
-      isLatest = false;
-      clearTimeout(timer);
-    };
-  });
+  const bookings = new Query(
+    () => (changesContact(patch) ? { customer, patch } : undefined),
+    (asked) => countBookings(asked.customer, asked.patch),
+    { waitMs: PAUSE_MS },
+  );
+  // A half-typed address is refused, which must not make the box flicker. Saving counts again and reports errors.
+  const count = $derived(bookings.value ?? 0);
 </script>
 
 <div aria-live="polite" class:vh={!count}>

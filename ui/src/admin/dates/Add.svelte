@@ -2,7 +2,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { store, stored, visit } from '../../api/storage';
   import { date, dayShort, list, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
@@ -10,6 +9,7 @@
   import { grouped } from '../../parts/grouped';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
+  import { Query } from '../kit/query.svelte';
   import { pricesOf, type Priced, takenOver } from '../prices/sheet';
   import Refusal from '../Refusal.svelte';
   import { clashesWith, type Slot, takesPlace } from './clashes';
@@ -62,33 +62,24 @@
     [opened, form.how] = [!opened || form.how !== how || !last, how];
   }
 
-  let plans: Schemas['Plan'][] | undefined = $state.raw();
-  let sources: Schemas['Event'][] = $state.raw([]);
-  let source: Listed[] = $state.raw([]);
   const venue = $derived(venues.find((of) => of.id === form.venue));
   const zone = $derived(venue?.zone ?? 'UTC');
-  const plan = $derived(plans?.find((of) => of.id === form.plan));
 
-  $effect(() => {
-    const of = form.venue;
-    plans = undefined;
-    if (of) plansOf(of).then(async (found) => {
-      const titles = found.some((one) => one.name.includes(COPY_MARK)) ? (await events().catch(() => [])).map((one) => one.title) : [];
-      if (of !== form.venue) return;
-      plans = offeredPlans(found.toReversed().filter((one) => !isGeneralAdmission(one) || dates.some((date) => date.plan === one.id)), dates.map((one) => one.plan), titles.filter((title) => title !== event.title));
-      untrack(() => { if (form.plan !== ROOM && !plans?.some((one) => one.id === form.plan)) form.plan = plans?.[0]?.id ?? ROOM; });
-    }, (error) => (refused = problemOf(error)));
-  });
-  $effect(() => {
-    if (form.how !== 'copy') return;
-    if (!untrack(() => sources.length)) events().then((found) => {
-      sources = found;
-      // There is nothing to copy here yet.
-      if (!dates.length && form.of === event.id) form.of = found.find((of) => of.id !== event.id)?.id ?? event.id;
-    }, (error) => (refused = problemOf(error)));
-    const of = form.of;
-    (of === event.id ? Promise.resolve(dates) : listed({ event: of })).then((found) => { if (of === form.of) source = found; }, (error) => (refused = problemOf(error)));
-  });
+  // The input is an object, so that a form that is reset reads the plans again: adding dates may have created one.
+  const offered = new Query(() => (form.venue ? { of: form.venue } : undefined), async ({ of }) => {
+    const found = await plansOf(of);
+    const titles = found.some((one) => one.name.includes(COPY_MARK)) ? (await events().catch(() => [])).map((one) => one.title) : [];
+    return offeredPlans(found.toReversed().filter((one) => !isGeneralAdmission(one) || dates.some((date) => date.plan === one.id)), dates.map((one) => one.plan), titles.filter((title) => title !== event.title));
+  }, { onvalue: (found) => { if (form.plan !== ROOM && !found.some((one) => one.id === form.plan)) form.plan = found[0]?.id ?? ROOM; } });
+  const plans = $derived(offered.current);
+  const plan = $derived(plans?.find((of) => of.id === form.plan));
+  const copyable = new Query(() => form.how === 'copy' || undefined, () => events(), { onvalue: (found) => {
+    // There is nothing to copy here yet.
+    if (!dates.length && form.of === event.id) form.of = found.find((of) => of.id !== event.id)?.id ?? event.id;
+  } });
+  const sources = $derived(copyable.value ?? []);
+  const foreign = new Query(() => (form.how === 'copy' && form.of !== event.id ? form.of : undefined), (of) => listed({ event: of }));
+  const source = $derived(form.of === event.id ? dates : (foreign.current ?? []));
 
   // ---- What would be made ----
   const firstDay = $derived(source[0] ? wallOf(source[0].starts_at, source[0].zone ?? 'UTC').slice(0, 10) : '');
@@ -128,44 +119,27 @@
   /** Blocks that few dates have are probably not meant for the whole run. */
   const carriesBlocks = $derived(wantsBlocks ?? blocked.length * 2 >= peers.length);
   type Coming = Start & { key: string; in?: Slot | undefined };
-  let coming: Coming[] = $state.raw([]);
-  let refused: Problem | undefined = $state.raw();
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let asked = 0;
   const work = new Work();
   const blocks = new BlockCopies();
   let lacksBlocks = $state(false);
   let progress = $state({ done: 0, all: 0 });
 
-  $effect(() => {
-    const [series, known] = [all, others];
-    clearTimeout(timer);
-    const mine = ++asked;
-    if (!series.length) {
-      [coming, refused] = [[], undefined];
-      return;
-    }
-    timer = setTimeout(async () => {
-      try {
-        const found: (Start & Slot & { key: string })[] = [];
-        for (const [group, one] of series.entries()) {
-          const where = venueOf(one);
-          for await (const part of sendSeries(event.id, one, true)) {
-            if (mine !== asked) return;
-            found.push(...part.map((of) => ({ ...of, id: `${group} ${of.wall}`, key: `${group} ${of.wall}`, title: event.title, venue: where, timed: isTimed ? event.id : undefined })));
-          }
-        }
-        // The event's earlier dates become time slots together with the new ones.
-        const own = new Set(isTimed ? dates.map(({ id }) => id) : []);
-        const clash = clashesWith([...known.map((of) => (own.has(of.id) ? { ...of, timed: event.id } : of)), ...found]);
-        coming = found.map((of) => ({ ...of, in: clash(of) })).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
-        refused = undefined;
-      } catch (error) {
-        if (mine === asked) [coming, refused] = [[], problemOf(error)];
+  const preview = new Query(() => (all.length ? { series: all, known: others } : undefined), async ({ series, known }, signal): Promise<Coming[]> => {
+    const found: (Start & Slot & { key: string })[] = [];
+    for (const [group, one] of series.entries()) {
+      const where = venueOf(one);
+      for await (const part of sendSeries(event.id, one, true)) {
+        if (signal.aborted) return [];
+        found.push(...part.map((of) => ({ ...of, id: `${group} ${of.wall}`, key: `${group} ${of.wall}`, title: event.title, venue: where, timed: isTimed ? event.id : undefined })));
       }
-    }, WAIT_MS);
-  });
-  $effect(() => () => clearTimeout(timer));
+    }
+    // The event's earlier dates become time slots together with the new ones.
+    const own = new Set(isTimed ? dates.map(({ id }) => id) : []);
+    const clash = clashesWith([...known.map((of) => (own.has(of.id) ? { ...of, timed: event.id } : of)), ...found]);
+    return found.map((of) => ({ ...of, in: clash(of) })).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
+  }, { waitMs: WAIT_MS });
+  const coming = $derived((!preview.problem && preview.value) || []);
+  const failed = $derived([offered, copyable, foreign, preview].find(({ problem }) => problem));
 
   /** Starts that the event already has at that venue. Adding them would sell the same seats twice, unless it has two halls. */
   const existing = $derived.by(() => {
@@ -248,7 +222,7 @@
       {:else if walls.length && form.plan === ROOM && !form.capacity}<p class="dim" role="status">{word('dates.no-capacity')}</p>{/if}
     {/if}
 
-    {#if refused}<Refusal problem={refused} />{/if}
+    {#if failed?.problem}<Refusal problem={failed.problem} retry={failed.reload} />{/if}
     {#if work.problem}<Refusal problem={work.problem} retry={add} />{/if}
     {#if lacksBlocks}<p class="note warn">{word('dates.blocks.failed')}</p>{/if}
     {#each grouped(skipped.flat(), (wall) => wall.slice(0, 10)) as [day, walls] (day)}
@@ -274,7 +248,7 @@
       </fieldset>
     {/if}
     <div class="row">
-      <button class="button main" disabled={work.busy || !going.length}>{going.length ? word(`dates.make${isTimed ? '.slots' : ''}${priced ? '' : '.next'}`, { n: going.length }) : word('dates.make.none')}</button>
+      <button class="button main" disabled={work.busy || !going.length || !preview.isCurrent}>{going.length ? word(`dates.make${isTimed ? '.slots' : ''}${priced ? '' : '.next'}`, { n: going.length }) : word('dates.make.none')}</button>
       {#if !priced}<span class="small dim">{word('dates.unpriced.hint')}</span>{:else}<label class="check"><input type="checkbox" bind:checked={form.now} />{word('dates.now')}</label>{/if}
       {#if progress.all && (work.busy || progress.done)}<progress max={progress.all} value={progress.done} aria-labelledby="added"></progress><span id="added" role="status">{word('dates.progress', progress)}</span>{/if}
       <span class="warn" role="status">{clashes ? word('dates.clashes', { n: clashes }) : ''}</span>

@@ -3,7 +3,6 @@
   import { tick } from 'svelte';
   import { minutes } from '../../api/clock';
   import { now } from '../../api/now.svelte';
-  import { type Problem, problemOf } from '../../api/problem';
   import { date, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
@@ -13,6 +12,7 @@
   import { startOf } from '../days';
   import { has } from '../fold';
   import Head from '../frame/Head.svelte';
+  import { Query } from '../kit/query.svelte';
   import TakeDonation from '../lines/TakeDonation.svelte';
   import { readSchemes } from '../memberships/read';
   import SellMembership from '../memberships/SellMembership.svelte';
@@ -31,8 +31,6 @@
   let title = $state('');
   let from = $state('');
   let most = $state(PAGE);
-  let found: Awaited<ReturnType<typeof nextDates>> | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
   let search: HTMLElement | undefined = $state();
   const customer = $derived(new URLSearchParams(here.query).get('customer'));
   const left = $derived(now() ? timeLeft(saleItems()) : undefined);
@@ -40,20 +38,9 @@
   const matching = $derived(subscriptions.filter(({ name }) => has(name, title)));
   // The performances wait for this, so that no row moves from under the pointer. They are sold even if it fails.
   const reading = readSubscriptions().then((all) => (subscriptions = all.filter(isSoldAtDesk)), () => undefined);
-  /** The latest search, which Enter waits for. */
-  let finding: () => ReturnType<typeof nextDates>;
+  const finding = new Query(() => ({ most, title, from: startOf(from) }), async ({ most, ...wanted }) => (await Promise.all([nextDates(most, wanted), reading]))[0], { waitMs: TYPING_MS });
+  const { value: found, problem } = $derived(finding);
 
-  $effect(() => {
-    const [count, wanted] = [most, { title, from: startOf(from) }];
-    let [stale, answer]: [boolean, ReturnType<typeof nextDates>?] = [false];
-    finding = () => (answer ??= Promise.all([nextDates(count, wanted), reading]).then(([dates]) => dates));
-    const show = () => finding().then((dates) => stale || ([found, problem] = [dates, undefined]), (error: unknown) => stale || (problem = problemOf(error)));
-    const timer = setTimeout(show, title ? TYPING_MS : 0);
-    return () => {
-      stale = true;
-      clearTimeout(timer);
-    };
-  });
   // After the frame has put the focus on the heading. On a phone the keyboard would cover the list.
   $effect(() => {
     if (search && matchMedia('(pointer: fine)').matches) void tick().then(() => search?.focus());
@@ -61,7 +48,8 @@
 
   async function openFirst(event: Event): Promise<void> {
     event.preventDefault();
-    const first = (await finding().catch(() => undefined))?.dates[0] ?? matching[0];
+    if (!finding.isCurrent) await finding.reload();
+    const first = finding.current?.dates[0] ?? matching[0];
     if (first) go(`/admin/desk/${first.id}${forCustomer(customer)}`);
   }
   const schemes = readSchemes().catch(() => []);

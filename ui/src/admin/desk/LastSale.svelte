@@ -16,7 +16,7 @@
   import { refundsDue } from '../orders/owed';
   import PayOut from '../orders/PayOut.svelte';
   import { savePdf } from '../orders/pdf';
-  import { RefundPreview } from '../orders/refund-preview.svelte';
+  import { refundPreview } from '../orders/refund-preview.svelte';
   import { word as orders } from 'texts:admin-orders';
   import { printer } from '../printing/printer.svelte';
   import { printTickets } from '../printing/tickets';
@@ -48,8 +48,8 @@
   const count = $derived([cards && word('desk.count.season', { n: cards }), singles.length && word('desk.count', { n: singles.length }), ...lines].filter(Boolean).join(', '));
 
   const undone = $derived({ tickets: order.tickets.filter(({ state }) => state === 'valid').map(({ id }) => id), lines: refundableLines(order).map(({ line }) => ({ line })) });
-  const preview = new RefundPreview(() => (asks === 'undo' && stands && !work.busy ? { order: order.id, body: undone } : undefined));
-  const justification = new Justification({ choices: () => undone, previewed: () => preview.answer?.unusual });
+  const preview = refundPreview(() => (asks === 'undo' && stands && !work.busy ? { order: order.id, body: undone } : undefined));
+  const justification = new Justification({ choices: () => undone, previewed: () => preview.value?.unusual });
   justification.reason = word('desk.undo.reason');
 
   export const print = () => work.busy || work.do(async () => {
@@ -105,7 +105,7 @@
     <p><Filled text={word(order.unpaid ? 'desk.undo.unpaid' : 'desk.undo.more')} places={placesIn(withSeasonSeatsOnce(order))} amount={total} /></p>
     {#if lines.length}<p>{word('desk.undo.lines', { lines: lines.join(' · ') })}</p>{/if}
     {#if order.unpaid}<InvoiceEffect amount={order.total} unpaid={order.unpaid} />{/if}
-    <Resold preview={preview.answer} />
+    <Resold preview={preview.value} />
     <Reason {justification} />
   </Confirm>
 {/if}

@@ -2,48 +2,30 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { type Problem, problemOf } from '../../api/problem';
   import { time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { endOf } from '../door/times';
   import { dayOf, slotsOn } from '../entry-slots';
-  import type { Listed } from '../programme';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
   import { word } from 'texts:admin-desk';
 
   /** `free` is the live count for the current slot, and unknown at first. */
   let { current, free }: { current: Schemas['Showtime']; free: number | undefined } = $props();
   const READ_EVERY_MS = 15_000;
   let day = $derived(dayOf(current));
-  let found: { day: string; slots: Listed[] } | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
-
-  async function load(): Promise<void> {
-    const asked = day;
+  const slots = new Query(
     // While a year is being typed, the field passes through 0002 and 0020.
-    if (asked < '2000') return;
-    try {
-      const slots = await slotsOn(current, asked);
-      if (asked === day) [found, problem] = [{ day, slots }, undefined];
-    } catch (error) {
-      if (asked === day) problem = problemOf(error);
-    }
-  }
-  repeat(READ_EVERY_MS, load);
+    () => (day < '2000' ? undefined : day),
+    (asked) => slotsOn(current, asked),
+    { everyMs: READ_EVERY_MS },
+  );
 </script>
 
 <nav aria-label={word('desk.slots')}>
-  <input
-    class="input"
-    type="date"
-    max="9999-12-31"
-    aria-label={word('desk.slots.day')}
-    bind:value={day}
-    onchange={load}
-  />
-  {#if found?.day === day}
-    {#each found.slots.filter((slot) => slot.id === current.id || endOf(slot) > now()) as slot (slot.id)}
+  <input class="input" type="date" max="9999-12-31" aria-label={word('desk.slots.day')} bind:value={day} />
+  {#if slots.current}
+    {#each slots.current.filter((slot) => slot.id === current.id || endOf(slot) > now()) as slot (slot.id)}
       {@const n = (slot.id === current.id ? free : undefined) ?? slot.places.free}
       <a href="/admin/desk/{slot.id}" aria-current={slot.id === current.id ? 'true' : undefined}>
         <b><Exact text={time(slot.starts_at, slot.zone ?? 'UTC')} /></b>
@@ -52,7 +34,7 @@
     {:else}<p class="dim">{word('desk.slots.none')}</p>{/each}
   {/if}
 </nav>
-{#if problem}<Refusal {problem} retry={load} />{/if}
+{#if slots.problem}<Refusal problem={slots.problem} retry={slots.reload} />{/if}
 
 <style>
   nav {

@@ -8,6 +8,7 @@ import type { House } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
 import { type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
+import { Latest } from '../kit/latest';
 import { Once } from '../kit/once';
 import { bodyOf, joinedIn, type Obstacle, obstacleOf, type WantedLine } from '../lines/wanted';
 import { boxOfficePayment } from '../paying/box-office';
@@ -76,6 +77,7 @@ export class Sale {
   #quoted: { contents: string; options: Schemas['PaymentOptions'] } | undefined = $state.raw();
   /** Changes whenever the total may have. */
   readonly #contents: string;
+  readonly #quoting = new Latest();
   #once = new Once();
   #releasing: Promise<unknown> = Promise.resolve();
   #gone = false;
@@ -571,13 +573,12 @@ export class Sale {
   async #quote(): Promise<void> {
     const [contents, holds] = [this.#contents, this.items.map(({ hold }) => hold.id)];
     const { waiver, lines } = this;
-    if ((holds.length < (lines.length ? 1 : 2) && !waiver) || this.#stale.length) return;
-    try {
-      const options = await given(client.POST('/api/v1/payment-options', { body: { holds, ...bodyOf(lines), ...(waiver ? { waiver } : {}) } }));
-      if (contents === this.#contents) this.#quoted = { contents, options };
-    } catch (error) {
-      if (contents === this.#contents) this.refused = problemOf(error);
-    }
+    if ((holds.length < (lines.length ? 1 : 2) && !waiver) || this.#stale.length) return this.#quoting.cancel();
+    await this.#quoting.run({
+      read: () => given(client.POST('/api/v1/payment-options', { body: { holds, ...bodyOf(lines), ...(waiver ? { waiver } : {}) } })),
+      onvalue: (options) => (this.#quoted = { contents, options }),
+      onproblem: (problem) => (this.refused = problem),
+    });
   }
 
   async #sold(sold: Sold): Promise<void> {

@@ -3,10 +3,11 @@
   import { client, given, type Schemas } from '../../api/client';
   import { localZone } from '../../i18n/format';
   import { go } from '../../router.svelte';
+  import Loaded from '../kit/Loaded.svelte';
+  import { Query } from '../kit/query.svelte';
   import { readReport } from '../reports/reading';
   import { type Filter, urlOf } from '../sales/report';
   import AgainstEarlier from './AgainstEarlier.svelte';
-  import Answer from './Answer.svelte';
   import Campaigns from './Campaigns.svelte';
   import FirstTimers from './FirstTimers.svelte';
   import Nights from './Nights.svelte';
@@ -14,21 +15,22 @@
 
   let { filter, events }: { filter: Filter; events: Schemas['Event'][] } = $props();
   const { event, compare, measure } = $derived(filter);
-  const path = $derived({ event });
+  const params = $derived({ path: { event } });
 
-  function readPace(): Promise<Schemas['Pace']> {
-    const query = compare ? { compare: compare === 'none' ? '' : compare } : {};
-    return given(client.GET('/api/v1/events/{event}/pace', { params: { path, query } }));
-  }
-  const readNights = () => given(client.GET('/api/v1/events/{event}/occupancy', { params: { path } }));
-  const readVisitors = () => given(client.GET('/api/v1/events/{event}/first-timers', { params: { path } }));
-  const readCampaigns = () => readReport({ by: 'campaign', event, time_zone: localZone });
+  const pace = new Query(
+    () => ({ ...params, query: compare ? { compare: compare === 'none' ? '' : compare } : {} }),
+    (params) => given(client.GET('/api/v1/events/{event}/pace', { params })),
+  );
+  const ofEvent = <T,>(read: () => Promise<T>) => new Query(() => event, read);
+  const nights = ofEvent(() => given(client.GET('/api/v1/events/{event}/occupancy', { params })));
+  const firstTimers = ofEvent(() => given(client.GET('/api/v1/events/{event}/first-timers', { params })));
+  const campaigns = ofEvent(() => readReport({ by: 'campaign', event, time_zone: localZone }));
   const change = (to: Partial<Filter>) => go(urlOf({ ...filter, ...to }), true);
 </script>
 
 <div class="stack">
   <p class="small dim">{word('run.whole')}</p>
-  <Answer read={readPace}>
+  <Loaded of={pace}>
     {#snippet children({ own, others })}
       {#if own}
         <AgainstEarlier
@@ -41,16 +43,16 @@
         />
       {:else}<p class="dim">{word('run.none')}</p>{/if}
     {/snippet}
-  </Answer>
-  <Answer read={readNights}>
+  </Loaded>
+  <Loaded of={nights}>
     {#snippet children(occupancy)}{#if occupancy.showtimes.length}<Nights {occupancy} />{/if}{/snippet}
-  </Answer>
-  <Answer read={readVisitors}>
+  </Loaded>
+  <Loaded of={firstTimers}>
     {#snippet children(visitors)}{#if visitors.showtimes.length}<FirstTimers {visitors} />{/if}{/snippet}
-  </Answer>
-  <Answer read={readCampaigns}>
+  </Loaded>
+  <Loaded of={campaigns}>
     {#snippet children({ sections })}<Campaigns {event} {sections} />{/snippet}
-  </Answer>
+  </Loaded>
 </div>
 
 <style>

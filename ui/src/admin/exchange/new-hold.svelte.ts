@@ -2,6 +2,7 @@
 import { client, given, type Schemas } from '../../api/client';
 import { type Problem, problemOf } from '../../api/problem';
 import { lifting, type Override } from '../desk/overrides';
+import { Latest } from '../kit/latest';
 import { countOf, holdBody, type Places } from './places';
 
 /** Shared by all performances, so that seats are released before the clerk comes back for them. */
@@ -19,7 +20,7 @@ export class NewHold {
 
   #id: string | undefined;
   #body: Schemas['HoldBody'] | undefined;
-  #turn = 0;
+  readonly #latest = new Latest();
 
   constructor(
     readonly showtime: string,
@@ -49,14 +50,14 @@ export class NewHold {
   }
 
   update(): void {
-    const turn = ++this.#turn;
+    const signal = this.#latest.start();
     this.hold = this.problem = undefined;
     queue = queue.then(async () => {
-      if (turn !== this.#turn) return;
+      if (signal.aborted) return;
       try {
         const hold = await this.#sendAsGroupIfNeeded();
         this.#id = hold?.id;
-        if (!hold || turn !== this.#turn) return;
+        if (!hold || signal.aborted) return;
         this.hold = hold;
         this.places = { seats: hold.places, areas: hold.areas ?? [] };
       } catch (error) {
@@ -64,7 +65,7 @@ export class NewHold {
         const override = lifting(problem);
         if (problem.status === 404 || problem.status === 410) this.#id = undefined;
         if (override && !this.needed.includes(override)) this.needed = [...this.needed, override];
-        if (turn === this.#turn) this.problem = problem;
+        if (!signal.aborted) this.problem = problem;
       }
     });
   }

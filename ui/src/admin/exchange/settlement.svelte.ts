@@ -2,6 +2,7 @@
 import { untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
 import { type Problem, problemOf } from '../../api/problem';
+import { Latest } from '../kit/latest';
 import { Once } from '../kit/once';
 import { usualPayout } from '../orders/owed';
 import { Payment } from '../paying/payment.svelte';
@@ -33,6 +34,7 @@ export class Settlement {
   readonly #body: Body | undefined;
   #previewed: Body | undefined = $state.raw();
   #once = new Once();
+  readonly #latest = new Latest();
   readonly #incoming: Payment;
   readonly #outgoing: Payment;
 
@@ -57,6 +59,7 @@ export class Settlement {
     this.#body = $derived(this.#bodyFor(change()));
     $effect(() => {
       if (this.#body) void untrack(() => this.refresh());
+      else this.#latest.cancel();
     });
   }
 
@@ -102,21 +105,23 @@ export class Settlement {
     const body = this.#body;
     this.problem = this.#previewed = undefined;
     if (!body) return;
-    try {
-      const params = { path: { order: this.order.id } };
-      const preview = await given(client.POST('/api/v1/orders/{order}/exchanges/preview', { params, body }));
-      if (body !== this.#body) return;
-      const toPayOut = preview.returned?.to_pay_out.amount;
-      if (toPayOut && toPayOut !== this.#outgoing.terms.due().amount)
-        this.#outgoing.propose(usualPayout(this.order, toPayOut, !!preview.returned?.to_gift_vouchers.amount));
-      this.preview = preview;
-      // Credit that was chosen for a larger difference would now pay too much.
-      if (this.#incoming.rest < 0) this.#incoming.parts = [];
-      this.#previewed = body;
-      this.#once = new Once();
-    } catch (error) {
-      if (body === this.#body) this.problem = problemOf(error);
-    }
+    const params = { path: { order: this.order.id } };
+    await this.#latest.run({
+      read: () => given(client.POST('/api/v1/orders/{order}/exchanges/preview', { params, body })),
+      onvalue: (preview) => this.#take(body, preview),
+      onproblem: (problem) => (this.problem = problem),
+    });
+  }
+
+  #take(body: Body, preview: Schemas['ExchangePreview']): void {
+    const toPayOut = preview.returned?.to_pay_out.amount;
+    if (toPayOut && toPayOut !== this.#outgoing.terms.due().amount)
+      this.#outgoing.propose(usualPayout(this.order, toPayOut, !!preview.returned?.to_gift_vouchers.amount));
+    this.preview = preview;
+    // Credit that was chosen for a larger difference would now pay too much.
+    if (this.#incoming.rest < 0) this.#incoming.parts = [];
+    this.#previewed = body;
+    this.#once = new Once();
   }
 
   /** Returns nothing if the server refused. */

@@ -2,15 +2,14 @@
 <script lang="ts">
   import { flushSync } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import Head from '../frame/Head.svelte';
   import { whenOf } from '../house/run';
+  import { Query } from '../kit/query.svelte';
   import { shown as readShown, type Shown } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
   import { may } from '../session.svelte';
   import { tell } from 'texts:admin';
   import { printSheet } from './print';
@@ -19,22 +18,17 @@
 
   let { id }: { id: string } = $props();
   const EVERY_MS = 15_000;
-  let page: { shown: Shown; sheet: Schemas['FrontOfHouse'] } | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
   let search = $state('');
-  let latest = 0;
 
-  async function load(): Promise<void> {
-    const [asked, params] = [++latest, { path: { showtime: id } }];
-    try {
-      const reading = given(client.GET('/api/v1/showtimes/{showtime}/front-of-house', { params }));
-      const [shown, sheet] = await Promise.all([readShown(id), reading]);
-      if (asked === latest) [page, problem] = [{ shown, sheet }, undefined];
-    } catch (error) {
-      problem = problemOf(error);
-    }
+  async function read(showtime: string): Promise<{ shown: Shown; sheet: Schemas['FrontOfHouse'] }> {
+    const reading = given(
+      client.GET('/api/v1/showtimes/{showtime}/front-of-house', { params: { path: { showtime } } }),
+    );
+    const [shown, sheet] = await Promise.all([readShown(showtime), reading]);
+    return { shown, sheet };
   }
-  repeat(EVERY_MS, load);
+  const evening = new Query(() => id, read, { everyMs: EVERY_MS });
+  const { value: page, problem, reload: load } = $derived(evening);
 </script>
 
 <!-- A printout does not show the search, so it must not be narrowed by one. -->

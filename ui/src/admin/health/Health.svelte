@@ -12,7 +12,7 @@
   import Replaced from '../services/Replaced.svelte';
   import Restored from '../services/Restored.svelte';
   import { backupStanding, when } from '../services/standing';
-  import { ServiceStatus } from '../services/status.svelte';
+  import { serviceStatus } from '../services/status.svelte';
   import Tag from '../services/Tag.svelte';
   import { word as serviceWord } from 'texts:admin-services';
   import Nodes from './Nodes.svelte';
@@ -30,12 +30,12 @@
     lost: '/admin/lost-sales',
     payments: '/admin/payments',
   };
-  const services = new ServiceStatus();
+  const services = serviceStatus(EVERY_MS);
   let health: Schemas['ClusterHealth'] | undefined = $state.raw();
   let time: Schemas['ClusterTimeCheck'] | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
   let isSettingTime = $state(false);
-  const { mail, backup } = $derived(services.problem ? { mail: undefined, backup: undefined } : services);
+  const { mail, backup } = $derived((!services.problem && services.value) || { mail: undefined, backup: undefined });
 
   const isUnusable = $derived(!!health?.conditions.some(({ kind }) => kind === 'backup_unusable'));
 
@@ -58,7 +58,7 @@
     time = (await given(client.GET('/api/v1/cluster/time')).catch(() => undefined))?.time;
   }
   async function reload(): Promise<void> {
-    await Promise.all([loadHealth(), loadTime(), services.load()]);
+    await Promise.all([loadHealth(), loadTime(), services.reload()]);
   }
   function closeTime(): void {
     isSettingTime = false;
@@ -66,7 +66,6 @@
   }
   // Apart, because without a majority only the conditions come at once.
   repeat(EVERY_MS, loadHealth);
-  repeat(EVERY_MS, services.load);
   repeat(TIME_EVERY_MS, loadTime);
 
   const name = (url: string) => url.replace(/^\w+:\/\//, '');

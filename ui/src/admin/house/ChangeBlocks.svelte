@@ -2,7 +2,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { problemOf } from '../../api/problem';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import type { Area } from '../../seats/house';
@@ -10,6 +9,7 @@
   import Confirm from '../Confirm.svelte';
   import { sumOf } from '../desk/basket';
   import { Once } from '../kit/once';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { tell } from 'texts:admin';
@@ -30,7 +30,6 @@
   type Effect = Schemas['BlockEffect'];
   const work = new Work();
   let chosen = $state.raw([untrack(() => current)]);
-  let preview: Effect[] | undefined = $state.raw();
   const verb = $derived(change.release ? 'release' : 'block');
   const HOURS_MAX = 365 * 24;
   const minutesBefore = untrack(
@@ -48,6 +47,9 @@
   );
   /** Releasing standing places twice would release twice as many, so a second try repeats the same requests. */
   const requests = $derived(bodies.map((body) => ({ body, once: new Once() })));
+  const isValid = $derived(chosen.length > 0 && (hours === null || (hours >= 0 && hours <= HOURS_MAX)));
+  const previewed = new Query(() => (isValid ? bodies : undefined), look);
+  const preview = $derived(previewed.current);
   const wanted = $derived(sumOf(change.parts.map((part) => part.places.length + quantityOf(part.areas))));
   const total = $derived(changesIn(preview ?? []));
   const isRetimed = $derived(!!preview?.some(({ retimed }) => retimed));
@@ -84,19 +86,12 @@
     ].filter(Boolean);
   }
 
-  async function look(): Promise<void> {
-    const asked = bodies;
-    [preview, work.problem] = [undefined, undefined];
-    if (!chosen.length || (hours !== null && (hours < 0 || hours > HOURS_MAX))) return;
-    try {
-      const params = { query: { preview: true } };
-      const answers = await Promise.all(asked.map((body) => given(client.POST('/api/v1/blocks', { params, body }))));
-      if (asked === bodies) preview = answers.flatMap(({ showtimes }) => showtimes);
-    } catch (error) {
-      if (asked === bodies) work.problem = problemOf(error);
-    }
+  async function look(asked: typeof bodies): Promise<Effect[]> {
+    work.problem = undefined;
+    const params = { query: { preview: true } };
+    const answers = await Promise.all(asked.map((body) => given(client.POST('/api/v1/blocks', { params, body }))));
+    return answers.flatMap(({ showtimes }) => showtimes);
   }
-  $effect(() => void look());
 
   const apply = () =>
     work.do(async () => {
@@ -188,7 +183,8 @@
       </table>
     </div>
   {/if}
-  {#if work.problem}<Refusal problem={work.problem} retry={preview ? undefined : look} />{/if}
+  {#if previewed.problem}<Refusal problem={previewed.problem} retry={previewed.reload} />
+  {:else if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>
 
 <style>

@@ -2,12 +2,11 @@
 <script lang="ts">
   import '../books/print.css';
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { dayShort, time } from '../../i18n/format';
   import Head from '../frame/Head.svelte';
+  import { Query } from '../kit/query.svelte';
   import { type Shown, shown } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
   import { may } from '../session.svelte';
   import { tell } from 'texts:admin';
   import List from './List.svelte';
@@ -17,25 +16,17 @@
   let { id }: { id: string } = $props();
   const READ_EVERY_MS = 10_000;
   let one: Shown | undefined = $state.raw();
-  let list: Schemas['OrderedExtras'] | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
-  let latest = 0;
+  const ordered = new Query(() => id, read, { everyMs: READ_EVERY_MS });
+  const { value: list, problem, reload: load } = $derived(ordered);
   const when = $derived(
     one && `${dayShort(one.showtime.starts_at, one.zone)}, ${time(one.showtime.starts_at, one.zone)}`,
   );
 
-  async function load(): Promise<void> {
-    const [own, params] = [++latest, { path: { showtime: id } }];
-    try {
-      one ??= await shown(id);
-      const read =
-        may('orders') && (await given(client.GET('/api/v1/showtimes/{showtime}/ordered-extras', { params })));
-      if (own === latest) [list, problem] = [read || undefined, undefined];
-    } catch (error) {
-      if (own === latest) problem = problemOf(error);
-    }
+  async function read(showtime: string): Promise<Schemas['OrderedExtras'] | undefined> {
+    one ??= await shown(showtime);
+    if (!may('orders')) return undefined;
+    return given(client.GET('/api/v1/showtimes/{showtime}/ordered-extras', { params: { path: { showtime } } }));
   }
-  repeat(READ_EVERY_MS, load);
 </script>
 
 <Head title={one ? `${tell('interval')}: ${one.event.title}` : tell('interval')} sub={when}>

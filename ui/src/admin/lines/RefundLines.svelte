@@ -12,7 +12,7 @@
   import { Once } from '../kit/once';
   import Ending from '../memberships/Ending.svelte';
   import InvoiceEffect from '../orders/InvoiceEffect.svelte';
-  import { RefundPreview } from '../orders/refund-preview.svelte';
+  import { refundPreview } from '../orders/refund-preview.svelte';
   import Returned from '../orders/Returned.svelte';
   import { word as orders } from 'texts:admin-orders';
   import Refusal from '../Refusal.svelte';
@@ -55,9 +55,9 @@
     donate_to: hasChoice ? fund : null,
   });
   // A request without lines would be about all tickets.
-  const preview = new RefundPreview(() => (isValid ? { order: order.id, body: terms } : undefined));
-  const sum = $derived(preview.problem ? undefined : preview.answer?.amount);
-  const justification = new Justification({ choices: () => terms.lines, previewed: () => preview.answer?.unusual });
+  const preview = refundPreview(() => (isValid ? { order: order.id, body: terms } : undefined));
+  const sum = $derived(preview.problem ? undefined : preview.value?.amount);
+  const justification = new Justification({ choices: () => terms.lines, previewed: () => preview.value?.unusual });
   const isReady = $derived(isValid && preview.isCurrent);
 
   async function refund(): Promise<void> {
@@ -126,13 +126,13 @@
   {/if}
   {#if sum && !terms.donate_to}
     <Returned
-      returned={preview.answer?.returned}
+      returned={preview.value?.returned}
       hidesDeducted
       isStale={!preview.isCurrent}
       isDisputed={!!order.balance?.disputed.amount}
     />
   {/if}
-  {#if hasChoice && preview.answer?.amount.amount}
+  {#if hasChoice && preview.value?.amount.amount}
     <label class="check">
       <input type="checkbox" disabled={!!fund} bind:checked={toVoucher} />
       <span>

@@ -1,12 +1,11 @@
 <!-- The sales that a restore has lost, to be restored, refunded or dismissed one by one or all at once. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { type Problem, problemOf } from '../../api/problem';
   import { say } from '../../i18n/words.svelte';
   import { count, dateTime } from '../books/format';
   import Head from '../frame/Head.svelte';
-  import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
+  import Loaded from '../kit/Loaded.svelte';
+  import { Query } from '../kit/query.svelte';
   import Decide from './Decide.svelte';
   import DecideAll from './DecideAll.svelte';
   import { exchangedOrders, planOf } from './plan';
@@ -24,7 +23,6 @@
     readSearch,
     restoreKey,
     type Sale,
-    type Search,
     totals,
   } from './sales';
   import Sources from './Sources.svelte';
@@ -35,9 +33,6 @@
   const EVERY_MS = 5_000;
   const PAGE = 50;
   const isDismissed = $derived(id === 'dismissed');
-  let search: Search | undefined = $state.raw();
-  let sales: Sale[] = $state.raw([]);
-  let problem: Problem | undefined = $state.raw();
   let filter = $state('');
   let shown = $state(PAGE);
   let asks: { sale: Sale; decision: Decision } | undefined = $state.raw();
@@ -45,31 +40,24 @@
   let asksAll: { sales: Sale[]; decision: BulkDecision } | undefined = $state.raw();
   let outcome: { decision: Decision; done: Sale[]; left: number } | undefined = $state.raw();
   let note: HTMLElement | undefined = $state();
-  let latest = 0;
+  const lost = new Query(
+    () => (isDismissed ? 'dismissed' : 'open'),
+    // In this order, a search that counts as complete has all its sales in the list.
+    async (state) => ({ search: await readSearch(), sales: await readSales(state) }),
+    { everyMs: EVERY_MS, isPaused: () => !!asksAll },
+  );
+  const search = $derived(lost.value?.search);
+  const sales = $derived(lost.value?.sales ?? []);
   const found = $derived(sales.filter((sale) => isFoundBy(sale, filter)));
   const scope = $derived(found.length < sales.length ? 'found' : 'all');
   const { waits } = $derived(planOf(sales, 'restore'));
   const exchanged = $derived(exchangedOrders(sales));
 
-  async function load(): Promise<void> {
-    const request = ++latest;
-    try {
-      // In this order, a search that counts as complete has all its sales in the list.
-      const both = [await readSearch(), await readSales(isDismissed ? 'dismissed' : 'open')] as const;
-      if (request === latest) [search, sales, problem] = [...both, undefined];
-    } catch (error) {
-      if (request === latest) problem = problemOf(error);
-    }
-  }
-  repeat(EVERY_MS, async () => {
-    if (!asksAll) await load();
-  });
-
   async function finish(decision: Decision, done: Sale[], asked: Sale[] = []): Promise<void> {
-    await load();
+    await lost.reload();
     // Usher books some entries along with others, so only a fresh list tells what is left.
     const listed = new Set(sales.map((sale) => sale.id));
-    const left = problem ? 0 : asked.filter((sale) => listed.has(sale.id)).length;
+    const left = lost.problem ? 0 : asked.filter((sale) => listed.has(sale.id)).length;
     [asks, asksAll, outcome] = [undefined, undefined, { decision, done, left }];
     await tick();
     // The button that had the focus has gone with its row.
@@ -86,60 +74,56 @@
     <button class="button main" type="button" onclick={() => askAll('restore')}>{word(`lost.restore.${scope}`)}</button>
   {/if}
 </Head>
-{#if problem}<Refusal {problem} retry={load} />{/if}
-{#if search}
-  {#if search.since}
-    <Sources {search} reload={load} />
-    <Report {search} />
-  {/if}
-  <nav class="tabs" aria-label={word('lost')}>
-    <a href="/admin/lost-sales" aria-current={isDismissed ? undefined : 'page'}>
-      {word('lost.tab.open')} <span class="tag">{count(search.open)}</span>
-    </a>
-    <a href="/admin/lost-sales/dismissed" aria-current={isDismissed ? 'page' : undefined}>
-      {word('lost.tab.dismissed')} <span class="tag">{count(search.dismissed)}</span>
-    </a>
-  </nav>
-  {#if sales.length}
-    <div class="card">
-      <div class="filters">
-        <input
-          class="input"
-          type="search"
-          autocomplete="off"
-          aria-label={word('lost.filter')}
-          placeholder={word('lost.filter')}
-          bind:value={filter}
-        />
-        <span class="dim" role="status">{word('lost.count', { n: found.length })}</span>
-        <span class="dim" translate="no">
-          {totals(found.flatMap((sale) => (isUnbooked(sale) ? [] : sale.total)))}
-        </span>
-      </div>
-      <ul class="plain">
-        {#each found.slice(0, shown) as sale (sale.id)}
-          <Row
-            {sale}
-            {isDismissed}
-            wait={waits.get(sale.id)}
-            hasExchange={exchanged.has(sale.id)}
-            onask={(decision: Decision) => (asks = { sale, decision })}
+<Loaded of={lost}>
+  {#snippet children({ search })}
+    {#if search.since}
+      <Sources {search} reload={lost.reload} />
+      <Report {search} />
+    {/if}
+    <nav class="tabs" aria-label={word('lost')}>
+      <a href="/admin/lost-sales" aria-current={isDismissed ? undefined : 'page'}>
+        {word('lost.tab.open')} <span class="tag">{count(search.open)}</span>
+      </a>
+      <a href="/admin/lost-sales/dismissed" aria-current={isDismissed ? 'page' : undefined}>
+        {word('lost.tab.dismissed')} <span class="tag">{count(search.dismissed)}</span>
+      </a>
+    </nav>
+    {#if sales.length}
+      <div class="card">
+        <div class="filters">
+          <input
+            class="input"
+            type="search"
+            autocomplete="off"
+            aria-label={word('lost.filter')}
+            placeholder={word('lost.filter')}
+            bind:value={filter}
           />
-        {/each}
-      </ul>
-      {#if found.length > shown}
-        <footer><button class="button" type="button" onclick={() => (shown *= 2)}>{say('more')}</button></footer>
-      {/if}
-    </div>
-  {:else}
-    <div class="card empty"><p>{word(`lost.empty.${isDismissed ? 'dismissed' : progressOf(search)}`)}</p></div>
-  {/if}
-{:else if !problem}
-  <div class="skeleton" aria-hidden="true">
-    <div></div>
-    <div></div>
-  </div>
-{/if}
+          <span class="dim" role="status">{word('lost.count', { n: found.length })}</span>
+          <span class="dim" translate="no">
+            {totals(found.flatMap((sale) => (isUnbooked(sale) ? [] : sale.total)))}
+          </span>
+        </div>
+        <ul class="plain">
+          {#each found.slice(0, shown) as sale (sale.id)}
+            <Row
+              {sale}
+              {isDismissed}
+              wait={waits.get(sale.id)}
+              hasExchange={exchanged.has(sale.id)}
+              onask={(decision: Decision) => (asks = { sale, decision })}
+            />
+          {/each}
+        </ul>
+        {#if found.length > shown}
+          <footer><button class="button" type="button" onclick={() => (shown *= 2)}>{say('more')}</button></footer>
+        {/if}
+      </div>
+    {:else}
+      <div class="card empty"><p>{word(`lost.empty.${isDismissed ? 'dismissed' : progressOf(search)}`)}</p></div>
+    {/if}
+  {/snippet}
+</Loaded>
 {#if outcome}
   {@const { decision, done, left } = outcome}
   {@const only = done.length === 1 ? done[0] : undefined}

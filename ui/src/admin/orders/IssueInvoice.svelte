@@ -2,7 +2,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { problemOf } from '../../api/problem';
   import { LANGUAGES, language, say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
@@ -10,6 +9,7 @@
   import Preview from '../invoices/Preview.svelte';
   import { word as invoices } from 'texts:admin-invoices';
   import { Once } from '../kit/once';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { word } from 'texts:admin-orders';
@@ -23,44 +23,31 @@
   let written = $state(untrack(() => Object.keys(WRITTEN_IN).find((code) => (replaces?.language ?? order.buyer.language)?.startsWith(code)) ?? language()));
   let purchaseOrder = $state(untrack(() => replaces?.purchase_order ?? ''));
   let exemption = $state(untrack(() => replaces?.exemption_reason ?? ''));
-  let preview: Schemas['InvoicePreview'] | undefined = $state.raw();
-  let lastAsked = 0;
   const body = $derived({ buyer: { ...buyer }, language: written, purchase_order: purchaseOrder, exemption_reason: exemption });
+  const draft = new Query(() => body, read, { waitMs: TYPING_PAUSE_MS });
+  const preview = $derived(draft.problem ? undefined : draft.value);
+  const problem = $derived(work.problem ?? draft.problem);
   // An invoice that an exchange has cancelled only supplies the details for the new one.
   const corrected = $derived(order.invoice_missing?.length ? undefined : replaces);
   const lacks = (detail: string) => !!preview?.missing.includes(detail);
-  const needsSeller = $derived(!!work.problem && 'reason' in work.problem && work.problem.reason === 'seller-missing');
+  const needsSeller = $derived(problem?.reason === 'seller-missing');
 
-  async function refresh(): Promise<void> {
-    const asked = ++lastAsked;
-    try {
-      // The name is required, but what else is missing should show before it is typed.
-      const draft = { ...body, buyer: { ...body.buyer, name: body.buyer.name.trim() || '…' } };
-      const answer = await given(client.POST('/api/v1/orders/{order}/invoices/preview', { params: { path: { order: order.id } }, body: draft }));
-      if (asked !== lastAsked) return;
-      preview = answer;
-      if (!work.busy) work.problem = undefined;
-    } catch (error) {
-      if (asked === lastAsked) [preview, work.problem] = [undefined, problemOf(error)];
-    }
+  function read(typed: typeof body): Promise<Schemas['InvoicePreview']> {
+    work.problem = undefined;
+    // The name is required, but what else is missing should show before it is typed.
+    const named = { ...typed, buyer: { ...typed.buyer, name: typed.buyer.name.trim() || '…' } };
+    return given(client.POST('/api/v1/orders/{order}/invoices/preview', { params: { path: { order: order.id } }, body: named }));
   }
-  $effect(() => {
-    void body;
-    const timer = setTimeout(refresh, lastAsked ? TYPING_PAUSE_MS : 0);
-    return () => clearTimeout(timer);
-  });
 
   const issue = () => work.do(async () => {
-    // A preview that is still under way must not clear a refusal.
-    lastAsked++;
     ondone(await once.send((headers) => given(client.POST('/api/v1/orders/{order}/invoices', { params: { path: { order: order.id } }, headers, body }))));
   });
 </script>
 
 <!-- The settings may have been completed in another tab. -->
-<svelte:window onfocus={refresh} />
+<svelte:window onfocus={draft.reload} />
 
-<Confirm title={word(corrected ? 'billing.correct' : 'billing.issue')} does={word(corrected ? 'billing.correct.do' : 'billing.issue')} busy={work.busy} onyes={issue} {onno}>
+<Confirm title={word(corrected ? 'billing.correct' : 'billing.issue')} does={word(corrected ? 'billing.correct.do' : 'billing.issue')} busy={work.busy} ready={draft.isCurrent || !!draft.problem} onyes={issue} {onno}>
   <p>{corrected ? word('billing.correct.more', { number: corrected.number }) : word('billing.issue.more')} {order.buyer.email ? word('billing.mailed', { email: order.buyer.email }) : ''}</p>
   <label class="field"><span>{word('billing.name')}</span><input required maxlength="200" autocomplete="off" bind:value={buyer.name} /></label>
   <label class="field"><span>{word('billing.address')}</span><textarea rows="3" required={lacks('buyer.address')} maxlength="500" bind:value={buyer.address}></textarea></label>
@@ -75,7 +62,7 @@
   {/if}
   {#if preview}<Preview {preview} />{/if}
   {#if needsSeller}<div class="note warn" role="alert"><p>{word('billing.seller')} {#if may('manage')}<a href="/admin/invoices/settings" target="_blank">{word('billing.seller.link')}</a>{/if}</p></div>
-  {:else if work.problem}<Refusal problem={work.problem} />{/if}
+  {:else if problem}<Refusal {problem} />{/if}
 </Confirm>
 
 <style>

@@ -1,17 +1,17 @@
 <!-- Every payment and refund of an order, with the way it was made. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { date, localZone, money } from '../../i18n/format';
   import { say, sayIf } from '../../i18n/words.svelte';
   import { refundedLines } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { isOnlyDeducted } from '../../paying/cancellation';
-  import { fromBank, type Posting } from '../corrections/effect';
+  import { fromBank } from '../corrections/effect';
   import Postings from '../corrections/Postings.svelte';
   import CodeLink from '../gifts/CodeLink.svelte';
   import 'texts:admin-paying';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { type Key as StaffKey, tell } from 'texts:admin';
@@ -21,14 +21,8 @@
 
   let { order, oncorrected }: { order: Schemas['Order']; oncorrected: () => void } = $props();
   /** What staff recorded by hand. These replace the order's own lines for the same payments. */
-  let postings: Posting[] = $state.raw([]);
-  let problem: Problem | undefined = $state.raw();
-  $effect(() => {
-    let isStale = false;
-    given(client.GET('/api/v1/orders/{order}/payments', { params: { path: { order: order.id } } }))
-      .then(({ items }) => isStale || ([postings, problem] = [items, undefined]), (error: unknown) => isStale || (problem = problemOf(error)));
-    return () => void (isStale = true);
-  });
+  const recorded = new Query(() => order, ({ id }) => given(client.GET('/api/v1/orders/{order}/payments', { params: { path: { order: id } } })));
+  const postings = $derived(recorded.value?.items ?? []);
   const isPaidFromBank = $derived(fromBank(order.invoice_payments ?? [], postings).length > 0 || order.payments.some(({ method, captured }) => method === 'transfer' && captured.amount > (order.unpaid?.amount ?? 0)));
   const hasPosting = ({ exchange, method }: Schemas['OrderPayment']) => postings.some(({ kind }) => (exchange ? kind === 'exchange' && method === 'box_office' : kind === 'sale'));
   const WAITING = ['awaiting_transfer', 'reserved'];
@@ -46,7 +40,7 @@
 {/snippet}
 
 <h2 class="rule">{tell('order.payments')}</h2>
-{#if problem}<Refusal {problem} />{/if}
+{#if recorded.problem}<Refusal problem={recorded.problem} retry={recorded.reload} />{/if}
 <ul class="plain" data-payments>
   {#each order.payments.filter((payment) => !hasPosting(payment)) as payment, n (n)}
     <li><span>{nameOf(payment)} {@render reference(payment.method === 'transfer' ? payment.method : payment.kind, payment.reference)}{#if payment.exchange}<br /><span class="dim small">{word('order.exchange')}</span>{/if}{#if payment.state !== 'captured'}<br /><span class="dim small">{tell(`payment.${payment.state}` as StaffKey)}</span>{/if}</span><span class="num"><Exact text={money(payment.kind === 'invoice' || WAITING.includes(payment.state) ? payment.amount : payment.captured)} /></span></li>

@@ -6,6 +6,7 @@
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
+  import { Latest } from '../kit/latest';
   import Refusal from '../Refusal.svelte';
   import { may, operates, organization } from '../session.svelte';
   import { addressOf, type Mail, queryOf, reached, STATES, type Wanted, wantedOf } from './mails';
@@ -19,19 +20,18 @@
   let items: Mail[] | undefined = $state.raw();
   let next: string | undefined = $state();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  /** The last search: an earlier one may be answered after it. */
-  let asked = 0;
+  const latest = new Latest();
 
   let wanted: Wanted = $state(wantedOf(here.query));
   const when = (at: string) => date(at, zone, { dateStyle: 'medium', timeStyle: 'short' });
 
   const load = (cursor?: string) => work.do(async () => {
-    const mine = ++asked;
+    const signal = latest.start();
     const before = cursor ? (items ?? []) : [];
     // A page may have none of those that are wanted, and others behind it.
     do {
       const found = await given(client.GET('/api/v1/mails', { params: { query: queryOf(wantedOf(here.query), organization(), cursor) } }));
-      if (mine !== asked) return;
+      if (signal.aborted) return;
       cursor = found.next_cursor ?? undefined;
       if (found.items.length || !cursor) [items, next] = [[...before, ...found.items], cursor];
     } while (cursor && items?.length === before.length);

@@ -1,12 +1,10 @@
 <!-- An organization's own Stripe account: where new payments go, the keys of both modes, the webhook, and a test payment. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import Exact from '../../parts/Exact.svelte';
-  import { Work } from '../../parts/work.svelte';
   import Head from '../frame/Head.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
   import AlertWatcher from './AlertWatcher.svelte';
   import Keys from './Keys.svelte';
   import Mode from './Mode.svelte';
@@ -16,25 +14,16 @@
 
   let { id: _ }: { id: string } = $props();
   const EVERY_MS = 5_000;
-  const work = new Work();
-  let settings: Schemas['StripeSettings'] | undefined = $state.raw();
+  // The first webhook arrives by itself, some seconds after a payment.
+  const stripe = Query.of(() => given(client.GET('/api/v1/stripe')), { everyMs: EVERY_MS, isPaused: (): boolean => !settings?.accounts.some((account) => account.current && !account.webhook_seen_at) });
+  const { value: settings, problem } = $derived(stripe);
   const current = (mode: Schemas['StripeMode']) => settings?.accounts.find((account) => account.current && account.mode === mode);
   const former = $derived(settings?.accounts.filter((account) => !account.current) ?? []);
-  const onchange = (now: Schemas['StripeSettings']) => (settings = now);
-
-  const load = () => work.do(async () => onchange(await given(client.GET('/api/v1/stripe'))));
-  onMount(load);
-  // The first webhook arrives by itself, some seconds after a payment.
-  repeat(EVERY_MS, async () => {
-    const before = settings;
-    if (!before?.accounts.some((account) => account.current && !account.webhook_seen_at)) return;
-    const now = await given(client.GET('/api/v1/stripe')).catch(() => before);
-    if (settings === before) settings = now;
-  });
+  const onchange = (now: Schemas['StripeSettings']) => stripe.set(now);
 </script>
 
 <Head title={word('stripe')} sub={word('stripe.more')} />
-{#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+{#if problem}<Refusal {problem} retry={stripe.reload} />{/if}
 {#key settings?.mode}<AlertWatcher />{/key}
 {#if settings}
   <div class="stack" data-stripe={settings.mode ?? 'off'}>
@@ -59,6 +48,6 @@
       </section>
     {/if}
   </div>
-{:else if !work.problem}
+{:else if !problem}
   <div class="skeleton" aria-hidden="true"><div></div></div>
 {/if}

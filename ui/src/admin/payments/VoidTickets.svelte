@@ -9,7 +9,7 @@
   import Confirm from '../Confirm.svelte';
   import { chargebackOwed } from '../orders/balance';
   import { isSelectable } from '../orders/groups';
-  import { RefundPreview } from '../orders/refund-preview.svelte';
+  import { refundPreview } from '../orders/refund-preview.svelte';
   import Returned from '../orders/Returned.svelte';
   import Refusal from '../Refusal.svelte';
   import { Justification } from '../unusual/justification.svelte';
@@ -32,8 +32,8 @@
     lines: chosen.map((line) => ({ line })),
   });
   const hasChoice = $derived(valid.length > 0 || chosen.length > 0);
-  const preview = new RefundPreview(() => (isAsking && hasChoice ? { order: order.id, body: terms } : undefined));
-  const rest = $derived(preview.answer);
+  const preview = refundPreview(() => (isAsking && hasChoice ? { order: order.id, body: terms } : undefined));
+  const rest = $derived(preview.value);
   const isCovered = $derived(rest?.returned.deducted.amount === rest?.amount.amount);
   const justification = new Justification({ choices: () => terms, previewed: () => rest?.unusual });
 

@@ -2,9 +2,10 @@
 <script lang="ts">
   import { date as shown } from '../../i18n/format';
   import Confirm from '../Confirm.svelte';
-  import { clashesWith, type Slot, slotOf, takesPlace } from '../dates/clashes';
+  import { clashesWith, slotOf, takesPlace } from '../dates/clashes';
   import { entriesOf } from '../dates/days';
   import { moved, startAfter } from '../dates/patches';
+  import { Query } from '../kit/query.svelte';
   import { every, type Listed } from '../programme';
   import { later } from '../wall';
   import { word } from 'texts:admin-programme';
@@ -16,32 +17,21 @@
   const newStart = (date: Listed) => shown(startAfter(date, weeks * 7), date.zone ?? 'UTC', { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric', hour: 'numeric', minute: '2-digit' });
   const WEEK_MINUTES = 7 * 24 * 60;
   const TYPING_PAUSE_MS = 250;
-  /** What is in the way of each copy, by the id of its original. */
-  let clashes: Record<string, Slot | undefined> = $state.raw({});
-  let check: 'running' | 'done' | 'failed' = $state('running');
   // The list behind the dialog reloads now and then, which need not repeat the check.
   // svelte-ignore state_referenced_locally
   const originals = dates;
-  $effect(() => {
-    [clashes, check] = [{}, 'running'];
-    if (!ready) return;
+  /** What is in the way of each copy, by the id of its original. */
+  const check = new Query(() => (ready ? weeks : undefined), async (weeks) => {
     const copies = originals.map((date) => ({ ...date, ...moved(date, startAfter(date, weeks * 7)) }) as Listed);
-    let isCurrent = true;
-    const timer = setTimeout(async () => {
-      const others = await every({ from: later(copies[0]?.starts_at ?? '', -WEEK_MINUTES), until: later(copies.at(-1)?.starts_at ?? '', WEEK_MINUTES) }).catch(() => undefined);
-      if (!isCurrent) return;
-      const clash = clashesWith((others ?? []).filter(takesPlace).map(slotOf));
-      [clashes, check] = [Object.fromEntries(copies.map((copy) => [copy.id, clash({ ...slotOf(copy), id: '' })])), others ? 'done' : 'failed'];
-    }, TYPING_PAUSE_MS);
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
-  });
+    const others = await every({ from: later(copies[0]?.starts_at ?? '', -WEEK_MINUTES), until: later(copies.at(-1)?.starts_at ?? '', WEEK_MINUTES) });
+    const clash = clashesWith(others.filter(takesPlace).map(slotOf));
+    return Object.fromEntries(copies.map((copy) => [copy.id, clash({ ...slotOf(copy), id: '' })]));
+  }, { waitMs: TYPING_PAUSE_MS });
+  const clashes = $derived(check.current ?? {});
   const count = $derived(Object.values(clashes).filter(Boolean).length);
 </script>
 
-<Confirm title={word('programme.ask.copy')} does={word('programme.yes.copy', { n: dates.length })} ready={ready && check !== 'running'} onyes={() => onyes(dates, weeks * 7)} {onno}>
+<Confirm title={word('programme.ask.copy')} does={word('programme.yes.copy', { n: dates.length })} ready={ready && !check.isLoading} onyes={() => onyes(dates, weeks * 7)} {onno}>
   <label class="field"><span>{word('programme.copy.weeks')}</span><input type="number" min="1" max={MAX_WEEKS} required bind:value={weeks} /><span class="hint">{word('programme.copy.weeks.hint')}</span></label>
   <p>{word('programme.copy.more')}</p>
   {#if ready}
@@ -49,7 +39,7 @@
     <ul class="plain small" role="list" tabindex="0" aria-label={word('programme.dates')}>
       {#each entriesOf(dates, 0) as date (date.id)}{@const hit = (date.slots ?? [date]).map(({ id }) => clashes[id]).find(Boolean)}<li><strong translate="no">{newStart(date)}</strong> {date.title}{#if date.slots}, {word('programme.slots', { n: date.slots.length })}{/if} {#if hit}<span class="tag bad">{word('programme.copy.clash', { title: hit.title })}</span>{/if}</li>{/each}
     </ul>
-    {#if count || check === 'failed'}<p class="note warn" role="status">{count ? word('programme.copy.clashes', { n: count }) : word('programme.copy.unchecked')}</p>{/if}
+    {#if count || check.problem}<p class="note warn" role="status">{count ? word('programme.copy.clashes', { n: count }) : word('programme.copy.unchecked')}</p>{/if}
   {/if}
 </Confirm>
 

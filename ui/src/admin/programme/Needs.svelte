@@ -1,8 +1,7 @@
 <!-- What is left to do, each with the way there. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { dayShort } from '../../i18n/format';
-  import type { Notice } from '../calls/notices';
+  import { Query } from '../kit/query.svelte';
   import type { Listed } from '../programme';
   import { may } from '../session.svelte';
   import type { Chores } from '../todo/chores.svelte';
@@ -14,22 +13,12 @@
   const MOST = 8;
   let every = $state(false);
   const needs = $derived(may('manage') ? needsOf(dates, at) : []);
-  let notices: Notice[] = $state.raw([]);
-  let noticesAre: typeof datesAre = $state('known');
-  const count = $derived(needs.length + notices.length + chores.all.length);
   const unsettled = $derived(may('sell') ? dates.filter((date) => isUnsettled(date, at)) : []);
   /** Changes with those performances, and once a minute while there are any. */
   const round = $derived(unsettled.map(({ id }) => id + Math.floor(at / 60_000)).join());
-
-  async function readNotices(asked: string): Promise<void> {
-    if (asked && !notices.length) noticesAre = 'loading';
-    const read = asked ? await import('../calls/notices').then((calls) => calls.readNotices(unsettled, at)).catch(() => undefined) : [];
-    if (asked === round) [notices, noticesAre] = [read ?? notices, read ? 'known' : 'failed'];
-  }
-  $effect(() => {
-    const asked = round;
-    void untrack(() => readNotices(asked));
-  });
+  const noticed = new Query(() => round || undefined, async () => (await import('../calls/notices')).readNotices(unsettled, at));
+  const notices = $derived(noticed.value ?? []);
+  const count = $derived(needs.length + notices.length + chores.all.length);
 </script>
 
 <section class="card">
@@ -54,8 +43,8 @@
     </ul>
     {#if Math.max(needs.length, notices.length) > MOST && !every}<footer><button class="button quiet" type="button" onclick={() => (every = true)}>{word('programme.needs.all', { n: needs.length + notices.length })}</button></footer>{/if}
   {/if}
-  {#if chores.hasFailed || datesAre === 'failed' || noticesAre === 'failed'}<p class="in dim">{todo('todo.incomplete')}</p>
-  {:else if chores.isLoading || datesAre === 'loading' || (noticesAre === 'loading' && !count)}<p class="in dim">{todo('todo.checking')}</p>
+  {#if chores.hasFailed || datesAre === 'failed' || noticed.problem}<p class="in dim">{todo('todo.incomplete')}</p>
+  {:else if chores.isLoading || datesAre === 'loading' || (noticed.isLoading && !count)}<p class="in dim">{todo('todo.checking')}</p>
   {:else if !count}<p class="in dim">{word('programme.needs.none')}</p>{/if}
 </section>
 

@@ -1,10 +1,10 @@
 <!-- All dates of the house, month by month, as a list and as a calendar, and all its events; several dates can be chosen and changed
      together. What is looked for is in the address, what was chosen and typed outlasts a reload. -->
 <script lang="ts">
-  import { onDestroy, onMount, untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { client, given } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { type Problem, problemOf } from '../../api/problem';
+  import type { Problem } from '../../api/problem';
   import { store, stored, visit } from '../../api/storage';
   import { date as shown, dayKey, dayShort, localZone as mine, time } from '../../i18n/format';
   import { go, here } from '../../router.svelte';
@@ -16,6 +16,7 @@
   import { entriesOf, type Entry, idsOf, toggled } from '../dates/days';
   import Head from '../frame/Head.svelte';
   import { isLetter } from '../frame/shortcuts.svelte';
+  import { Latest } from '../kit/latest';
   import { isEmpty, type Listed, pages } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -81,20 +82,19 @@
 
   $effect(() => store(KEY, { chosen: [...chosen], form, at: Date.now() }, visit));
 
+  const [reading, looking] = [new Latest(), new Latest()];
   /** Reads a month; the first page is shown at once, and one that was read before stays until it is read again. */
-  async function load(of: string): Promise<void> {
-    try {
+  function load(of: string): Promise<void> {
+    return reading.run({ onproblem: (refusal) => (problem = refusal), read: async (signal) => {
       const found: Listed[] = [];
       for await (const page of pages(span(of))) {
+        if (signal.aborted) return;
         found.push(...page.filter((date) => dayOf(date).startsWith(of)));
         if (!untrack(() => months[of])?.length || !whole) months = { ...months, [of]: [...found] };
-        if (of !== month) return;
       }
       months = { ...months, [of]: found };
       [whole, problem] = [true, undefined];
-    } catch (error) {
-      if (of === month) problem = problemOf(error);
-    }
+    } });
   }
   $effect(() => {
     const of = month;
@@ -127,17 +127,15 @@
   }
   $effect(() => {
     const asked = wanted;
-    if (whole && !dates.length) untrack(() => void look(asked, step(month, 1)));
+    if (whole && !dates.length) untrack(() => void look(asked, step(month, 1), looking.start()));
+    return () => looking.cancel();
   });
-  let isLeft = false;
-  onDestroy(() => (isLeft = true));
-  async function look(asked: Wanted, from: string): Promise<void> {
+  async function look(asked: Wanted, from: string, signal: AbortSignal): Promise<void> {
     const { venue, state, event } = asked;
     let read = 0;
     for await (const page of pages({ from: span(from).from, ...(venue ? { venue } : {}), ...(state ? { state } : {}), ...(event ? { event } : {}) })) {
-      if (isLeft) return;
+      if (signal.aborted) return;
       const found = page.find((date) => dayOf(date) >= from && fits(date, asked));
-      if (asked !== wanted) return;
       // Unless a month was chosen, an empty one gives way to the next that has something to show.
       if (found && !asked.month && asked.view !== 'events' && !asked.q) return go(addressOf({ ...asked, month: dayOf(found).slice(0, 7) }), true);
       if (found) return void (next = found);

@@ -1,7 +1,7 @@
 <!-- The queue of a showtime: turning it on, watching it, and steering it. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
+  import type { Problem } from '../../api/problem';
   import { day, time } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
@@ -9,8 +9,8 @@
   import { type About, readAbout } from '../about';
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
   import { tell } from 'texts:admin';
   import Settings from './Settings.svelte';
   import Copy from '../books/Copy.svelte';
@@ -19,12 +19,12 @@
   let { id }: { id: string } = $props();
   const READ_EVERY_MS = 2_000;
 
-  let control: Schemas['QueueControl'] | undefined = $state.raw();
   let about: About | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
   let isEnding = $state(false);
   const work = new Work();
   const path = $derived({ params: { path: { showtime: id } } });
+  const room = Query.of(read, { everyMs: READ_EVERY_MS });
+  const { value: control, problem } = $derived(room);
   const n = (value: number) => new Intl.NumberFormat(language()).format(value);
   const queue = $derived(control?.settings.enabled ? control.queue : undefined);
   const moment = (at: string | null | undefined) => (at && about ? `${day(at, about.zone)}, ${time(at, about.zone)}` : '');
@@ -35,24 +35,16 @@
     return [['done', control.admitted - control.inside], ['inside', control.inside], ['likely', likely], ['unlikely', queue.waiting - likely]] as const;
   });
 
-  async function load(): Promise<void> {
-    try {
-      const before = control;
-      const read = await given(client.GET('/api/v1/showtimes/{showtime}/queue/settings', path));
-      // What was saved meanwhile is newer.
-      if (control === before) control = read;
-      about ??= await readAbout(id);
-      problem = undefined;
-    } catch (error) {
-      problem = problemOf(error);
-    }
+  async function read(): Promise<Schemas['QueueControl']> {
+    const found = await given(client.GET('/api/v1/showtimes/{showtime}/queue/settings', path));
+    about ??= await readAbout(id);
+    return found;
   }
-  repeat(READ_EVERY_MS, load);
 
   const set = (change: Partial<Schemas['QueueSettings']>) => work.do(async () => {
     const body = { ...control?.settings, ...change } as Schemas['QueueSettings'];
     isEnding = false;
-    control = await given(client.PUT('/api/v1/showtimes/{showtime}/queue/settings', { ...path, body }));
+    room.set(await given(client.PUT('/api/v1/showtimes/{showtime}/queue/settings', { ...path, body })));
   });
   const turnOff = () => (queue?.waiting ? (isEnding = true) : set({ enabled: false }));
 </script>

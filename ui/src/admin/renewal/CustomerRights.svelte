@@ -1,8 +1,8 @@
 <!-- A customer's renewals and places on the waitlists of subscriptions. Each leads to where staff answer for them. -->
 <script lang="ts">
-  import { type Problem, problemOf } from '../../api/problem';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { wantedBy } from './describe';
   import { deadline, readRights, renewalLink, type Right, seatsOf } from './renewal';
@@ -10,21 +10,15 @@
   import { word } from 'texts:admin-renewal';
 
   let { customer }: { customer: string } = $props();
-  let rights: Right[] = $state.raw([]);
-  let problem: Problem | undefined = $state.raw();
   const isWorthShowing = ({ seats, state }: Right) => seats.length > 0 || state !== 'ended';
-
-  $effect(() => {
-    let isStale = false;
-    readRights({ customer }).then(
-      (all) => isStale || ([rights, problem] = [all.filter(isWorthShowing), undefined]),
-      (error: unknown) => isStale || (problem = problemOf(error)),
-    );
-    return () => (isStale = true);
-  });
+  const all = new Query(
+    () => ({ customer }),
+    (of) => readRights(of),
+  );
+  const rights = $derived(all.value?.filter(isWorthShowing) ?? []);
 </script>
 
-{#if problem}<Refusal {problem} />{/if}
+{#if all.problem}<Refusal problem={all.problem} retry={all.reload} />{/if}
 {#if rights.length}
   <section class="card" data-rights>
     <header><h2>{word('renew.of_customer')}</h2></header>

@@ -1,44 +1,37 @@
 <!-- Carries this season's subscribers over to next season's subscription, after a preview of who keeps which seats. -->
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
-  import { type Problem, problemOf } from '../../api/problem';
+  import { untrack } from 'svelte';
   import { locale } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { readSubscriptions, spanOf, type Subscription } from '../subscriptions/subscription';
   import { everybody } from './figures';
-  import { type Outcome, readRenewal, type Renewal, renewalLink, rollOver } from './renewal';
+  import { readRenewal, renewalLink, rollOver } from './renewal';
   import Unusual from './Unusual.svelte';
   import { word } from 'texts:admin-renewal';
 
   let { subscription }: { subscription: Subscription } = $props();
   const KINDS = ['kept', 'substituted', 'moved', 'impossible'] as const;
-  const [loading, work] = [new Work(), new Work()];
-  let later: Subscription[] | undefined = $state.raw();
-  let preview: { outcome: Outcome; renewal: Renewal } | undefined = $state.raw();
-  let refused: Problem | undefined = $state.raw();
+  const work = new Work();
 
+  const following = Query.of(async () => (await readSubscriptions()).filter(canFollow));
+  const later = $derived(following.value);
   const from = untrack(() => subscription.id);
   const chosen = $derived(later?.find(({ id }) => id === new URLSearchParams(here.query).get('to')));
   const choose = (to: string) => go(renewalLink(from, 'next', to ? { to } : {}), true);
   const endOf = ({ dates }: Subscription) => Date.parse(dates.at(-1)?.starts_at ?? '');
   const canFollow = (other: Subscription) =>
     endOf(other) > endOf(subscription) && !other.showtimes.some((id) => subscription.showtimes.includes(id));
-  const load = () => loading.do(async () => (later = (await readSubscriptions()).filter(canFollow)));
-  onMount(load);
-
-  $effect(() => {
-    preview = refused = work.problem = undefined;
-    if (!chosen) return;
-    let isStale = false;
-    Promise.all([rollOver(chosen.id, { from, preview: true }), readRenewal(chosen.id)]).then(
-      ([outcome, renewal]) => isStale || (preview = { outcome, renewal }),
-      (error: unknown) => isStale || (refused = problemOf(error)),
-    );
-    return () => (isStale = true);
-  });
+  const rolled = new Query(
+    () => chosen?.id,
+    (to) => {
+      work.problem = undefined;
+      return Promise.all([rollOver(to, { from, preview: true }), readRenewal(to)]);
+    },
+  );
 
   // The renewal's own page shows the progress, since a large house goes on after the server has answered.
   const confirm = (to: string) =>
@@ -51,7 +44,7 @@
 <Head title={word('renew.next')} back={{ href: `/admin/subscription/${from}`, name: subscription.name }} />
 <p class="lead">{word('renew.next.lead')}</p>
 <div class="stack">
-  {#if loading.problem}<Refusal problem={loading.problem} retry={load} />
+  {#if following.problem}<Refusal problem={following.problem} retry={following.reload} />
   {:else if later}
     <div class="slip above">
       {#if later.length}
@@ -69,9 +62,9 @@
     </div>
   {/if}
   <div class="stack" aria-live="polite">
-    {#if refused}<Refusal problem={refused} />
-    {:else if chosen && preview}
-      {@const { outcome, renewal } = preview}
+    {#if rolled.problem}<Refusal problem={rolled.problem} retry={rolled.reload} />
+    {:else if chosen && rolled.current}
+      {@const [outcome, renewal] = rolled.current}
       {@const n = KINDS.reduce((sum, kind) => sum + outcome[kind], 0)}
       {@const hasSome = everybody(renewal).rights > 0}
       <h2>{word('renew.preview')}</h2>

@@ -3,6 +3,7 @@ import { onMount } from 'svelte';
 import { follow } from '../../api/follow';
 import { type Problem, problemOf } from '../../api/problem';
 import type { House } from '../../seats/house';
+import { Latest } from '../kit/latest';
 import { houseOf } from '../live-house.svelte';
 import { shown } from '../programme';
 import { asShowtime } from '../subscriptions/as-performance';
@@ -21,7 +22,7 @@ export class LiveRenewal {
   problem: Problem | undefined = $state.raw();
   #listedFor = '';
   #lookedAt = 0;
-  #turn = 0;
+  readonly #latest = new Latest();
 
   constructor(readonly id: string) {
     onMount(() => {
@@ -52,18 +53,19 @@ export class LiveRenewal {
 
   async #look(): Promise<void> {
     if (!this.subscription) return;
-    const turn = ++this.#turn;
     this.#lookedAt = Date.now();
-    try {
-      const renewal = await readRenewal(this.id);
-      const state = JSON.stringify(renewal);
-      // Thousands of subscribers take many requests, so they are only read when the figures have changed.
-      const isListed = state === this.#listedFor || (renewal.progress && this.rights);
-      const rights = isListed ? this.rights : await readRights({ package: this.id });
-      if (turn !== this.#turn) return;
-      [this.renewal, this.rights, this.#listedFor, this.problem] = [renewal, rights, state, undefined];
-    } catch (error) {
-      if (turn === this.#turn) this.problem = problemOf(error);
-    }
+    await this.#latest.run({
+      read: async () => {
+        const renewal = await readRenewal(this.id);
+        const state = JSON.stringify(renewal);
+        // Thousands of subscribers take many requests, so they are only read when the figures have changed.
+        const isListed = state === this.#listedFor || (renewal.progress && this.rights);
+        return { renewal, state, rights: isListed ? this.rights : await readRights({ package: this.id }) };
+      },
+      onvalue: ({ renewal, rights, state }) => {
+        [this.renewal, this.rights, this.#listedFor, this.problem] = [renewal, rights, state, undefined];
+      },
+      onproblem: (problem) => (this.problem = problem),
+    });
   }
 }

@@ -7,6 +7,7 @@
   import { go } from '../../router.svelte';
   import { dateTime } from '../books/format';
   import { datesOf, events as readEvents } from '../dates/reading';
+  import { Query } from '../kit/query.svelte';
   import { shown } from '../programme';
   import { type Filter, type Grouping, GROUPINGS, urlOf } from './filter';
   import { periods } from './periods';
@@ -15,7 +16,6 @@
 
   let { filter }: { filter: Filter } = $props();
   let events: Schemas['Event'][] = $state.raw([]);
-  let dates: Schemas['Showtime'][] = $state.raw([]);
 
   const zone = $derived(filter.time_zone || localZone);
   const today = $derived(dayKey(new Date(now()).toISOString(), zone));
@@ -24,6 +24,8 @@
   const event = $derived(filter.event);
   /** A date that was reached from a row, without choosing its event first. */
   const lone = $derived(filter.event ? '' : filter.showtime);
+  const offered = new Query(() => event || lone || undefined, async () => (event ? datesOf(event) : [(await shown(lone)).showtime]));
+  const dates = $derived((!offered.problem && offered.value) || []);
   const chosen = $derived(dates.find(({ id }) => id === filter.showtime));
   const title = $derived(events.find(({ id }) => id === (event || chosen?.event))?.title);
 
@@ -39,12 +41,6 @@
 
   // If these lists fail, the report still works and shows any problem of its own.
   onMount(async () => (events = (await readEvents().catch(() => [])).sort((a, b) => a.title.localeCompare(b.title))));
-  $effect(() => {
-    let wanted = true;
-    const reading = event ? datesOf(event) : lone ? shown(lone).then(({ showtime }) => [showtime]) : Promise.resolve([]);
-    void reading.catch(() => []).then((found) => wanted && (dates = found));
-    return () => (wanted = false);
-  });
 </script>
 
 <div class="choices no-print" role="group" aria-label={word('reports.filters')}>

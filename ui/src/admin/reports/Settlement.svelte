@@ -2,7 +2,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { now } from '../../api/now.svelte';
-  import { type Problem, problemOf } from '../../api/problem';
   import { dayKey, localZone } from '../../i18n/format';
   import { here } from '../../router.svelte';
   import ArchiveGap from '../archive/ArchiveGap.svelte';
@@ -10,12 +9,12 @@
   import '../books/print.css';
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import UnusualRefunds from '../unusual/UnusualRefunds.svelte';
   import Attendance from './Attendance.svelte';
   import Export from './Export.svelte';
-  import type { Report } from './figures';
-  import { EVERYTHING, type Filter, openedAt, paramsOf, pinned, urlOf } from './filter';
+  import { EVERYTHING, openedAt, paramsOf, pinned, urlOf } from './filter';
   import Filters from './Filters.svelte';
   import Money from './Money.svelte';
   import { periodName } from './names';
@@ -25,32 +24,15 @@
   import { may } from '../session.svelte';
   import { word } from 'texts:admin-reports';
 
-  /** It stays on the page, with the filter it was made for, until the next one has arrived. */
-  let shown: { filter: Filter; report: Report } | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
   let exporting = $state(false);
-  /** The node stops adding up a report that is no longer wanted. */
-  let controller = new AbortController();
 
   const filter = $derived(openedAt(here.query, dayKey(new Date(untrack(now)).toISOString(), localZone)));
-  const loading = $derived(shown?.filter !== filter && !problem);
-
-  async function load(): Promise<void> {
-    const [asked, { signal }] = [filter, controller];
-    const query = paramsOf({ ...asked, time_zone: asked.time_zone || localZone });
-    problem = undefined;
-    try {
-      const report = await readReport(query, signal);
-      if (!signal.aborted) shown = { filter: asked, report };
-    } catch (error) {
-      if (!signal.aborted) [shown, problem] = [undefined, problemOf(error)];
-    }
-  }
-  $effect(() => {
-    controller = new AbortController();
-    if (filter) untrack(() => void load());
-    return () => controller.abort();
-  });
+  // By the signal, the node stops adding up a report that is no longer wanted.
+  const reading = new Query(() => filter, async (asked, signal) => ({ filter: asked, report: await readReport(paramsOf({ ...asked, time_zone: asked.time_zone || localZone }), signal) }));
+  const { problem, reload: load } = $derived(reading);
+  /** It stays on the page, with the filter it was made for, until the next one has arrived. */
+  const shown = $derived(problem ? undefined : reading.value);
+  const loading = $derived(!reading.isCurrent && !problem);
 </script>
 
 <Head title={word('reports')} sub="{organizationName()} · {periodName(filter)}">

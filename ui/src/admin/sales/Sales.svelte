@@ -4,7 +4,6 @@
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { type Problem, problemOf } from '../../api/problem';
   import { date, dayKey, localZone as zone, money, percent } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
@@ -15,9 +14,9 @@
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
   import { tell } from 'texts:admin';
+  import { Query } from '../kit/query.svelte';
   import { every, type Listed, pages } from '../programme';
   import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
   import Chart from './Chart.svelte';
   import Glance from './Glance.svelte';
   import Occupancy from './Occupancy.svelte';
@@ -29,13 +28,14 @@
   const REFRESH_MS = 60_000;
   const PLAYING = ['on_sale', 'closed'];
 
-  /** It stays on the page, with the filter it was made for, until the next one has arrived. */
-  let report: { filter: Filter; current: Day[]; previous: Day[]; dates: Listed[] } | undefined = $state.raw();
   let events: Schemas['Event'][] | undefined = $state.raw();
-  let problem: Problem | undefined = $state.raw();
 
   const filter = $derived(filterOf(here.query));
-  const loading = $derived(report?.filter !== filter && !problem);
+  const figures = new Query(() => filter, read, { everyMs: REFRESH_MS });
+  const { problem } = $derived(figures);
+  /** It stays on the page, with the filter it was made for, until the next one has arrived. */
+  const report = $derived(problem ? figures.current : figures.value);
+  const loading = $derived(!figures.isCurrent && !problem);
   const to = (change: Partial<Filter>) => urlOf({ ...filter, ...change });
   const number = (value: number) => new Intl.NumberFormat(language()).format(value);
   const signed = (share: number) => (share >= 0.005 ? '+' : '') + percent(Math.abs(share) < 0.005 ? 0 : share);
@@ -50,28 +50,14 @@
     for await (const page of pages({ from, state: PLAYING.join() })) return page;
     return [];
   }
-  async function load(): Promise<void> {
-    const asked = filter;
+  async function read(asked: Filter): Promise<{ filter: Filter; current: Day[]; previous: Day[]; dates: Listed[] }> {
     const { days, event, showtime } = asked;
     const at = new Date(now()).toISOString();
     const query = { ...rangeOf(dayKey(at, zone), days), time_zone: zone, ...(showtime ? { showtime } : event ? { event } : {}) };
-    try {
-      const [sales, dates, all] = await Promise.all([given(client.GET('/api/v1/sales', { params: { query } })), readDates(event, at), events ?? readEvents()]);
-      if (asked !== filter) return;
-      report = { filter: asked, current: sales.days.slice(-days), previous: sales.days.slice(0, -days), dates };
-      [events, problem] = [all.toSorted((a, b) => a.title.localeCompare(b.title)), undefined];
-    } catch (error) {
-      if (asked !== filter) return;
-      problem = problemOf(error);
-      if (report?.filter !== asked) report = undefined;
-    }
+    const [sales, dates, all] = await Promise.all([given(client.GET('/api/v1/sales', { params: { query } })), readDates(event, at), events ?? readEvents()]);
+    events = all.toSorted((a, b) => a.title.localeCompare(b.title));
+    return { filter: asked, current: sales.days.slice(-days), previous: sales.days.slice(0, -days), dates };
   }
-  $effect(() => {
-    if (filter) untrack(() => void load());
-  });
-  repeat(REFRESH_MS, async () => {
-    if (!loading) await load();
-  });
 </script>
 
 <Head title={word('sales')} sub={report && `${named(report.current[0])} – ${named(report.current.at(-1))}`}>
@@ -97,7 +83,7 @@
     {#await import('../event-figures/EventFigures.svelte') then { default: EventFigures }}{#key filter.event}<EventFigures {filter} {events} />{/key}{/await}
   {/if}
 {/if}
-{#if problem}<Refusal {problem} retry={load} />{:else if loading}<Waiting text={tell('figures.waiting')} />{/if}
+{#if problem}<Refusal {problem} retry={figures.reload} />{:else if loading}<Waiting text={tell('figures.waiting')} />{/if}
 <p class="vh" role="status">{report ? word('sales.status', { n: total(report.current, tickets), days: report.filter.days }) : ''}</p>
 {#if report}
   {@const { current, previous, dates, filter: { days, showtime } } = report}

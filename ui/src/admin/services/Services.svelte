@@ -1,22 +1,20 @@
 <!-- The outside services that operators set up: the mail server, the backup and Stripe. -->
 <script lang="ts">
   import Head from '../frame/Head.svelte';
-  import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
+  import Loaded from '../kit/Loaded.svelte';
   import { tell } from 'texts:admin';
   import Backup from './Backup.svelte';
   import LostSalesLink from './LostSalesLink.svelte';
   import Mail from './Mail.svelte';
   import Replaced from './Replaced.svelte';
   import Restored from './Restored.svelte';
-  import { ServiceStatus } from './status.svelte';
+  import { serviceStatus } from './status.svelte';
   import Stripe from './Stripe.svelte';
 
   let { id: _ }: { id: string } = $props();
   const EVERY_MS = 5_000;
-  const status = new ServiceStatus();
+  const status = serviceStatus(EVERY_MS);
   let cards: HTMLElement | undefined = $state();
-  repeat(EVERY_MS, status.load);
 
   // The card that a link names is not there yet when the address changes.
   $effect(() => {
@@ -25,30 +23,26 @@
 </script>
 
 <Head title={tell('nav.services')}><a class="button" href="/admin/health">{tell('nav.health')}</a></Head>
-{#if status.problem}<Refusal problem={status.problem} />{/if}
-{#if status.mail && status.backup}
-  <div class="stack cards-of-services" bind:this={cards}>
-    {#if status.backup.replaced}
-      <Replaced by={status.backup.replaced} reload={status.load} />
-    {:else if status.backup.restore}
-      <Restored
-        restore={status.backup.restore}
-        lostSales={status.backup.lost_sales}
-        unblocked={status.backup.lost_sales_unblocked}
-        reload={status.load}
-      />
-    {/if}
-    {#if !status.backup.restore?.sales_closed}<LostSalesLink count={status.backup.lost_sales} isNote />{/if}
-    <Mail status={status.mail} reload={status.load} />
-    <Backup status={status.backup} reload={status.load} />
-    <Stripe />
-  </div>
-{:else if !status.problem}
-  <div class="skeleton" aria-hidden="true">
-    <div></div>
-    <div></div>
-  </div>
-{/if}
+<Loaded of={status}>
+  {#snippet children({ mail, backup })}
+    <div class="stack cards-of-services" bind:this={cards}>
+      {#if backup.replaced}
+        <Replaced by={backup.replaced} reload={status.reload} />
+      {:else if backup.restore}
+        <Restored
+          restore={backup.restore}
+          lostSales={backup.lost_sales}
+          unblocked={backup.lost_sales_unblocked}
+          reload={status.reload}
+        />
+      {/if}
+      {#if !backup.restore?.sales_closed}<LostSalesLink count={backup.lost_sales} isNote />{/if}
+      <Mail status={mail} reload={status.reload} />
+      <Backup status={backup} reload={status.reload} />
+      <Stripe />
+    </div>
+  {/snippet}
+</Loaded>
 
 <style>
   .cards-of-services {

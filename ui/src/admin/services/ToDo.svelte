@@ -2,34 +2,33 @@
 <script lang="ts">
   import { stored } from '../../api/storage';
   import Urgent from '../health/Urgent.svelte';
-  import { repeat } from '../repeat.svelte';
   import { KEY_UNCONFIRMED } from './backup';
   import Replaced from './Replaced.svelte';
   import Restored from './Restored.svelte';
-  import { ServiceStatus } from './status.svelte';
+  import { serviceStatus } from './status.svelte';
   import { word } from 'texts:admin-services';
 
   const EVERY_MS = 15_000;
-  const status = new ServiceStatus();
+  const status = serviceStatus(EVERY_MS);
+  const backup = $derived(status.value?.backup);
   const missing = $derived([
-    ...(status.mail?.source === 'none' ? (['mail'] as const) : []),
-    ...(status.backup?.condition === 'off' ? (['backup'] as const) : []),
+    ...(status.value?.mail.source === 'none' ? (['mail'] as const) : []),
+    ...(backup?.condition === 'off' ? (['backup'] as const) : []),
   ]);
-  repeat(EVERY_MS, status.load);
 </script>
 
 <Urgent />
-{#if status.backup?.target && stored<boolean>(KEY_UNCONFIRMED, false)}
+{#if backup?.target && stored<boolean>(KEY_UNCONFIRMED, false)}
   <p class="note warn"><a href="/admin/services#backup">{word('services.key.unconfirmed')}</a></p>
 {/if}
-{#if status.backup?.replaced}
-  <Replaced by={status.backup.replaced} reload={status.load} />
-{:else if status.backup?.restore?.sales_closed}
+{#if backup?.replaced}
+  <Replaced by={backup.replaced} reload={status.reload} />
+{:else if backup?.restore?.sales_closed}
   <Restored
-    restore={status.backup.restore}
-    lostSales={status.backup.lost_sales}
-    unblocked={status.backup.lost_sales_unblocked}
-    reload={status.load}
+    restore={backup.restore}
+    lostSales={backup.lost_sales}
+    unblocked={backup.lost_sales_unblocked}
+    reload={status.reload}
   />
 {/if}
 {#if missing.length}

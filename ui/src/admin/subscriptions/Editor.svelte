@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
+  import type { Problem } from '../../api/problem';
   import { say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
@@ -10,6 +10,7 @@
   import { exchangeLacks, USUAL_EXCHANGES } from '../event/fields';
   import Head from '../frame/Head.svelte';
   import { Once } from '../kit/once';
+  import { Query } from '../kit/query.svelte';
   import { PACKAGE_SHOWTIMES_MAX } from '../limits';
   import PresaleFields from '../presales/Fields.svelte';
   import type { Listed } from '../programme';
@@ -46,8 +47,6 @@
       last ? formAfter(last) : formOf(saved, programme.find(({ id }) => saved?.showtimes.includes(id))?.zone ?? 'UTC'),
     ),
   );
-  let preview: Subscription | undefined = $state.raw();
-  let refused: Problem | undefined = $state.raw();
 
   const dates = $derived(programme.filter(({ id }) => form.showtimes.includes(id)));
   const zone = $derived((dates[0] ?? programme[0])?.zone ?? 'UTC');
@@ -82,22 +81,14 @@
       ? ''
       : JSON.stringify({ name: '-', showtimes: body.showtimes, prices: body.prices, weights: body.weights }),
   );
-  $effect(() => {
-    if (!priced) return void (preview = refused = undefined);
-    let isStale = false;
-    const timer = setTimeout(async () => {
-      try {
-        const answer = await given(client.POST('/api/v1/packages/preview', { body: JSON.parse(priced) }));
-        if (!isStale) [preview, refused] = [answer, undefined];
-      } catch (error) {
-        if (!isStale) [preview, refused] = [undefined, problemOf(error)];
-      }
-    }, TYPING_MS);
-    return () => {
-      isStale = true;
-      clearTimeout(timer);
-    };
-  });
+  const figures = new Query(
+    () => priced || undefined,
+    (json) => given(client.POST('/api/v1/packages/preview', { body: JSON.parse(json) })),
+    { waitMs: TYPING_MS },
+  );
+  const refused = $derived(figures.problem);
+  const preview = $derived(refused ? undefined : figures.value);
+  const mustWait = $derived(work.busy || (!!preview && !figures.isCurrent));
 
   function goTo(gap: Gap): void {
     const section = document.getElementById(`subs-${SECTIONS[gap]}`);
@@ -106,7 +97,7 @@
   async function save(event: Event): Promise<void> {
     event.preventDefault();
     if (gaps[0]) return goTo(gaps[0]);
-    if (work.busy) return;
+    if (mustWait) return;
     await work.do(async () => {
       const { id } = saved
         ? await changeSubscription(saved.id, patchOf(before, body))
@@ -221,7 +212,7 @@
         <p><strong>{word('subs.problem')}</strong><br />{preview.problem}</p>
       </div>{/if}
     <p class="dim">{word(saved ? 'subs.save.hint' : 'subs.create.hint')}</p>
-    <button class="button main" aria-disabled={work.busy || gaps.length > 0}>
+    <button class="button main" aria-disabled={mustWait || gaps.length > 0}>
       {saved ? say('save') : word('subs.create')}
     </button>
   </aside>

@@ -1,11 +1,11 @@
 <!-- The season tickets of an order or a customer: printing and replacing cards, ending one, and taking back a ticket that was passed on. -->
 <script lang="ts">
   import { client, given } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { Query } from '../kit/query.svelte';
   import { OVER_MS } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
@@ -23,20 +23,14 @@
   let { of, onchange }: Props = $props();
   const SHOWN = 6;
   const work = new Work();
-  let tickets: SeasonTicket[] = $state.raw([]);
-  let problem: Problem | undefined = $state.raw();
+  const all = new Query(
+    () => of,
+    (owner) => readSeasonTickets(owner),
+  );
+  const tickets = $derived(all.value ?? []);
   let asks: Question | undefined = $state.raw();
   let done = $state('');
   let showsAll = $state(false);
-
-  $effect(() => {
-    let isStale = false;
-    readSeasonTickets(of).then(
-      (all) => isStale || ([tickets, problem] = [all, undefined]),
-      (error: unknown) => isStale || (problem = problemOf(error)),
-    );
-    return () => (isStale = true);
-  });
 
   const print = (ticket: SeasonTicket) => work.do(() => saveCard(ticket));
   function send(question: Question): Promise<unknown> {
@@ -60,7 +54,7 @@
   }
 </script>
 
-{#if problem}<Refusal {problem} retry={onchange} />{/if}
+{#if all.problem}<Refusal problem={all.problem} retry={all.reload} />{/if}
 {#if tickets.length}
   <section class="card" data-season-tickets>
     <header>

@@ -3,14 +3,13 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { every } from '../../api/every';
-  import { type Problem, problemOf } from '../../api/problem';
   import { go, here } from '../../router.svelte';
   import TillMovements from '../corrections/TillMovements.svelte';
   import Head from '../frame/Head.svelte';
   import { Paged } from '../kit/paged.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import RegisterNote from '../register/RegisterNote.svelte';
-  import { repeat } from '../repeat.svelte';
   import { may, usesOtherRegister } from '../session.svelte';
   import { tell } from 'texts:admin';
   import Closed from './Closed.svelte';
@@ -26,46 +25,31 @@
   let { id }: { id: string } = $props();
   const REFRESH_MS = 5_000;
 
-  let till: Till | undefined = $state.raw();
-  let steps: Schemas['CurrentTill']['cash_steps'] | undefined = $state.raw();
-  let open: Till[] = $state.raw([]);
-  let problem: Problem | undefined = $state.raw();
-  /** Counts reads and writes, so that a slow answer cannot replace a newer one. */
-  let latest = 0;
+  // While cashing up, the figures must not change under the clerk's hands. The server refuses to close if they are out of date.
+  const tills = Query.of(read, { everyMs: REFRESH_MS, isPaused: (): boolean => cashingUp || till?.state === 'closed' });
+  const { till, steps, open = [] } = $derived(tills.value ?? {});
+  const { problem, reload: load } = $derived(tills);
 
   const closed = new Paged((query) => given(client.GET('/api/v1/tills', { params: { query: { ...query, state: 'closed' } } })));
   const cashingUp = $derived(may('sell') && till?.state === 'open' && new URLSearchParams(here.query).has('close'));
 
-  async function load(): Promise<void> {
-    const mine = ++latest;
-    try {
-      if (id) {
-        const found = await given(client.GET('/api/v1/tills/{till}', { params: { path: { till: id } } }));
-        if (mine === latest) till = found;
-      } else if (!may('sell')) {
-        go('/admin/closings', true);
-      } else {
-        const [current, all] = await Promise.all([
-          given(client.GET('/api/v1/tills/current')),
-          every((query) => given(client.GET('/api/v1/tills', { params: { query: { ...query, state: 'open' } } }))),
-        ]);
-        if (mine === latest) [till, steps, open] = [current.till ?? undefined, current.cash_steps, all];
-      }
-      problem = undefined;
-    } catch (error) {
-      problem = problemOf(error);
+  async function read(): Promise<{ till?: Till; steps?: Schemas['CurrentTill']['cash_steps']; open?: Till[] }> {
+    if (id) return { till: await given(client.GET('/api/v1/tills/{till}', { params: { path: { till: id } } })) };
+    if (!may('sell')) {
+      go('/admin/closings', true);
+      return {};
     }
+    const [current, all] = await Promise.all([
+      given(client.GET('/api/v1/tills/current')),
+      every((query) => given(client.GET('/api/v1/tills', { params: { query: { ...query, state: 'open' } } }))),
+    ]);
+    return { till: current.till ?? undefined, steps: current.cash_steps, open: all };
   }
   function show(changed: Till): void {
-    latest += 1;
-    till = changed;
+    tills.set({ ...tills.value, till: changed });
     if (changed.state === 'closed') go(`/admin/till/${changed.id}`, true);
     else if (here.query) go(here.path, true);
   }
-  // While cashing up, the figures must not change under the clerk's hands. The server refuses to close if they are out of date.
-  repeat(REFRESH_MS, async () => {
-    if (!cashingUp && till?.state !== 'closed') await load();
-  });
   onMount(() => {
     if (!id) void closed.more();
   });

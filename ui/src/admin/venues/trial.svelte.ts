@@ -1,7 +1,8 @@
 //! What the server says of a plan, or of tickets, before it is stored: asked once nothing has changed for a moment, and only the last answer counts.
 import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
-import { type Problem, problemOf } from '../../api/problem';
+import type { Problem } from '../../api/problem';
+import { Latest } from '../kit/latest';
 
 type Plan = Schemas['Plan'];
 /** A plan that is stored, and so has an id. */
@@ -12,19 +13,18 @@ export class Trial<T = Plan> {
   answer: T | undefined = $state.raw();
   problem: Problem | undefined = $state.raw();
   asking = $state(false);
-  private asked = 0;
-  private late: ReturnType<typeof setTimeout> | undefined;
+  private readonly latest = new Latest();
 
   /** Asks anew; without a question there is nothing to be said. */
   ask(question?: () => Promise<T>): void {
-    clearTimeout(this.late);
-    const mine = ++this.asked;
     [this.answer, this.problem, this.asking] = [undefined, undefined, !!question];
-    if (!question) return;
-    this.late = setTimeout(async () => {
-      const [answer, problem] = await question().then((said) => [said, undefined] as const, (error) => [undefined, problemOf(error)] as const);
-      if (mine === this.asked) [this.answer, this.problem, this.asking] = [answer, problem, false];
-    }, ASK_AFTER_MS);
+    if (!question) return this.latest.cancel();
+    void this.latest.run({
+      read: question,
+      waitMs: ASK_AFTER_MS,
+      onvalue: (answer) => ([this.answer, this.asking] = [answer, false]),
+      onproblem: (problem) => ([this.problem, this.asking] = [problem, false]),
+    });
   }
 }
 

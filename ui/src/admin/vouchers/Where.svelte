@@ -3,6 +3,7 @@
   import { client, given, type Schemas } from '../../api/client';
   import { every } from '../../api/every';
   import { date } from '../../i18n/format';
+  import { Query } from '../kit/query.svelte';
   import { type Catalogue, toCome } from './catalogue.svelte';
   import type { Draft } from './voucher';
   import { word } from 'texts:admin-vouchers';
@@ -26,19 +27,13 @@
   const kinds = $derived(sample.flatMap((one) => one.price_tiers.flatMap((tier) => tier.ticket_types ?? [])));
   const types = $derived(named(kinds.map((type) => ({ id: type.id, name: type.hidden ? word('vouchers.hidden', { name: type.name }) : type.name })), draft.types));
 
-  let blocks: { block: Schemas['Block']; at: string }[] = $state.raw([]);
   const asked = $derived(draft.picks.length ? sample.filter(toCome).slice(0, ASKED_MAX) : []);
-  const askedKey = $derived(asked.map((one) => one.id).join());
-  $effect(() => {
-    const key = askedKey;
-    const dates = asked;
-    void Promise.all(dates.map(async (one) => {
+  const blocked = new Query(() => asked, (dates) =>
+    Promise.all(dates.map(async (one) => {
       const items = await every((query) => given(client.GET('/api/v1/showtimes/{showtime}/blocks', { params: { path: { showtime: one.id }, query } }))).catch(() => [] as Schemas['Block'][]);
       return items.map((block) => ({ block, at: when(one) }));
-    })).then((found) => {
-      if (key === askedKey) blocks = found.flat();
-    });
-  });
+    })));
+  const blocks = $derived(blocked.value?.flat() ?? []);
   const count = (block: Schemas['Block']) => block.places.length + (block.areas ?? []).reduce((n, area) => n + area.quantity, 0);
 
   async function add(event: string): Promise<void> {

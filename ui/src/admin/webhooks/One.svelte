@@ -2,14 +2,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { type Problem, problemOf } from '../../api/problem';
   import { copy } from '../../parts/copy';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
-  import { repeat } from '../repeat.svelte';
   import Deliveries from './Deliveries.svelte';
   import Settings from './Settings.svelte';
   import Standing from './Standing.svelte';
@@ -18,29 +17,17 @@
   let { id }: { id: string } = $props();
   const isNew = untrack(() => id === 'new');
   const work = new Work();
-  let webhook: Schemas['Webhook'] | undefined = $state.raw();
-  let unread: Problem | undefined = $state.raw();
+  const stored = Query.of(async () => (isNew ? undefined : given(client.GET('/api/v1/webhooks/{webhook}', { params: { path: { webhook: id } } }))), { everyMs: 2_000, isPaused: () => isNew });
+  const { value: webhook, problem: unread } = $derived(stored);
   let [secret, copied, saved] = $state(['', false, false]);
   let asks: 'secret' | 'delete' | undefined = $state();
-  /** Counts writes, so that a read which began before one is dropped. */
-  let writes = 0;
   const params = $derived({ path: { webhook: webhook?.id ?? id } });
 
-  repeat(2_000, async () => {
-    if (isNew) return;
-    const before = writes;
-    try {
-      const read = await given(client.GET('/api/v1/webhooks/{webhook}', { params }));
-      if (before === writes) [webhook, unread] = [read, undefined];
-    } catch (error) {
-      unread = problemOf(error);
-    }
-  });
   const write = (request: () => Promise<Schemas['Webhook']>) => work.do(async () => {
     [asks, saved] = [undefined, false];
-    webhook = await request();
-    writes += 1;
-    if (webhook.secret) [secret, copied] = [webhook.secret, false];
+    const written = await request();
+    stored.set(written);
+    if (written.secret) [secret, copied] = [written.secret, false];
   }).then(() => scrollTo(0, 0));
   const patch = (body: Schemas['WebhookPatch']) => write(() => given(client.PATCH('/api/v1/webhooks/{webhook}', { params, body })));
   async function save(body: Schemas['WebhookPatch']): Promise<void> {
