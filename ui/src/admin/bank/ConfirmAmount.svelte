@@ -3,38 +3,26 @@
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { Work } from '../../parts/work.svelte';
-  import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
-  import Refusal from '../Refusal.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
   import { word } from 'texts:admin-bank';
 
   type Credit = Schemas['BankCredit'];
   type Props = { credit: Credit; ondone: (credit: Credit) => void; onrefused: () => void; onno: () => void };
   let { credit, ondone, onrefused, onno }: Props = $props();
-  const [work, once] = [new Work(), new Once()];
 
-  async function submit(): Promise<void> {
+  async function submit(headers: Record<string, string>): Promise<void> {
     const [params, body] = [{ path: { credit: credit.id } }, { answer: 'amount_is_right' as const }];
-    await work.do(async () => {
-      ondone(
-        await once.send((headers) =>
-          given(client.POST('/api/v1/bank-credits/{credit}/answer', { params, headers, body })),
-        ),
-      );
-    });
-    if (work.problem) onrefused();
+    ondone(await given(client.POST('/api/v1/bank-credits/{credit}/answer', { params, headers, body })));
   }
 </script>
 
-<Confirm
+<ActionDialog
   title={word('bank.confirm.title')}
   does={word('bank.confirm.do')}
   amount={money(credit.amount)}
-  busy={work.busy}
-  onyes={submit}
+  run={submit}
+  {onrefused}
   {onno}
 >
   <p><Filled text={word('bank.confirm.more')} amount={money(credit.amount)} rest={money(credit.rest)} /></p>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

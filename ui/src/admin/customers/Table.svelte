@@ -3,6 +3,7 @@
   import { CHANNELS } from '../../marketing/channels';
   import Exact from '../../parts/Exact.svelte';
   import { calendarDay } from '../books/format';
+  import DataTable from '../kit/DataTable.svelte';
   import Badges from './Badges.svelte';
   import { type Customer, customerName, startOf } from './customer';
   import { word } from 'texts:admin-customers';
@@ -14,52 +15,49 @@
       .join(', ');
 </script>
 
-<div class="table-scroll" tabindex="-1">
-  <table class="list-table cards stacked">
-    <thead>
-      <tr>
-        <th scope="col">{word('cus.customer')}</th>
-        <th scope="col">{word('cus.next_visit')}</th>
-        <th scope="col" class="n">{word('cus.visits')}</th>
-        <th scope="col" class="wide-only">{word('cus.marketing')}</th>
-      </tr>
-    </thead>
-    <tbody>
-      {#each customers as one (one.id)}
-        <tr data-customer>
-          <td class="whole">
-            <a href="/admin/customer/{one.id}">{customerName(one)}</a>
-            {#if showsLastDays}
-              {#each one.memberships ?? [] as membership (membership.scheme)}
-                <Badges customer={{ memberships: [membership] }} />
-                <span class="small" data-last-day>
-                  {word('cus.last_day', { day: calendarDay(membership.valid_until) })}
-                </span>
-              {/each}
-            {:else}<Badges customer={one} />{/if}
-            {#each one.tags as tag (tag)}<span class="tag">{tag}</span>{/each}
-            {#if one.access_needs}<span class="tag">{word('cus.field.access_needs')}</span>{/if}
-            {#if one.totals.unpaid.length}<span class="tag warn">{word('cus.segment.unpaid')}</span>{/if}
-            {#if one.totals.owed.length}<span class="tag bad">{word('cus.segment.owed')}</span>{/if}
-            <div class="small dim">
-              {[one.emails[0] ?? word('cus.no_email'), one.phone].filter(Boolean).join(' · ')}
-            </div>
-          </td>
-          <td class="whole">
-            {#if one.next_visit}
-              {one.next_visit.title}
-              <div class="small dim">
-                <Exact text={one.next_visit.postponed ? word('cus.postponed') : startOf(one.next_visit)} />
-              </div>
-            {:else}<span class="dim">{word('cus.next.none')}</span>{/if}
-          </td>
-          <td class="n" data-name={word('cus.visits')}>{one.totals.visits}</td>
-          <td class="wide-only">{allowed(one) || '–'}</td>
-        </tr>
-      {/each}
-    </tbody>
-  </table>
-</div>
+<DataTable
+  class="cards stacked"
+  columns={[
+    word('cus.customer'),
+    word('cus.next_visit'),
+    { name: word('cus.visits'), class: 'n' },
+    { name: word('cus.marketing'), class: 'wide-only' },
+  ]}
+  rows={customers}
+>
+  {#snippet row(one)}
+    <tr data-customer>
+      <td class="whole">
+        <a href="/admin/customer/{one.id}">{customerName(one)}</a>
+        {#if showsLastDays}
+          {#each one.memberships ?? [] as membership (membership.scheme)}
+            <Badges customer={{ memberships: [membership] }} />
+            <span class="small" data-last-day>
+              {word('cus.last_day', { day: calendarDay(membership.valid_until) })}
+            </span>
+          {/each}
+        {:else}<Badges customer={one} />{/if}
+        {#each one.tags as tag (tag)}<span class="tag">{tag}</span>{/each}
+        {#if one.access_needs}<span class="tag">{word('cus.field.access_needs')}</span>{/if}
+        {#if one.totals.unpaid.length}<span class="tag warn">{word('cus.segment.unpaid')}</span>{/if}
+        {#if one.totals.owed.length}<span class="tag bad">{word('cus.segment.owed')}</span>{/if}
+        <div class="small dim">
+          {[one.emails[0] ?? word('cus.no_email'), one.phone].filter(Boolean).join(' · ')}
+        </div>
+      </td>
+      <td class="whole">
+        {#if one.next_visit}
+          {one.next_visit.title}
+          <div class="small dim">
+            <Exact text={one.next_visit.postponed ? word('cus.postponed') : startOf(one.next_visit)} />
+          </div>
+        {:else}<span class="dim">{word('cus.next.none')}</span>{/if}
+      </td>
+      <td class="n" data-name={word('cus.visits')}>{one.totals.visits}</td>
+      <td class="wide-only">{allowed(one) || '–'}</td>
+    </tr>
+  {/snippet}
+</DataTable>
 
 <style>
   .whole {

@@ -2,20 +2,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { Work } from '../../parts/work.svelte';
   import Amount from '../books/Amount.svelte';
   import { shared } from '../books/words';
-  import Confirm from '../Confirm.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
   import Field from '../kit/Field.svelte';
-  import { Once } from '../kit/once';
   import { amountOf, textOf } from '../prices/amounts';
-  import Refusal from '../Refusal.svelte';
   import { word } from 'texts:admin-extras';
 
   type Props = { fund: Schemas['Fund'] | undefined; currency: string; ondone: () => void; onno: () => void };
   let { fund, currency, ondone, onno }: Props = $props();
   const SUGGESTIONS = 6;
-  const [work, once] = [new Work(), new Once()];
   const typed = $state(
     untrack(() => ({
       name: fund?.name ?? '',
@@ -28,25 +24,25 @@
   );
   const amounts = $derived(typed.amounts.filter((text) => text.trim()).map((text) => amountOf(text, currency) ?? 0));
 
-  async function save(): Promise<void> {
+  async function save(headers: Record<string, string>): Promise<void> {
     const body = {
       name: typed.name.trim(),
       description: typed.description.trim(),
       offered: typed.offered,
       amounts: [...new Set(amounts)].sort((a, b) => a - b),
     };
-    if (fund) await given(client.PATCH('/api/v1/funds/{fund}', { params: { path: { fund: fund.id } }, body }));
-    else await once.send((headers) => given(client.POST('/api/v1/funds', { headers, body })));
+    if (fund) await given(client.PATCH('/api/v1/funds/{fund}', { params: { path: { fund: fund.id } }, headers, body }));
+    else await given(client.POST('/api/v1/funds', { headers, body }));
     ondone();
   }
 </script>
 
-<Confirm
+<ActionDialog
   title={fund?.name ?? word('setup.fund.new')}
   does={shared('books.save')}
-  busy={work.busy}
   ready={amounts.every(Boolean)}
-  onyes={() => work.do(save)}
+  request={typed}
+  run={save}
   {onno}
 >
   <Field label={word('setup.name')} required pattern=".*\S.*" maxlength={200} bind:value={typed.name} />
@@ -69,8 +65,7 @@
     <label class="check"><input type="checkbox" bind:checked={typed.offered} />{word('setup.fund.offered')}</label>
     <p class="small dim">{word('setup.fund.offered.hint')}</p>
   </div>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>
 
 <style>
   .fields {

@@ -1,35 +1,31 @@
 <!-- Sets cluster time to that of the clocks, after showing what that would do. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { Work } from '../../parts/work.svelte';
-  import Confirm from '../Confirm.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { when } from '../services/standing';
   import { word } from 'texts:admin-health';
 
   type Effect = keyof Schemas['ClusterTimeEffects'];
   let { onclose }: { onclose: () => void } = $props();
-  const work = new Work();
-  let preview: Schemas['ClusterTimePreview'] | undefined = $state.raw();
+  const clocks = Query.of(() => given(client.GET('/api/v1/cluster/time')));
+  const { value: preview, problem } = $derived(clocks);
   const change = $derived(preview?.time.change_ms ?? 0);
   const effects = $derived((Object.entries(preview?.effects ?? {}) as [Effect, number][]).filter(([, count]) => count));
 
-  onMount(() => work.do(async () => (preview = await given(client.GET('/api/v1/cluster/time')))));
-  const set = () =>
-    work.do(async () => {
-      await given(client.PUT('/api/v1/cluster/time', { body: { change_ms: change } }));
-      onclose();
-    });
+  async function set(headers: Record<string, string>): Promise<void> {
+    await given(client.PUT('/api/v1/cluster/time', { headers, body: { change_ms: change } }));
+    onclose();
+  }
 </script>
 
-<Confirm
+<ActionDialog
   title={word('system.time.ask')}
   does={word('system.time.set')}
   grave
   ready={!!change}
-  busy={work.busy}
-  onyes={set}
+  run={set}
   onno={onclose}
 >
   {#if preview && change}
@@ -46,5 +42,5 @@
   {:else if preview}
     <p>{word(preview.time.condition === 'right' ? 'system.time.right.more' : 'system.time.undecided.more')}</p>
   {/if}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+  {#if problem}<Refusal {problem} retry={clocks.reload} />{/if}
+</ActionDialog>

@@ -2,37 +2,33 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '../../api/client';
-  import { say } from '../../i18n/words.svelte';
-  import { Work } from '../../parts/work.svelte';
   import { calendarDay } from '../books/format';
-  import Confirm from '../Confirm.svelte';
   import { type Customer, customerName } from '../customers/customer';
-  import { Once } from '../kit/once';
-  import Refusal from '../Refusal.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
+  import Field from '../kit/Field.svelte';
   import { benefitsOf } from './benefits';
   import type { Scheme } from './read';
   import { word } from 'texts:admin-memberships';
 
   type Props = { customer: Customer; schemes: Scheme[]; ondone: () => unknown; onno: () => void };
   let { customer, schemes, ondone, onno }: Props = $props();
-  const [work, once] = [new Work(), new Once()];
   let id = $state(untrack(() => schemes[0]?.id ?? ''));
   let day = $state('');
   const scheme = $derived(schemes.find((one) => one.id === id));
   const until = $derived(customer.memberships?.find((badge) => badge.scheme === id)?.valid_until);
+  const body = $derived({ scheme: id, customer: customer.id, valid_until: day || undefined });
 
-  async function grant(): Promise<void> {
-    const body = { scheme: id, customer: customer.id, valid_until: day || undefined };
-    await once.send((headers) => given(client.POST('/api/v1/memberships', { headers, body })));
+  async function grant(headers: Record<string, string>): Promise<void> {
+    await given(client.POST('/api/v1/memberships', { headers, body }));
     await ondone();
   }
 </script>
 
-<Confirm
+<ActionDialog
   title={word('mem.grant.title', { name: customerName(customer) })}
   does={word('mem.grant.do')}
-  busy={work.busy}
-  onyes={() => work.do(grant)}
+  request={body}
+  run={grant}
   {onno}
 >
   <label class="field">
@@ -42,14 +38,17 @@
     </select>
     {#if scheme}<span class="hint">{benefitsOf(scheme)}</span>{/if}
   </label>
-  <label class="field">
-    <span>{word('mem.last_day')} <span class="dim">{say('optional')}</span></span>
-    <input type="date" min={until} max="9999-12-31" bind:value={day} />
-    <span class="hint">{word('mem.grant.months', { n: scheme?.months ?? 12 })}</span>
-  </label>
+  <Field
+    label={word('mem.last_day')}
+    optional
+    hint={word('mem.grant.months', { n: scheme?.months ?? 12 })}
+    type="date"
+    min={until}
+    max="9999-12-31"
+    bind:value={day}
+  />
   <p>
     {until ? word('mem.grant.after', { day: calendarDay(until) }) : word('mem.grant.now')}
     {#if customer.emails.length}{word('mem.grant.card')}{/if}
   </p>
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

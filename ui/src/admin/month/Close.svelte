@@ -1,11 +1,9 @@
 <!-- Asks before a month is closed for good, and has each warning accepted. -->
 <script lang="ts">
   import { client, given } from '../../api/client';
-  import { Work } from '../../parts/work.svelte';
   import { amountIn } from '../books/format';
   import Sums from '../books/Sums.svelte';
-  import Confirm from '../Confirm.svelte';
-  import Refusal from '../Refusal.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
   import Advice from './Advice.svelte';
   import { describeProblem } from './checks';
   import type { Month } from './months';
@@ -13,7 +11,6 @@
   import { word } from 'texts:admin-month';
 
   let { month, ondone }: { month: Month; ondone: () => void } = $props();
-  const work = new Work();
   const warnings = $derived(month.checks.filter((check) => check.status === 'warning'));
   let accepted: string[] = $state([]);
   const lines = $derived(
@@ -22,21 +19,21 @@
       { name: word('month.tax'), value: amountIn(currency)(tax) },
     ]),
   );
+  const body = $derived({ accept_warnings: warnings.length > 0, entries: month.entries });
 
-  const close = () =>
-    work.do(async () => {
-      const body = { accept_warnings: warnings.length > 0, entries: month.entries };
-      await given(client.POST('/api/v1/months/{month}/close', { params: { path: { month: month.month } }, body }));
-      ondone();
-    });
+  async function close(headers: Record<string, string>): Promise<void> {
+    const params = { path: { month: month.month } };
+    await given(client.POST('/api/v1/months/{month}/close', { params, headers, body }));
+    ondone();
+  }
 </script>
 
-<Confirm
+<ActionDialog
   title={word('month.close.title', { month: monthName(month.month) })}
   does={word('month.close.do')}
-  busy={work.busy}
   ready={accepted.length === warnings.length}
-  onyes={close}
+  request={body}
+  run={close}
   onno={ondone}
 >
   <p>{word('month.close.about')}</p>
@@ -52,5 +49,4 @@
       {#if check.kind !== 'order'}<Advice {month} kind={check.kind} />{/if}
     </div>
   {/each}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
-</Confirm>
+</ActionDialog>

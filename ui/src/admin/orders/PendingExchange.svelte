@@ -3,22 +3,18 @@
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { Work } from '../../parts/work.svelte';
-  import Confirm from '../Confirm.svelte';
-  import Refusal from '../Refusal.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
   import { may } from '../session.svelte';
   import { word } from 'texts:admin-orders';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void } = $props();
-  const work = new Work();
   let isAsking = $state(false);
 
-  const stop = (exchange: string) =>
-    work.do(async () => {
-      const params = { path: { order: order.id, exchange } };
-      onchange(await given(client.DELETE('/api/v1/orders/{order}/exchanges/{exchange}', { params })));
-      isAsking = false;
-    });
+  async function stop(exchange: string, headers: Record<string, string>): Promise<void> {
+    const params = { path: { order: order.id, exchange } };
+    onchange(await given(client.DELETE('/api/v1/orders/{order}/exchanges/{exchange}', { params, headers })));
+    isAsking = false;
+  }
 </script>
 
 {#if order.exchange_payment?.state === 'pending'}
@@ -30,15 +26,13 @@
       </button>{/if}
   </div>
   {#if isAsking}
-    <Confirm
+    <ActionDialog
       title={word('order.exchange.stop')}
       does={word('order.exchange.stop')}
-      busy={work.busy}
-      onyes={() => stop(id)}
+      run={(headers) => stop(id, headers)}
       onno={() => (isAsking = false)}
     >
       <p>{word('order.exchange.stop.more')}</p>
-      {#if work.problem}<Refusal problem={work.problem} />{/if}
-    </Confirm>
+    </ActionDialog>
   {/if}
 {/if}

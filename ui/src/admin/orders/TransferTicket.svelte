@@ -1,31 +1,24 @@
 <!-- Gives a ticket to somebody else, and then shows their link, which cannot be looked up later. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
-  import { Work } from '../../parts/work.svelte';
   import Copy from '../books/Copy.svelte';
-  import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
-  import Refusal from '../Refusal.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
+  import Field from '../kit/Field.svelte';
   import type { Ticket } from './groups';
   import { word } from 'texts:admin-orders';
 
   type Props = { ticket: Ticket; label: string; onchange: (order: Schemas['Order']) => void; onclose: () => void };
   let { ticket, label, onchange, onclose }: Props = $props();
 
-  const work = new Work();
-  const once = new Once();
   let name = $state('');
   let email = $state('');
   let link = $state('');
+  const body = $derived({ name: name.trim(), ...(email && { email }) });
 
-  async function transfer(): Promise<void> {
+  async function transfer(headers: Record<string, string>): Promise<void> {
     const params = { path: { ticket: ticket.id } };
-    const body = { name: name.trim(), ...(email && { email }) };
-    const answer = await once.send((headers) =>
-      given(client.POST('/api/v1/tickets/{ticket}/transfer', { params, headers, body })),
-    );
+    const answer = await given(client.POST('/api/v1/tickets/{ticket}/transfer', { params, headers, body }));
     link = `${location.origin}/t/${ticket.id}#${answer.token}`;
     if ('id' in answer) onchange(answer);
   }
@@ -48,12 +41,12 @@
     </form>
   </dialog>
 {:else}
-  <Confirm
+  <ActionDialog
     title={word('order.transfer.sure')}
     does={word('order.transfer')}
-    busy={work.busy}
     ready={!!name.trim()}
-    onyes={() => work.do(transfer)}
+    request={body}
+    run={transfer}
     onno={onclose}
   >
     <p>
@@ -64,17 +57,16 @@
       {/if}
     </p>
     <p>{word('order.transfer.effect')}</p>
-    <label class="field">
-      <span>{word('order.transfer.name')}</span>
-      <input required maxlength="200" autocomplete="off" bind:value={name} />
-    </label>
-    <label class="field">
-      <span>{word('order.transfer.email')} <span class="dim">{say('optional')}</span></span>
-      <input type="email" maxlength="200" autocomplete="off" bind:value={email} />
-      <span class="hint">{word('order.transfer.email.hint')}</span>
-    </label>
-    {#if work.problem}<Refusal problem={work.problem} />{/if}
-  </Confirm>
+    <Field label={word('order.transfer.name')} required maxlength={200} bind:value={name} />
+    <Field
+      label={word('order.transfer.email')}
+      optional
+      hint={word('order.transfer.email.hint')}
+      type="email"
+      maxlength={200}
+      bind:value={email}
+    />
+  </ActionDialog>
 {/if}
 
 <style>

@@ -1,9 +1,9 @@
 <!-- The subscribers of a renewal, the longest-standing first, to be searched and filtered. -->
 <script lang="ts">
   import { money } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { word as subscriptions } from 'texts:admin-subscriptions';
+  import DataTable from '../kit/DataTable.svelte';
   import { type Filter, FILTERS, found } from './figures';
   import { type Right, seatsOf, yearOf } from './renewal';
   import RightState from './RightState.svelte';
@@ -13,7 +13,6 @@
   let { rights, zone, filter = $bindable(), onopen }: Props = $props();
   const PAGE = 50;
   let search = $state('');
-  let most = $state(PAGE);
   const shown = $derived(found(rights, filter, search));
 </script>
 
@@ -32,37 +31,32 @@
   </select>
   <span class="dim push" role="status">{subscriptions('subs.subscribers', { n: shown.length })}</span>
 </div>
-<div class="table-scroll" tabindex="-1">
-  <table class="list-table cards">
-    <thead>
-      <tr>
-        <th scope="col">{subscriptions('subs.subscriber')}</th>
-        <th scope="col">{word('renew.seats')}</th>
-        <th scope="col">{word('renew.since.short')}</th>
-        <th scope="col" class="n">{subscriptions('subs.price')}</th>
-        <th scope="col">{subscriptions('subs.state')}</th>
-      </tr>
-    </thead>
-    <tbody>
-      {#each shown.slice(0, most) as right (right.id)}
-        <tr>
-          <th scope="row" class="whole">
-            <button class="button quiet" type="button" onclick={() => onopen(right)}>
-              {right.name || right.email || '–'}
-            </button>
-          </th>
-          <td class="whole"><Exact text={seatsOf(right)} /></td>
-          <td data-name={word('renew.since.short')}>{yearOf(right.since, zone)}</td>
-          <td class="n"><Exact text={right.price ? money(right.price) : '–'} /></td>
-          <td><RightState {right} /></td>
-        </tr>
-      {:else}<tr><td colspan="5" class="whole dim">{word('renew.find.none')}</td></tr>{/each}
-    </tbody>
-  </table>
-</div>
-{#if shown.length > most}<footer>
-    <button class="button" type="button" onclick={() => (most += PAGE)}>{say('more')}</button>
-  </footer>{/if}
+<DataTable
+  columns={[
+    subscriptions('subs.subscriber'),
+    word('renew.seats'),
+    word('renew.since.short'),
+    { name: subscriptions('subs.price'), class: 'n' },
+    subscriptions('subs.state'),
+  ]}
+  rows={shown}
+  empty={word('renew.find.none')}
+  pageSize={PAGE}
+>
+  {#snippet row(right)}
+    <tr>
+      <th scope="row" class="whole">
+        <button class="button quiet" type="button" onclick={() => onopen(right)}>
+          {right.name || right.email || '–'}
+        </button>
+      </th>
+      <td class="whole"><Exact text={seatsOf(right)} /></td>
+      <td data-name={word('renew.since.short')}>{yearOf(right.since, zone)}</td>
+      <td class="n"><Exact text={right.price ? money(right.price) : '–'} /></td>
+      <td><RightState {right} /></td>
+    </tr>
+  {/snippet}
+</DataTable>
 
 <style>
   .filters input {

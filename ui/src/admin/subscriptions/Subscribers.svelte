@@ -1,9 +1,9 @@
 <!-- The season tickets of a subscription, by name. -->
 <script lang="ts">
-  import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { byNumber } from '../../show/rows';
   import { has } from '../fold';
+  import DataTable from '../kit/DataTable.svelte';
   import { may } from '../session.svelte';
   import { priceName, type SeasonTicket } from './subscription';
   import TicketState from './TicketState.svelte';
@@ -12,7 +12,6 @@
   let { tickets }: { tickets: SeasonTicket[] } = $props();
   const PAGE = 50;
   let search = $state('');
-  let most = $state(PAGE);
   const sorted = $derived(tickets.toSorted((a, b) => a.name.localeCompare(b.name) || byNumber(a.label, b.label)));
   const found = $derived(sorted.filter((one) => has(`${one.name} ${one.label} ${one.booking_reference}`, search)));
 </script>
@@ -28,37 +27,26 @@
       bind:value={search}
     />
   </div>
-  <div class="table-scroll" tabindex="-1">
-    <table class="list-table cards">
-      <thead>
-        <tr>
-          <th scope="col">{word('subs.subscriber')}</th>
-          <th scope="col">{word('subs.seat')}</th>
-          <th scope="col">{word('subs.band')}</th>
-          <th scope="col">{word('subs.state')}</th>
-          <th scope="col">{word('subs.order')}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {#each found.slice(0, most) as one (one.id)}
-          <tr data-season-ticket={one.id}>
-            <th scope="row" class="whole">
-              {#if one.customer && may('sell')}<a href="/admin/customer/{one.customer}">
-                  {one.name || '–'}
-                </a>{:else}{one.name || '–'}{/if}
-            </th>
-            <td class="whole"><Exact text={one.label} /></td>
-            <td>{priceName(one)}</td>
-            <td><TicketState state={one.state} /></td>
-            <td class="reference"><a href="/admin/order/{one.order}"><Exact text={one.booking_reference} /></a></td>
-          </tr>
-        {:else}<tr><td colspan="5" class="whole dim">{word('subs.find.none')}</td></tr>{/each}
-      </tbody>
-    </table>
-  </div>
-  {#if found.length > most}<footer>
-      <button class="button" type="button" onclick={() => (most += PAGE)}>{say('more')}</button>
-    </footer>{/if}
+  <DataTable
+    columns={[word('subs.subscriber'), word('subs.seat'), word('subs.band'), word('subs.state'), word('subs.order')]}
+    rows={found}
+    empty={word('subs.find.none')}
+    pageSize={PAGE}
+  >
+    {#snippet row(one)}
+      <tr data-season-ticket={one.id}>
+        <th scope="row" class="whole">
+          {#if one.customer && may('sell')}<a href="/admin/customer/{one.customer}">
+              {one.name || '–'}
+            </a>{:else}{one.name || '–'}{/if}
+        </th>
+        <td class="whole"><Exact text={one.label} /></td>
+        <td>{priceName(one)}</td>
+        <td><TicketState state={one.state} /></td>
+        <td class="reference"><a href="/admin/order/{one.order}"><Exact text={one.booking_reference} /></a></td>
+      </tr>
+    {/snippet}
+  </DataTable>
 {:else}<div class="in dim">{word('subs.tickets.none')}</div>{/if}
 
 <style>
