@@ -122,7 +122,8 @@ async fn a_buyer_is_told_of_their_debt_when_credit_goes_back_to_its_owner() {
     let beas = sell(&node, &fixture, &["1-1"], "bea").await;
     let (bea, code) = (beas["customer"].as_str().unwrap(), refund_as_credit(&node, &beas).await);
     let buyer = json!({"name": "Al", "email": "al@example.org"});
-    let al = id(&node.staff("POST", "/api/v1/customers", &buyer).await.expect(201));
+    let al = json!({"name": "Al", "emails": ["al@example.org"]});
+    let al = id(&node.staff("POST", "/api/v1/customers", &al).await.expect(201));
     let merge = format!("/api/v1/customers/{al}/merges/{bea}");
     node.staff("PUT", &merge, &Value::Null).await.expect(200);
     let sale = json!({"holds": [id(&hold(&node, &fixture.showtime, "1-2").await)], "customer": al, "buyer": buyer,

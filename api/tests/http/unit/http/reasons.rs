@@ -34,7 +34,7 @@ fn the_pages_have_a_text_for_every_reason() {
     let file = std::fs::read(concat!(env!("CARGO_MANIFEST_DIR"), "/../ui/locales/en/reasons.json")).unwrap();
     let texts: BTreeMap<String, String> = serde_json::from_slice(&file).unwrap();
     let without_plural = |key: &String| key.trim_end_matches("_one").trim_end_matches("_other").to_owned();
-    let translated: BTreeSet<_> = texts.keys().map(without_plural).collect();
+    let translated: BTreeSet<_> = texts.keys().filter(|key| !key.contains('#')).map(without_plural).collect();
     let all = [Conflict::NAMES, Violation::NAMES, AnswerFault::NAMES, PlanDefect::NAMES, OF_API];
     let all: BTreeSet<_> = all.concat().into_iter().map(code).collect();
     assert_eq!(all.symmetric_difference(&translated).collect::<Vec<_>>(), [""; 0]);
