@@ -13,13 +13,17 @@ const folder = join(root, 'src/widget');
 /** Refusals of orders and promo codes, which the widget never asks for. */
 const UNREACHABLE = /^problem\.(amount-too-small|too-many-for-buyer|voucher|no-wheelchair)/;
 
+/** The reasons for which a hold is refused. The widget carries their texts, instead of loading those of all reasons. */
+const OF_HOLDS = /^reason\.(quota-exceeded|companion-without-space|resale-price|(tier|ticket-type)-quantity|turn-used-up|sales-closed|hold-(released|ordered)|no-extension-left|plan-changed)$/;
+const reasonsIn = (language) => Object.fromEntries(Object.entries(compiled(language, 'reasons')).filter(([key]) => OF_HOLDS.test(key)));
+
 /** Keeps the pages' texts whose key is in the finished script, whole or as a prefix such as `live.${status}`. */
 const texts = {
   name: 'texts',
   ...modules(() => 'undefined'),
   renderChunk(code) {
     const isUsed = (key) => code.includes(`"${key.split('#')[0]}"`) || code.includes(`\`${key.split('.')[0]}.\${`);
-    const of = (language) => ({ ...Object.fromEntries(Object.entries(compiled(language, 'base')).filter(([key]) => isUsed(key) && !UNREACHABLE.test(key))), ...compiled(language, 'widget') });
+    const of = (language) => ({ ...Object.fromEntries(Object.entries(compiled(language, 'base')).filter(([key]) => isUsed(key) && !UNREACHABLE.test(key))), ...reasonsIn(language), ...compiled(language, 'widget') });
     for (const language of languages().slice(1)) this.emitFile({ type: 'asset', fileName: `widget/${language}.json`, source: JSON.stringify(of(language)) });
     return code.replace('WIDGET_WORDS', () => JSON.stringify(of('en')));
   },

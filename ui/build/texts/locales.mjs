@@ -69,7 +69,12 @@ export function compile(language, texts, english) {
   return words;
 }
 
-export const compiled = (language, name) => compile(language, read(language, name), read('en', name));
+/** The keys of `reasons` are the API's bare codes, which get a prefix to keep them apart from other texts. */
+export function compiled(language, name) {
+  const words = compile(language, read(language, name), read('en', name));
+  if (name !== 'reasons') return words;
+  return Object.fromEntries(Object.entries(words).map(([code, text]) => [`reason.${code}`, text]));
+}
 
 /** The texts of all files that the build writes, by `LANGUAGE.NAME`. */
 export function allCompiled() {

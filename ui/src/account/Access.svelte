@@ -1,6 +1,7 @@
 <!-- The address and the password of one's account: what changes them. -->
 <script lang="ts">
   import { client, given } from '../api/client';
+  import { told } from '../api/problem';
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
@@ -30,7 +31,7 @@
 </script>
 
 <h2>{tell('access.title')}</h2>
-{#if work.problem?.code === 'rule-violated'}<div class="note bad" role="alert"><p>{work.problem.detail}</p></div>
+{#if work.problem?.code === 'rule-violated'}<div class="note bad" role="alert"><p>{told(work.problem)}</p></div>
 {:else if work.problem}<ProblemBox problem={work.problem} />
 {:else if done}<div class="note good" role="status"><p>{done}</p></div>{/if}
 <details>

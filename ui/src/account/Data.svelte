@@ -1,6 +1,7 @@
 <!-- All that is known of oneself, to take away; and the account's end. -->
 <script lang="ts">
   import { client, given } from '../api/client';
+  import { told } from '../api/problem';
   import { say } from '../i18n/words.svelte';
   import { downloadJson } from '../parts/download';
   import ProblemBox from '../parts/ProblemBox.svelte';
@@ -22,7 +23,7 @@
 </script>
 
 <h2>{tell('data')}</h2>
-{#if work.problem?.code === 'rule-violated' || work.problem?.code === 'conflict'}<div class="note bad" role="alert"><p>{work.problem.detail}</p></div>
+{#if work.problem?.code === 'rule-violated' || work.problem?.code === 'conflict'}<div class="note bad" role="alert"><p>{told(work.problem)}</p></div>
 {:else if work.problem}<ProblemBox problem={work.problem} />{/if}
 <p>{tell('data.more')} <button class="button small" type="button" disabled={work.busy} onclick={take}>{tell('data.get')}</button></p>
 <details>

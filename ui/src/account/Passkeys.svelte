@@ -1,6 +1,7 @@
 <!-- The passkeys of one's account: which there are, a new one, removing one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
+  import { told } from '../api/problem';
   import { day, localZone as zone } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
@@ -31,7 +32,7 @@
 {#if canBeUsed || account.passkeys.length}
   <h2>{tell('passkeys')}</h2>
   {#if work.problem?.code === 'sign-in-failed'}<div class="note bad" role="alert"><h3>{tell('factor.wrong')}</h3><p>{tell('factor.wrong.more')}</p></div>
-  {:else if work.problem?.code === 'rule-violated' || work.problem?.code === 'conflict'}<div class="note bad" role="alert"><p>{work.problem.detail}</p></div>
+  {:else if work.problem?.code === 'rule-violated' || work.problem?.code === 'conflict'}<div class="note bad" role="alert"><p>{told(work.problem)}</p></div>
   {:else if work.problem}<ProblemBox problem={work.problem} />{/if}
   <p>{tell('passkeys.more')}</p>
   <ul class="plain">

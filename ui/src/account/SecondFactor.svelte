@@ -1,6 +1,7 @@
 <!-- The second factor of one's account: set up with an app, shown, turned off. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
+  import { told } from '../api/problem';
   import { day, localZone as zone } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
@@ -32,7 +33,7 @@
 {#if work.problem?.code === 'sign-in-failed'}
   <div class="note bad" role="alert"><h3>{tell('factor.wrong')}</h3><p>{tell('factor.wrong.more')}</p></div>
 {:else if work.problem?.code === 'rule-violated'}
-  <div class="note bad" role="alert"><p>{work.problem.detail}</p></div>
+  <div class="note bad" role="alert"><p>{told(work.problem)}</p></div>
 {:else if work.problem}<ProblemBox problem={work.problem} />{/if}
 {#if recovery}
   <div class="note good" role="status">

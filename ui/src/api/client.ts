@@ -146,14 +146,14 @@ type Answer<T> = { data?: T; error?: unknown; response: Response };
 /** The answer's content; throws [`Refused`] if it is a refusal. */
 export async function given<T>(answer: Promise<Answer<T>>): Promise<T> {
   const { data, error, response } = await answer;
-  if (!response.ok) throw read(error, response.status);
+  if (!response.ok) throw await read(error, response.status);
   return data as T;
 }
 
 /** The same for what is not JSON. */
 export async function bytes(path: string, headers: Record<string, string>, signal?: AbortSignal): Promise<Response> {
   const response = await ask(new Request(location.origin + path, { headers, signal: signal ?? null }));
-  if (!response.ok) throw read(await response.json().catch(() => undefined), response.status);
+  if (!response.ok) throw await read(await response.json().catch(() => undefined), response.status);
   return response;
 }
 

@@ -197,9 +197,7 @@
     if (member) return form?.showErrors({ [member]: (member === 'phone' && sayIf(phoneKey)) || told(problem) });
     if (problem.code === 'answer-wrong' && (await askAgain(problem))) return;
     const isRestTooSmall = problem.code === 'amount-too-small' && quote.gifts.length;
-    if (isRestTooSmall) refusal = { ...problem, code: 'rest-too-small' };
-    else if (problem.reason === 'own-return') refusal = { ...problem, code: 'own-return' };
-    else refusal = paying?.explained(problem) ?? problem;
+    refusal = isRestTooSmall ? { ...problem, code: 'rest-too-small' } : problem;
     if (!isRefused) return;
     // A hold may have ended or been ordered, and a code may have been used up.
     const before = lapsed.length;

@@ -1,5 +1,6 @@
 // A page may bring its own texts while the visitor changes the language.
 import { expect, test, vi } from 'vitest';
+import { read, told } from '../api/problem';
 import { addWords, loadWords, sayIf } from './words.svelte';
 
 const delays = vi.hoisted(() => new Map<string, Promise<void>>());
@@ -27,4 +28,14 @@ test('texts that arrive late do not bring the previous language back', async () 
   arrive();
   await added;
   expect(sayIf('late')).toBe('de');
+});
+
+test('a refusal is shown, and the language can be changed, although the reasons cannot be loaded', async () => {
+  await loadWords('en');
+  const offline = Promise.reject(new Error('offline'));
+  delays.set('en/reasons', offline).set('de/reasons', offline);
+  const { problem } = await read({ code: 'conflict', reason: 'fund-closed', detail: 'the fund is closed' }, 409);
+  expect(told(problem)).toBe('the fund is closed');
+  await loadWords('de');
+  expect(sayIf('base')).toBe('de');
 });

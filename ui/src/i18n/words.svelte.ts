@@ -78,8 +78,14 @@ const added = new Set<string>();
 export async function addWords(name: string): Promise<void> {
   if (added.has(name)) return;
   names.add(name);
-  Object.assign(state.words, await wordsOf(state.language, name));
-  added.add(name);
+  try {
+    Object.assign(state.words, await wordsOf(state.language, name));
+    added.add(name);
+  } catch (error) {
+    // Otherwise a file that cannot be loaded would stop every later change of language.
+    names.delete(name);
+    throw error;
+  }
 }
 
 /** A build wraps each `import()` that needs texts in this, with their names: see `build/texts/plugin.mjs`. */

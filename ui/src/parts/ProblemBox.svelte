@@ -1,16 +1,16 @@
 <!-- What went wrong, in words, with what can be done about it. -->
 <script lang="ts">
-  import { type Problem, sellsNothing, told } from '../api/problem';
-  import { say, sayIf } from '../i18n/words.svelte';
+  import { type Problem, sellsNothing, toldInParts } from '../api/problem';
+  import { say } from '../i18n/words.svelte';
 
   let { problem, retry }: { problem: Problem; retry?: () => void } = $props();
-  const more = $derived(sayIf(`problem.${problem.code}.more`));
+  const [title, more] = $derived(toldInParts(problem));
 </script>
 
 <div class="note bad" role="alert">
-  <h2>{told(problem)}</h2>
+  <h2>{title}</h2>
   {#if more && (!sellsNothing(problem) || problem.code === 'outcome-unknown')}<p>{more}</p>{/if}
   {#if sellsNothing(problem)}<p>{say('look.not.buy')}</p>{/if}
   {#if retry}<button class="button small" type="button" onclick={retry}>{say('retry')}</button>{/if}
-  {#if problem.request_id && (problem.status >= 500 || !sayIf(`problem.${problem.code}`))}<p class="small dim">{say('request', { id: problem.request_id })}</p>{/if}
+  {#if problem.request_id && problem.status >= 500}<p class="small dim">{say('request', { id: problem.request_id })}</p>{/if}
 </div>

@@ -8,7 +8,7 @@
   import { CODES_MAX } from './codes';
   import { type Credit, creditOf, loadKeptCredit } from './credit';
   import CreditOffer from './CreditOffer.svelte';
-  import { explained } from './words';
+  import './words';
 
   type Props = { quote: Quote; options: Schemas['PaymentOptions']; organization: string };
   let { quote, options, organization }: Props = $props();
@@ -36,5 +36,5 @@
 
 {#if unused.length && takesMore}
   <CreditOffer credit={unused} currency={options.due.currency} busy={work.busy} onuse={use} />
-  {#if work.problem}<ProblemBox problem={explained(work.problem)} />{/if}
+  {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 {/if}

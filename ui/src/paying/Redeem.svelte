@@ -9,7 +9,7 @@
   import Filled from '../parts/Filled.svelte';
   import { codeIn, CODES_MAX } from './codes';
   import GiftWithheld from './GiftWithheld.svelte';
-  import { explained, tell } from './words';
+  import { tell } from './words';
 
   let { quote, options, organization }: { quote: Quote; options: Schemas['PaymentOptions']; organization: string } = $props();
 
@@ -22,10 +22,7 @@
   const codes = $derived(options.gifts.map((gift) => gift.code));
 
   /** Pays with these from now on; answers why not, if the server refuses. */
-  async function use(wanted: string[]): Promise<Problem | undefined> {
-    const refusal = await quote.use({ gifts: wanted });
-    return refusal && explained(refusal);
-  }
+  const use = (wanted: string[]): Promise<Problem | undefined> => quote.use({ gifts: wanted });
   /** One change at a time: each starts from what the one before it left. */
   async function change(work: () => Promise<unknown>): Promise<void> {
     if (busy) return;

@@ -2,4 +2,4 @@
 export { default as Credit } from './Credit.svelte';
 export { default as Method } from './Method.svelte';
 export { default as Redeem } from './Redeem.svelte';
-export { explained, tell } from './words';
+export { tell } from './words';

@@ -1,7 +1,7 @@
 //! Small pieces that the widget's views share.
 import { client, type Schemas } from '../api/client';
-import { type Problem, told } from '../api/problem';
-import { say, sayIf } from '../i18n/words.svelte';
+import { type Problem, toldInParts } from '../api/problem';
+import { say } from '../i18n/words.svelte';
 import { type Child, h } from './dom';
 import { addressOf, leaveFor } from './nodes';
 
@@ -23,7 +23,7 @@ export function note(kind: 'good' | 'warn' | 'bad', title: string, more?: string
   return h(`div.note.${kind}`, { role: 'alert' }, h('strong', {}, title), !!more && h('p', {}, more), h('div.row', {}, ...actions));
 }
 
-export const problemNote = (problem: Problem, ...actions: Child[]): Child => note('bad', told(problem), sayIf(`problem.${problem.code}.more`), ...actions);
+export const problemNote = (problem: Problem, ...actions: Child[]): Child => note('bad', ...toldInParts(problem), ...actions);
 
 export function stepper(label: string, value: number, least: number, most: number, set: (to: number) => void): Child {
   const step = (name: string, sign: string, to: number, can: boolean) => h('button', { 'aria-label': name, 'aria-disabled': !can, onclick: () => can && set(to) }, sign);

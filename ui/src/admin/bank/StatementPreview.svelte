@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import type { Problem } from '../../api/problem';
+  import { type Problem, toldStaff } from '../../api/problem';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { Latest } from '../kit/latest';
@@ -101,7 +101,9 @@
   {#if isTooLarge}
     <div class="note bad" role="alert"><p>{word('bank.import.large', { n: MEGABYTES_MAX })}</p></div>
   {:else if problem?.status === 422}
-    <div class="note bad" role="alert"><p><strong>{word('bank.import.refused')}</strong><br />{problem.detail}</p></div>
+    <div class="note bad" role="alert">
+      <p><strong>{word('bank.import.refused')}</strong><br />{toldStaff(problem)}</p>
+    </div>
   {:else if problem}
     <Refusal {problem} retry={() => load(draft)} />
   {/if}

@@ -24,7 +24,7 @@ async function upload(path: string, file: Blob, onprogress: OnProgress): Promise
     request.send(file);
   });
   if (!request.status) throw new Refused({ code: navigator.onLine ? 'unreachable' : 'offline', status: 0 });
-  if (request.status >= 300) throw read(request.response, request.status);
+  if (request.status >= 300) throw await read(request.response, request.status);
   return request;
 }
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { locale } from '../../i18n/format';
+  import { toldStaff } from '../../api/problem';
   import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { describe } from '../audit/changes';
@@ -74,8 +75,12 @@
           <p>
             {row.refusal
               ? (sayIf(`change.refusal.${row.refusal.reason}`) ??
-                sayIf(`refused.reason.${row.refusal.reason}`) ??
-                row.refusal.detail)
+                toldStaff({
+                  code: 'conflict',
+                  status: 409,
+                  reason: row.refusal.reason ?? '',
+                  detail: row.refusal.detail,
+                }))
               : row.warnings.map(explain).join(' ')}
           </p>
           {#if canInclude(row)}

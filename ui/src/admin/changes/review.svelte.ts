@@ -1,6 +1,6 @@
 // Keeps the server's preview in step with a change, and applies exactly what it shows.
 import { client, drawn, given, type Schemas } from '../../api/client';
-import { type Problem, problemOf } from '../../api/problem';
+import { loadReasons, type Problem, problemOf } from '../../api/problem';
 import { setHasMailServer } from '../../i18n/words.svelte';
 import { Latest } from '../kit/latest';
 import { type Decisions, isReinstated, type Row, withNewWarnings } from './rows';
@@ -61,7 +61,11 @@ export class Review {
     }));
     return this.#latest.run({
       waitMs,
-      read: () => given(client.POST('/api/v1/showtime-changes/preview', { body: { ...change, showtimes } })),
+      read: async () => {
+        const preview = await given(client.POST('/api/v1/showtime-changes/preview', { body: { ...change, showtimes } }));
+        if (preview.showtimes.some((row) => row.refusal)) await loadReasons();
+        return preview;
+      },
       onvalue: (preview) => this.#take(change, preview),
       onproblem: (problem) => (this.problem = problem),
     });

@@ -1,6 +1,7 @@
 <!-- What a sale or reservation could not save to its customer's record. -->
 <script lang="ts">
   import { list } from '../../i18n/format';
+  import { toldStaff } from '../../api/problem';
   import { say } from '../../i18n/words.svelte';
   import { tell } from 'texts:admin';
   import { type RecordUpdate, recordUpdates } from './record-updates.svelte';
@@ -32,7 +33,7 @@
       <div class="what">
         {#if hasFailed}
           <p>{word(caller.answers.length ? 'cus.record.failed' : 'cus.record.failed.details', { name })}</p>
-          {#if work.problem?.detail}<p class="small">{work.problem.detail}</p>{/if}
+          {#if work.problem}<p class="small">{toldStaff(work.problem)}</p>{/if}
         {/if}
         {#if keptRefusals.length}
           <p>

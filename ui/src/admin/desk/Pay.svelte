@@ -63,12 +63,12 @@
   const isOverLimit = $derived(['too-many-for-buyer', 'too-many-places'].includes(sale.refused?.code ?? ''));
 
   /** Says what the clerk can do, in place of the server's English. */
-  function explained(problem: Problem): Problem {
+  function adviceOn(problem: Problem): string | undefined {
     const override = lifting(problem);
-    if (problem.reason === 'quota-exceeded') return { ...problem, detail: word('desk.quota') };
-    if (override && sale.overrides.includes(override) && (!ready || override === 'before_sale') && !sale.allowed.includes(override)) return { ...problem, detail: word('desk.override.tick', { option: word(`desk.override.${override}`) }) };
-    if (override === 'group') return { ...problem, detail: word('desk.limit', { max: problem.max ?? GROUP_PLACES_MAX }) };
-    return isOverLimit ? { ...problem, detail: '' } : problem;
+    if (problem.reason === 'quota-exceeded') return word('desk.quota');
+    if (override && sale.overrides.includes(override) && (!ready || override === 'before_sale') && !sale.allowed.includes(override)) return word('desk.override.tick', { option: word(`desk.override.${override}`) });
+    if (override === 'group') return word('desk.limit', { max: problem.max ?? GROUP_PLACES_MAX });
+    return isOverLimit ? '' : undefined;
   }
 
   // The total of several dates arrives after the hold, and the field for cash only appears with it.
@@ -141,7 +141,7 @@
     <CallerRecord caller={sale.buyer} onanswers={(answers) => (sale.buyer.answers = answers)} />
   {/if}
   {#if sale.lostNote}<p class="note warn" role="alert">{word('desk.note.lost', { note: sale.lostNote })}</p>{/if}
-  {#if sale.refused}<Refusal problem={explained(sale.refused)} />{/if}
+  {#if sale.refused}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
   <div class="next">
     {#if ready}

@@ -1,6 +1,6 @@
 // What the buttons for exchange and resale share: asking the server what the ticked tickets allow, and reporting back.
 import { client, given, type Schemas } from '../../api/client';
-import { type Problem, problemOf, Refused } from '../../api/problem';
+import { type Problem, problemOf, refusalOf } from '../../api/problem';
 import type { Ticket } from '../orders/groups';
 
 export type OrderPage = {
@@ -23,12 +23,17 @@ export class Task {
   open(kind: Kind, order: string, tickets: Ticket[]): Promise<void> {
     return this.attempt(async () => {
       const all = await given(client.GET('/api/v1/orders/{order}/options', { params: { path: { order } } }));
-      this.options = tickets.map((ticket) => {
+      const options = [];
+      for (const ticket of tickets) {
         const option = all.tickets.find(({ id }) => id === ticket.id);
-        if (option?.[kind === 'resale' ? 'resale' : 'exchange']) return option;
+        if (option?.[kind === 'resale' ? 'resale' : 'exchange']) {
+          options.push(option);
+          continue;
+        }
         const reason = option ? (option.exchange_refused ?? 'resale-closed') : 'already-refunded';
-        throw new Refused({ code: 'conflict', status: 409, reason, seats: [ticket] });
-      });
+        throw await refusalOf({ code: 'conflict', status: 409, reason, seats: [ticket] });
+      }
+      this.options = options;
       this.tickets = tickets;
       this.kind = kind;
     });

@@ -27,7 +27,7 @@ async function needsPassword(response: Response): Promise<boolean> {
     .clone()
     .json()
     .catch(() => undefined);
-  return read(body, response.status).problem.reason === 'password-required';
+  return (await read(body, response.status)).problem.reason === 'password-required';
 }
 
 client.use({

@@ -1,7 +1,7 @@
 <!-- How far copying several dates is, and how it went for each; what was refused comes first, with the way on. -->
 <script lang="ts">
   import { dayShort, time } from '../../i18n/format';
-  import { told } from '../../api/problem';
+  import { toldStaff } from '../../api/problem';
   import type { Listed } from '../programme';
   import { type Row, run } from './run.svelte';
   import { word } from 'texts:admin-programme';
@@ -9,7 +9,7 @@
   const rows = $derived([...run.refused, ...run.rows.filter((row) => row.state !== 'refused')]);
   const when = (date: Pick<Listed, 'starts_at' | 'zone'>) => `${dayShort(date.starts_at, date.zone ?? 'UTC')}, ${time(date.starts_at, date.zone ?? 'UTC')}`;
   function says({ state, problem }: Row): string {
-    return problem ? (problem.detail ?? told(problem)) : word(state === 'done' ? 'programme.row.done' : 'programme.row.waits');
+    return problem ? toldStaff(problem) : word(state === 'done' ? 'programme.row.done' : 'programme.row.waits');
   }
   const text = $derived(run.busy ? word('programme.progress', { done: run.over, n: run.rows.length }) : run.refused.length ? word('programme.refused', { n: run.refused.length }) : word('programme.done', { n: run.rows.length }));
 </script>

@@ -16,7 +16,7 @@ export class LiveSubscription extends LiveHouse {
 
   protected override async read(id: string): Promise<Shown> {
     const subscription = (this.subscription = await readSubscription(id));
-    if (!subscription.home) throw new Refused({ code: 'not-on-sale', status: 409, detail: word('subs.no_dates') });
+    if (!subscription.home) throw new Refused({ code: 'conflict', status: 409, detail: word('subs.no_dates') });
     const { showtime, event, zone } = await shown(subscription.home.showtime);
     return { showtime: asShowtime(subscription, showtime), event: { ...event, title: subscription.name }, zone };
   }

@@ -1,5 +1,6 @@
 <!-- A seating plan from numbers: rows and seats, aisles, a curve, places to stand; drawn while one types. -->
 <script lang="ts">
+  import { toldStaff } from '../../api/problem';
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { store, stored, visit } from '../../api/storage';
@@ -67,9 +68,9 @@
   /** What is wrong with a field, which the server names by its pointer. */
   const wrong = (pointer: string): string | undefined => {
     const at = refused?.pointer ?? '';
-    return at === pointer || at.startsWith(`${pointer}/`) ? (refused?.detail ?? '').replace(`${at}: `, '') : undefined;
+    return refused && (at === pointer || at.startsWith(`${pointer}/`)) ? toldStaff(refused).replace(`${at}: `, '') : undefined;
   };
-  const nowhere = $derived(refused && !/^\/(name|(sections|areas)\/\d+\/(name|rows|seats|first_row|first_number|aisles|curve_degrees|categories|special|capacity|category))/.test(refused.pointer ?? '') ? refused.detail : undefined);
+  const nowhere = $derived(refused && !/^\/(name|(sections|areas)\/\d+\/(name|rows|seats|first_row|first_number|aisles|curve_degrees|categories|special|capacity|category))/.test(refused.pointer ?? '') ? toldStaff(refused) : undefined);
   const several = $derived(draft.sections.length + draft.areas.length > 1);
 </script>
 

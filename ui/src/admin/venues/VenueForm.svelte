@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { stored, visit } from '../../api/storage';
+  import { toldStaff } from '../../api/problem';
   import { language } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
@@ -78,7 +79,7 @@
   /** What the server says of a field. */
   const wrong = (field: keyof Written): string | undefined => {
     const at = work.problem?.pointer?.split('/')[1];
-    return at && at === (field === 'place' ? 'geo' : field) ? (work.problem?.detail ?? work.problem?.code) : undefined;
+    return work.problem && at === (field === 'place' ? 'geo' : field) ? toldStaff(work.problem) : undefined;
   };
   const shown = (field: keyof Written, value: string) => (field === 'country' ? (countries(language()).find(({ code }) => code === value)?.name ?? value) : value) || '–';
 </script>

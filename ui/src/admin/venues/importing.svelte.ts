@@ -2,6 +2,7 @@
 //! that nothing is lost when a session ends meanwhile. Deliberately not here: how it looks (`Import.svelte`).
 import { client, given, type Schemas } from '../../api/client';
 import { store, stored } from '../../api/storage';
+import { toldStaff } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import { isDrawn, tableOfDrawing } from './drawn';
 import { type Made, ofForm, ofTable, seatsIn } from './making';
@@ -72,7 +73,7 @@ export class Importing {
   });
   readonly findings: Finding[] = $derived.by(() => {
     const { problem, answer } = this.trial;
-    const wrong = problem && isAboutPlan(problem) ? [this.finding(problem.detail ?? problem.code, 'wrong')] : [];
+    const wrong = problem && isAboutPlan(problem) ? [this.finding(toldStaff(problem), 'wrong')] : [];
     return [...wrong, ...(answer?.warnings ?? []).map((text) => this.finding(text, 'odd'))];
   });
 

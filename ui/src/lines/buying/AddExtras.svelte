@@ -14,7 +14,7 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import Receipt from '../../parts/Receipt.svelte';
   import SaleTerms from '../../parts/SaleTerms.svelte';
-  import { Credit, explained, Redeem, tell as tellPaying } from '../../paying/checkout';
+  import { Credit, Redeem, tell as tellPaying } from '../../paying/checkout';
   import { PaymentMethod } from '../../show/payment-method.svelte';
   import { receiptLines } from '../lines';
   import { ownedAt, rowsOf, stepped } from './choices';
@@ -96,8 +96,7 @@
   }
 
   function inOwnWords(problem: Problem): Problem {
-    if (problem.code === 'amount-too-small') return { ...problem, code: 'extras-too-small' };
-    return explained(problem);
+    return problem.code === 'amount-too-small' ? { ...problem, code: 'extras-too-small' } : problem;
   }
 </script>
 

@@ -15,7 +15,7 @@
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import Method from '../../paying/Method.svelte';
-  import { explained } from '../../paying/words';
+  import '../../paying/words';
   import { PaymentMethod } from '../../show/payment-method.svelte';
   import { keepPlaced } from './placed';
 
@@ -114,7 +114,7 @@
     if (problem.status >= 400 && problem.status < 500) unanswered = { body: '', key: '' };
     const field = /^\/buyer\/(name|email)$/.exec(problem.pointer ?? '')?.[1];
     if (field) await correct({ [field]: told(problem) });
-    else refusal = problem.code === 'amount-too-small' ? { ...problem, code: 'gift-too-small' } : explained(problem);
+    else refusal = problem.code === 'amount-too-small' ? { ...problem, code: 'gift-too-small' } : problem;
   }
 </script>
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { Refused, told } from '../../api/problem';
+  import { Refused, refusalOf, told } from '../../api/problem';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
@@ -10,7 +10,7 @@
   import { Work } from '../../parts/work.svelte';
   import { codeIn, CODES_MAX } from '../../paying/codes';
   import CreditOffer from '../../paying/CreditOffer.svelte';
-  import { explained, tell } from '../../paying/words';
+  import { tell } from '../../paying/words';
   import { type Gift, readAccountCredit, sharesOf } from './gifts';
 
   type Props = { order: Schemas['Order']; organization: string; difference: Schemas['Money']; gifts: Gift[] };
@@ -42,8 +42,8 @@
     if (isUsed(code)) throw new Refused({ code: 'conflict', status: 409, reason: 'duplicate-tender' });
     const { balance, withheld } = await given(client.POST('/api/v1/gift-balance', { body: { organization, code } }));
     if (balance.currency !== difference.currency) throw new Refused({ code: 'not-found', status: 404 });
-    if (!balance.amount && withheld) throw new Refused({ code: 'conflict', status: 409, reason: 'gift-withheld' });
-    if (!balance.amount) throw new Refused({ code: 'gift-balance-too-low', status: 409 });
+    if (!balance.amount && withheld) throw await refusalOf({ code: 'conflict', status: 409, reason: 'gift-withheld' });
+    if (!balance.amount) throw await refusalOf({ code: 'conflict', status: 409, reason: 'gift-balance-too-low' });
     typed = '';
     await use([...gifts, { code, balance, withheld }]);
   }
@@ -91,7 +91,7 @@
         {#if work.problem}
           <span class="wrong" role="alert">
             {#if work.problem.reason === 'duplicate-tender'}{tell('redeem.twice')}
-            {:else}{work.problem.status === 404 ? tell('gift.unknown') : told(explained(work.problem))}{/if}
+            {:else}{work.problem.status === 404 ? tell('gift.unknown') : told(work.problem)}{/if}
           </span>
         {/if}
       </label>

@@ -6,7 +6,7 @@ export { tell } from 'texts:exchange';
 
 /** Gives a refusal the code under which these pages have a more precise text for it. */
 export function explained(problem: Problem, isTimed = false): Problem {
-  const own = [`change.${problem.reason}`, `change.${problem.code}`, problem.reason];
+  const own = [`change.${problem.reason}`, `change.${problem.code}`];
   const code = [...(isTimed ? [`slot.${problem.reason}`, `slot.${problem.code}`] : []), ...own].find((one) =>
     sayIf(`problem.${one}`),
   );

@@ -31,7 +31,7 @@
       {#if wrong}<span class="wrong" id="balance-wrong" role="alert">{wrong}</span>{/if}
     </div>
     <button class="button">{tell('balance.do')}</button>
-    <div role="status">{#if found && found.state !== 'active'}<p class="note warn">{tell(`problem.gift-${found.state}`)}</p>{:else if found?.withheld}<p class="note warn">{#if found.balance.amount}<strong><Filled text={tell('balance.now')} sum={money(found.balance)} /></strong><br />{/if}<Filled text={tell(found.balance.amount ? 'balance.withheld.rest' : 'balance.withheld')} sum={money(found.withheld)} /></p>{:else if found}<p class="note good"><strong><Filled text={tell('balance.is')} sum={money(found.balance)} /></strong></p>{/if}</div>
+    <div role="status">{#if found && found.state !== 'active'}<p class="note warn">{tell(`balance.${found.state}`)}</p>{:else if found?.withheld}<p class="note warn">{#if found.balance.amount}<strong><Filled text={tell('balance.now')} sum={money(found.balance)} /></strong><br />{/if}<Filled text={tell(found.balance.amount ? 'balance.withheld.rest' : 'balance.withheld')} sum={money(found.withheld)} /></p>{:else if found}<p class="note good"><strong><Filled text={tell('balance.is')} sum={money(found.balance)} /></strong></p>{/if}</div>
   </form>
   <p class="dim">{tell('balance.more')}</p>
 </div>

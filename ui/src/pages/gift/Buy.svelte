@@ -14,7 +14,7 @@
   import { amountText, readAmount } from '../../paying/amount';
   import Method from '../../paying/Method.svelte';
   import Voucher from '../../paying/Voucher.svelte';
-  import { explained, tell } from '../../paying/words';
+  import { tell } from '../../paying/words';
   import { go, leaveTo } from '../../router.svelte';
   import { PaymentMethod } from '../../show/payment-method.svelte';
 
@@ -99,7 +99,7 @@
       history.replaceState(null, '', link);
       leaveTo(page);
     } catch (error) {
-      const problem = explained(problemOf(error));
+      const problem = problemOf(error);
       busy = false;
       if (problem.status >= 400 && problem.status < 500) unanswered = { body: '', key: '' };
       const field = /^\/(?:buyer\/)?(name|email|message)$/.exec(problem.pointer ?? '')?.[1];

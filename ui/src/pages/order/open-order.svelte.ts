@@ -242,10 +242,10 @@ export class OpenOrder {
   private async loadOrder(): Promise<void> {
     const params = { path: { order: this.ticketId ? await this.findOrder(this.ticketId) : this.id } };
     const { data, error, response } = await client.GET('/api/v1/orders/{order}', { params, headers: this.headers });
-    if (!data) throw read(error, response.status);
+    if (!data) throw await read(error, response.status);
     // A buyer who is signed in is given the bare payment of a lost sale that could only be refunded.
     if (!data.items.length && !data.gift && !data.lines?.length)
-      throw read({ code: 'not-found', status: 404, reason: 'lost-sale-refunded' }, 404);
+      throw await read({ code: 'not-found', status: 404, reason: 'lost-sale-refunded' }, 404);
     this.keptAt = response.headers.get('x-kept') ?? undefined;
     await this.show(data);
     this.problem = undefined;

@@ -45,7 +45,7 @@
       {#if tickets.length > 1}<label class="field"><span>{tell('pass.which')}</span><select bind:value={which}>{#each tickets as one, n (one.id)}<option value={n ? one.id : ''}>{nameOf(one)}</option>{/each}</select></label>{/if}
       <label class="field"><span>{tell('pass.name')}</span><input maxlength="200" required autocomplete="off" bind:value={name} /></label>
       <label class="field"><span>{tell('pass.email')} <span class="dim">({say('optional')})</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={email} /><span class="hint">{tell('pass.email.hint')}</span></label>
-      {#if work.problem}<ProblemBox problem={work.problem.reason === 'ticket-transferred' ? { ...work.problem, code: work.problem.reason } : work.problem} />{/if}
+      {#if work.problem}<ProblemBox problem={work.problem.reason === 'ticket-transferred' ? { ...work.problem, code: 'pass.transferred' } : work.problem} />{/if}
       <p><button class="button" disabled={work.busy}>{tell('pass.do')}</button></p>
     </form>
   {/if}
