@@ -67,7 +67,7 @@ export const houseSeats = (demo) => ({
     await page.getByText('To go ahead, tick “Sell as a group booking”.').waitFor();
     await page.getByLabel('Sell as a group booking').check();
     await button(page, 'Find seats').click();
-    await page.getByText('There aren’t enough tickets of that type left.').waitFor();
+    await page.getByText('There aren’t enough tickets of that type left').waitFor();
     await page.getByLabel('Stalls, Child').fill('10');
     await page.keyboard.press('Enter');
     await page.getByText('Free places and waived fees').click();

@@ -18,6 +18,7 @@ const TERMS: [language: string, term: string, synonyms: RegExp][] = [
   ['de', 'Ticket', /Eintrittskarte|# Karten\b/],
   ['de', 'Spielort', /Spielstätte/],
   ['de', 'Preiskategorie', /Preis(gruppe|stufe)/],
+  ['de', 'Freiticket', /Freikarte/],
   ['de', 'Aktionscode', /Rabattcode|Promo-?code/i],
   ['tr', 'müşteri', /\balıcılar /i],
   ['tr', 'gösterim', /seans|\btemsil(ler)?\b|# tarih\b/i],
