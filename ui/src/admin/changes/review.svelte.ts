@@ -62,7 +62,9 @@ export class Review {
     return this.#latest.run({
       waitMs,
       read: async () => {
-        const preview = await given(client.POST('/api/v1/showtime-changes/preview', { body: { ...change, showtimes } }));
+        const preview = await given(
+          client.POST('/api/v1/showtime-changes/preview', { body: { ...change, showtimes } }),
+        );
         if (preview.showtimes.some((row) => row.refusal)) await loadReasons();
         return preview;
       },

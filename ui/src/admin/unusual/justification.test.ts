@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { read } from '../../api/problem';
+import { Refused } from '../../api/problem';
 import { Justification } from './justification.svelte';
 
-const refuse = (body: object) => () => Promise.reject(read({ code: 'rule-violated', status: 422, ...body }, 422));
+const refuse = (body: object) => () => Promise.reject(new Refused({ code: 'rule-violated', status: 422, ...body }));
 
 test('a reason is asked for until the refused choice changes', async () => {
   let method = 'cash';
