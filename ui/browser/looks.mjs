@@ -42,9 +42,9 @@ const longer = (text) => text.replace(/\{\w+\}|[a-zA-Z]/g, (part) => LETTERS[par
 /** A visitor who reads that language: its words take the place of the English ones on their way. */
 async function reader(options) {
   const page = await visitor({ ...options, serviceWorkers: 'block' });
-  const files = { en: 'i18n/en', 'seats-en': 'pages/seats/seats-en', 'basket-en': 'basket/basket-en', 'tickets-en': 'pages/tickets/tickets-en', 'text-en': 'pages/texts/text-en', 'account-en': 'account/words/account-en', 'staff-en': 'admin/words/staff-en' };
-  await page.route(/\/assets\/(account-|basket-|seats-|staff-|text-|tickets-)?en-[\w-]+\.js$/, (route) => {
-    const words = JSON.parse(readFileSync(new URL(`../src/${files[/assets\/((?:\w+-)?en)-/.exec(route.request().url())[1]]}.json`, import.meta.url), 'utf8'));
+  await page.route(/\/assets\/en\.[\w-]+\.js$/, (route) => {
+    const [, name] = /assets\/en\.([\w-]+)-\w+\.js/.exec(route.request().url());
+    const words = JSON.parse(readFileSync(new URL(`../locales/en/${name}.json`, import.meta.url), 'utf8'));
     const long = Object.fromEntries(Object.entries(words).map(([key, text]) => [key, longer(text)]));
     return route.fulfill({ contentType: 'text/javascript', body: `export default ${JSON.stringify(long)}` });
   });
