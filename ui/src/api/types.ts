@@ -12861,6 +12861,10 @@ export interface components {
             title: string;
             type: string;
             unusual?: string[];
+            /** @description The numbers and names in `detail`, for writing the reason in another language. */
+            values?: {
+                [key: string]: string | number;
+            };
             version?: number;
             word?: string;
             wrong?: number;
