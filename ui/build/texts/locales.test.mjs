@@ -40,13 +40,17 @@ const STAFFS_OWN = [
   ...['paid', 'partly_refunded', 'refunded', 'cancelled', 'failed'].map((state) => `order.${state}`),
 ];
 
-test('a file leaves the texts of the base as they are, and a staff file those of the other staff files', () => {
+test('files that are loaded together leave each other’s texts as they are', () => {
   const base = new Set(keysOf('en', 'base'));
   const others = namesIn('en').filter((name) => name !== 'base');
   const replaced = others.flatMap((name) => keysOf('en', name).filter((key) => base.has(key)));
   expect(replaced.sort()).toEqual(STAFFS_OWN.toSorted());
-  const ofStaff = others.filter(isForStaff).flatMap((name) => keysOf('en', name));
-  expect(ofStaff.sort().filter((key, nth) => key === ofStaff[nth - 1])).toEqual(['state.draft']);
+  const repeatedIn = (names) => {
+    const keys = names.flatMap((name) => keysOf('en', name)).sort();
+    return keys.filter((key, nth) => key === keys[nth - 1]);
+  };
+  expect(repeatedIn(others.filter(isForStaff))).toEqual(['state.draft']);
+  expect(repeatedIn(others.filter((name) => !isForStaff(name) && name !== 'widget'))).toEqual([]);
 });
 
 test('English fills the gaps, with a singular that only 1 has', () => {

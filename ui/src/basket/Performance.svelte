@@ -206,7 +206,7 @@
           {@render refusal()}
           <div class="row">
             <a class="button quiet small" href={choosingLink}>
-              {renewal ? say('back.renewal') : tell(hold.places.length ? 'change.seats' : 'change.tickets')}
+              {renewal ? say('back.renewal') : tell(hold.places.length ? 'basket.change.seats' : 'change.tickets')}
             </a>
             <button
               class="button quiet small"

@@ -16,11 +16,10 @@
 
   type Props = { order: Schemas['Order']; replaces?: Schemas['Invoice'] | undefined; ondone: (invoice: Schemas['Invoice']) => void; onno: () => void };
   let { order, replaces, ondone, onno }: Props = $props();
-  const WRITTEN_IN = { ...LANGUAGES, fr: 'Français' };
   const TYPING_PAUSE_MS = 250;
   const [work, once] = [new Work(), new Once()];
   let buyer = $state(untrack(() => ({ name: order.buyer.name ?? '', address: '', tax_id: '', country: '', ...replaces?.buyer })));
-  let written = $state(untrack(() => Object.keys(WRITTEN_IN).find((code) => (replaces?.language ?? order.buyer.language)?.startsWith(code)) ?? language()));
+  let written = $state(untrack(() => Object.keys(LANGUAGES).find((code) => (replaces?.language ?? order.buyer.language)?.startsWith(code)) ?? language()));
   let purchaseOrder = $state(untrack(() => replaces?.purchase_order ?? ''));
   let exemption = $state(untrack(() => replaces?.exemption_reason ?? ''));
   const body = $derived({ buyer: { ...buyer }, language: written, purchase_order: purchaseOrder, exemption_reason: exemption });
@@ -55,7 +54,7 @@
     <CountryField required={lacks('buyer.country')} bind:value={buyer.country} />
     <label class="field"><span>{word('billing.tax')} <span class="dim">{say('optional')}</span></span><input maxlength="64" autocomplete="off" bind:value={buyer.tax_id} /></label>
     <label class="field"><span>{invoices('invoices.purchase_order')} <span class="dim">{say('optional')}</span></span><input maxlength="64" autocomplete="off" bind:value={purchaseOrder} /></label>
-    <label class="field"><span>{say('language')}</span><select bind:value={written}>{#each Object.entries(WRITTEN_IN) as [code, name] (code)}<option value={code} lang={code}>{name}</option>{/each}</select></label>
+    <label class="field"><span>{say('language')}</span><select bind:value={written}>{#each Object.entries(LANGUAGES) as [code, name] (code)}<option value={code} lang={code}>{name}</option>{/each}</select></label>
   </div>
   {#if preview?.invoice.exemption_reason || lacks('exemption_reason')}
     <label class="field"><span>{invoices('invoices.exemption')}</span><input required={lacks('exemption_reason')} maxlength="300" autocomplete="off" placeholder={preview?.invoice.exemption_reason ?? ''} bind:value={exemption} /></label>

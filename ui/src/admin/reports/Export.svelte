@@ -1,14 +1,13 @@
 <!-- Downloads the report on the screen, or the journal of its period, at the same log index. -->
 <script lang="ts">
   import { languageName } from '../../i18n/format';
-  import { language } from '../../i18n/words.svelte';
+  import { LANGUAGES, language } from '../../i18n/words.svelte';
   import { save } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { credentials } from '../session.svelte';
   import { type FileKind, fileOf, type Filter } from './filter';
-  import { REPORT_LANGUAGES } from './languages';
   import { periodName } from './names';
   import { word } from 'texts:admin-reports';
 
@@ -36,7 +35,7 @@
   </fieldset>
   <div class="fields">
     <label class="field"><span>{word('reports.export.format')}</span><select bind:value={format}><option value="xlsx">Excel</option><option value="csv">CSV</option></select></label>
-    <label class="field"><span>{word('reports.language')}</span><select bind:value={headings}>{#each REPORT_LANGUAGES as tag (tag)}<option value={tag}>{languageName(tag)}</option>{/each}</select></label>
+    <label class="field"><span>{word('reports.language')}</span><select bind:value={headings}>{#each Object.keys(LANGUAGES) as tag (tag)}<option value={tag}>{languageName(tag)}</option>{/each}</select></label>
   </div>
   {#if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>

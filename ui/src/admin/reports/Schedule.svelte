@@ -3,14 +3,13 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { languageName, localZone } from '../../i18n/format';
-  import { language } from '../../i18n/words.svelte';
+  import { LANGUAGES, language } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
   import { REPORT_RECIPIENTS_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import { addressesOf } from '../staff/addresses';
-  import { REPORT_LANGUAGES } from './languages';
   import { word } from 'texts:admin-reports';
   import Zones from './Zones.svelte';
 
@@ -56,7 +55,7 @@
       <label class="field"><span>{word('reports.schedule.every')}</span>
         <select bind:value={schedule.every}><option value="day">{word('reports.schedule.day')}</option><option value="week">{word('reports.schedule.week')}</option></select></label>
       <Zones value={schedule.time_zone} onchange={(zone) => schedule && (schedule.time_zone = zone)} />
-      <label class="field"><span>{word('reports.language')}</span><select bind:value={schedule.language}>{#each REPORT_LANGUAGES as tag (tag)}<option value={tag}>{languageName(tag)}</option>{/each}</select></label>
+      <label class="field"><span>{word('reports.language')}</span><select bind:value={schedule.language}>{#each Object.keys(LANGUAGES) as tag (tag)}<option value={tag}>{languageName(tag)}</option>{/each}</select></label>
     </div>
     <p class="row">
       <button class="button main" disabled={work.busy}>{shared('books.save')}</button>

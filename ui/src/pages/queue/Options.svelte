@@ -32,7 +32,7 @@
 </script>
 
 <section>
-  <h2>{tell('left')}</h2>
+  <h2>{tell('queue.options')}</h2>
   <ul class="plain">
     {#each queue.tiers as tier, nth (nth)}{@const price = prices.get(tier.name)}<li data-left={tier.free}><strong>{tier.name}{#if price}, <Exact text={money(price, true)} />{/if}</strong>: {tier.free ? tell('left.free', { n: tier.free }) : tell('left.none')}{#if tier.held}<span class="dim">{', '}{tell('left.held', { n: tier.held })}</span>{/if}</li>{/each}
   </ul>
