@@ -1,7 +1,7 @@
 //! How it looks: every part in all the ways that one may see it, and the pages in a language whose words are longer.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { createServer } from 'vite';
+import { compiled } from '../build/texts/locales.mjs';
 import { api, houseOf, showtimeLike, signIn, until } from './demo.mjs';
 import { onThreeNodes } from './nodes.mjs';
 import { barriers, DESK, live, openLarge, pay, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
@@ -44,7 +44,7 @@ async function reader(options) {
   const page = await visitor({ ...options, serviceWorkers: 'block' });
   await page.route(/\/assets\/en\.[\w-]+\.js$/, (route) => {
     const [, name] = /assets\/en\.([\w-]+)-\w+\.js/.exec(route.request().url());
-    const words = JSON.parse(readFileSync(new URL(`../locales/en/${name}.json`, import.meta.url), 'utf8'));
+    const words = compiled('en', name);
     const long = Object.fromEntries(Object.entries(words).map(([key, text]) => [key, longer(text)]));
     return route.fulfill({ contentType: 'text/javascript', body: `export default ${JSON.stringify(long)}` });
   });

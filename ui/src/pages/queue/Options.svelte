@@ -39,7 +39,7 @@
 </section>
 {#if ticket}
   <section data-number={ticket.number} data-line={ticket.line}>
-    <h2>{ticket.place ? tell('place.is', { n: ticket.place }) : tell('place')}</h2>
+    <h2>{ticket.place ? tell('place.is', { n: ticket.place }) : tell('place.own')}</h2>
     <p>{#if ticket.line === 'members'}<strong>{tell('place.member')}</strong>{' '}{/if}{tell('place.lead')}</p>
     <button class="button small" type="button" aria-live="polite" onclick={share}>{tell(copied ? 'place.copied' : 'place.copy')}</button>
   </section>
