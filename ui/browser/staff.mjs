@@ -245,6 +245,26 @@ export const staff = (demo) => ({
     good(page);
   },
 
+  'staff: a refund that a colleague has just made is not paid out again, and leaves no choice behind': async () => {
+    const { id } = await showtimeLike(demo, 'Theater am Ufer');
+    const order = await sold(demo, id, 2, { name: 'Grace Hopper', email: 'grace@example.org' });
+    const page = await clerk(demo, `/admin/order/${order.id}`);
+    const dialog = page.getByRole('dialog');
+    const keepFees = dialog.getByRole('checkbox', { name: /fees/ });
+    await page.getByRole('checkbox', { name: order.tickets[0].label }).check();
+    await page.getByRole('button', { name: 'Refund 1 ticket' }).click();
+    await keepFees.check();
+    await dialog.getByRole('button', { name: 'Refund 1 ticket' }).click({ trial: true });
+    await api(demo, 'POST', `/api/v1/orders/${order.id}/refunds`, { tickets: [order.tickets[0].id] });
+    await dialog.getByRole('button', { name: 'Refund 1 ticket' }).click();
+    await page.locator('h1[data-state=partly_refunded]').waitFor();
+    await page.locator('[data-refused]').waitFor();
+    assert.equal(await dialog.count(), 0);
+    await page.getByRole('checkbox', { name: order.tickets[1].label }).check();
+    await page.getByRole('button', { name: /^Refund \d ticket/ }).click();
+    assert.equal(await keepFees.isChecked(), false);
+  },
+
   'staff: whose a seat is, by a link to the order': async () => {
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     const order = await sold(demo, id, 1, { name: 'Grace Hopper', email: 'grace@example.org' });

@@ -152,7 +152,8 @@
     }
     busy = false;
     asks = undefined;
-    await afterRefund();
+    // After a refusal, a new refund is a colleague's, who may be paying it out at this moment.
+    await (refused ? load() : afterRefund());
   }
   /** Goes on to the payout if the new refund needs one. */
   async function afterRefund(): Promise<void> {
@@ -175,7 +176,7 @@
   async function askToRefund(): Promise<void> {
     await load();
     chosen = picked.map((ticket) => ticket.id);
-    if (chosen.length) [asks, toVoucher, fund] = ['refund', false, null];
+    if (chosen.length) [asks, keepFees, toVoucher, fund] = ['refund', false, false, null];
   }
   /** What it costs to cancel is named before. */
   async function askToCancel(): Promise<void> {
