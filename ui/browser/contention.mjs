@@ -41,6 +41,21 @@ export const contention = (demo) => ({
     assert.equal(counts.places.held, 2);
   }),
 
+  'whoever loses the proposed seats on the way to the basket is told that they have others': async () => {
+    const { id } = await showtimeLike(demo, 'Theater am Ufer');
+    const page = await visitor({ ...PHONE, serviceWorkers: 'block' });
+    await page.goto(`${demo.url}/s/${id}`);
+    await live(page);
+    const holds = `/api/v1/showtimes/${id}/holds`;
+    await page.route(`**${holds}`, async (route) => {
+      const { places } = route.request().postDataJSON();
+      if (places) await api(demo, 'POST', holds, { places });
+      await route.continue();
+    });
+    await takeBest(page);
+    await page.getByText('Somebody else was quicker').waitFor();
+  },
+
   'more people than seats: each seat is sold once, and whoever is too late is told so': onThreeNodes(alone(async () => {
     // All of them are there at once; a larger house with `USHER_UI_CROWD=50`.
     const crowd = Number(process.env.USHER_UI_CROWD ?? 10);

@@ -185,3 +185,6 @@ export function adoptFromLink(hash: string): boolean {
   refreshBasket();
   return pairs.length > 0;
 }
+
+/** The hold that has other seats than were proposed, because somebody else was quicker. */
+export const substitute = $state({ hold: '' });

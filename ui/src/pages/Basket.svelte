@@ -9,7 +9,7 @@
   import Lapsed from '../basket/Lapsed.svelte';
   import { MoreThanSeats } from '../basket/more.svelte';
   import Performance from '../basket/Performance.svelte';
-  import { adoptFromLink, basketItems } from '../basket/store.svelte';
+  import { adoptFromLink, basketItems, substitute } from '../basket/store.svelte';
   import Timer from '../basket/Timer.svelte';
   import { isEmpty, WANTED } from '../basket/wanted.svelte';
   import { tell } from 'texts:basket';
@@ -127,6 +127,9 @@
         <h1>{tell('basket.title')}</h1>
         {#if contents.problem}<ProblemBox problem={contents.problem} retry={start} />{/if}
         {#if contents.hasDeadLink}<p class="note warn">{tell('basket.dead')}</p>{/if}
+        {#if lines.some(({ item }) => item.hold === substitute.hold)}
+          <p class="note warn" role="status">{tell('basket.substitute')}</p>
+        {/if}
         {#each lines as line (line)}<Performance {line} {contents} />{/each}
         {#each otherSellers as other (other)}
           <div class="note">

@@ -12,6 +12,7 @@ import {
   releaseHold,
   requestHold,
   saveItem,
+  substitute,
 } from '../../basket/store.svelte';
 import { say } from '../../i18n/words.svelte';
 import { go } from '../../router.svelte';
@@ -104,6 +105,7 @@ export async function addToBasket(
   try {
     const held = await hold(selection, title, best ? { best_available: best } : wanted(house, lines));
     selection.unanswered = undefined;
+    substitute.hold = best ? held.id : '';
     selection.setHold(held);
     selection.adopt(held);
     selection.save();
