@@ -164,6 +164,9 @@ pub(super) struct CustomerJson {
     /// The schemes that the customer is in now.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     memberships: Vec<BadgeJson>,
+    /// The language of their latest order that has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    language: Option<String>,
 }
 
 impl CustomerJson {
@@ -172,15 +175,12 @@ impl CustomerJson {
     }
 
     fn with_visits(state: &State, customer: &Customer, visits: &[Visit<'_>], now_ms: u64) -> Self {
+        let orders: Vec<_> = state.orders_of_customer(customer.id).collect();
+        let languages = orders.iter().filter_map(|order| Some((order.placed_at_ms, order.buyer.language.as_deref()?)));
         Self {
             record: RecordJson::new(state, customer),
-            totals: TotalsJson::new(
-                state,
-                customer.id,
-                &state.orders_of_customer(customer.id).collect::<Vec<_>>(),
-                visits,
-                now_ms,
-            ),
+            totals: TotalsJson::new(state, customer.id, &orders, visits, now_ms),
+            language: languages.max().map(|(_, language)| language.to_owned()),
             memberships: BadgeJson::of_customer(state, customer.id, now_ms),
             next_visit: visits.iter().find(|visit| visit.is_upcoming).and_then(|visit| VisitJson::new(state, visit)),
         }

@@ -22,7 +22,7 @@ pub(crate) struct AlertBody {
     #[serde(default)]
     #[schema(value_type = Option<String>, format = "email", max_length = 200)]
     email: Option<Box<str>>,
-    /// Language of the e-mail (BCP 47): English, German or Turkish.
+    /// Language of the e-mail (BCP 47).
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 100)]
     language: Option<Box<str>>,

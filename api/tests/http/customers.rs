@@ -64,6 +64,7 @@ async fn a_regular_has_usual_seats_and_credit_and_is_merged_and_erased() {
     node.staff("POST", &format!("/api/v1/orders/{}/refunds", id(&order)), &refund).await.expect(201);
     let (ada, twin) = (customer_of(&order), create(&node, json!({"name": "Ada", "phone": "01632 960204"})).await);
     let profile = get(&node, &format!("customers/{ada}")).await;
+    assert_eq!(profile["language"], "en");
     let usual = &profile["usual_seats"];
     assert_eq!(json!([usual["places"], usual["offers"][0]["showtime"]]), json!([["1-1", "1-2"], next.showtime]));
     assert_eq!(

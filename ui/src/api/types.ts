@@ -7406,7 +7406,7 @@ export interface components {
              * @description Optional when signed in: by default the account's address.
              */
             email?: string | null;
-            /** @description Language of the e-mail (BCP 47): English, German or Turkish. */
+            /** @description Language of the e-mail (BCP 47). */
             language?: string | null;
         };
         /** @description A question as it was when the order was placed, with its answers. */
@@ -8630,6 +8630,8 @@ export interface components {
             till?: components["schemas"]["Till"] | null;
         };
         Customer: components["schemas"]["CustomerRecord"] & {
+            /** @description The language of their latest order that has one. */
+            language?: string | null;
             /** @description The schemes that the customer is in now. */
             memberships?: components["schemas"]["MemberBadge"][];
             next_visit?: components["schemas"]["Visit"] | null;

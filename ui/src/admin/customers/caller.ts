@@ -30,11 +30,14 @@ export function callerOf(
   return { ...known, name: from.name ?? '', language, customer: from.customer ?? undefined, answers: [], known };
 }
 
-export const callerFor = (customer: (Details & { id: string }) | undefined, language: string): Caller =>
-  callerOf({ ...customer, email: customer?.emails[0], customer: customer?.id }, language);
+type Known = Details & Pick<Schemas['Customer'], 'id' | 'language'>;
+
+/** `language` is for a customer who has not bought anything yet. */
+export const callerFor = (customer: Known | undefined, language: string): Caller =>
+  callerOf({ ...customer, email: customer?.emails[0], customer: customer?.id }, customer?.language ?? language);
 
 /** The caller has turned out to be this customer. A no that they have just given still counts. */
-export function recognised(caller: Caller, customer: Parameters<typeof callerFor>[0]): Caller {
+export function recognised(caller: Caller, customer: Known | undefined): Caller {
   const isSamePerson = customer && (!caller.customer || caller.customer === customer.id);
   const answers = isSamePerson ? caller.answers.filter(({ granted }) => !granted) : [];
   return { ...callerFor(customer, caller.language), answers };

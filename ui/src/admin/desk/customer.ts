@@ -37,7 +37,7 @@ export async function openRenewal(sale: Sale, id: string): Promise<void> {
     const right = await readRight(id);
     const language = right.language || sale.buyer.language;
     const buyer = right.customer
-      ? callerFor(await readCustomer(right.customer), language)
+      ? { ...callerFor(await readCustomer(right.customer), language), language }
       : callerOf({ name: right.name, email: right.email ?? '' }, language);
     await sale.renew(buyer, () => holdRight(id));
   } catch (error) {
