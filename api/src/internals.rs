@@ -22,6 +22,11 @@ pub mod catalogue {
         }
     }
 }
+pub mod customers {
+    pub mod personal_data {
+        pub use crate::customers::personal_data::{NOT_PERSONAL, personal_kinds};
+    }
+}
 pub mod export {
     pub mod contents {
         pub use crate::export::contents::{EXCLUDED, exported_kinds};

@@ -176,3 +176,7 @@ pub const REFUNDS_AFTER_DISPUTES: u32 = 12;
 pub const FREE_PLACES_IN_TURNS: u32 = 12;
 /// A buyer is told that they owe for an order because the credit that paid for it has gone back to its owner.
 pub const RESTORED_CREDIT_NOTICE: u32 = 12;
+/// Customers have a number, a salutation and a title, and those of a household can share an e-mail address.
+pub const HOUSEHOLDS: u32 = 12;
+/// One link makes a device known, and a new address ends the links that went to the old one.
+pub const ONE_LINK: u32 = 12;

@@ -29,9 +29,12 @@ mod templates;
 
 use std::sync::Arc;
 
-use booking::ids::{CustomerId, EntryId, HoldId, LinkId, RightId, ShowtimeId, TicketId};
+use booking::customers::Customer;
+use booking::ids::{CustomerId, LinkId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
 use booking::selling::orders::Order;
+use booking::selling::packages::renewal::SeatRight;
+use booking::selling::waitlist::Entry;
 use documents::fonts::Fonts;
 use documents::ticket::Printable;
 
@@ -47,22 +50,22 @@ pub use templates::{TemplateError, block_names, variable_names};
 
 /// Creates the secret tokens in links, and the codes of tickets. Each grants access to its bearer.
 pub trait LinkSigner: Send + Sync {
-    /// The token that opens the order placed with this hold.
-    fn order_token(&self, hold: HoldId) -> String;
+    /// The token that opens an order, until its link is replaced.
+    fn order_token(&self, order: &Order) -> String;
     /// The token that opens a transferred ticket, until it is transferred again.
     fn ticket_token(&self, ticket: TicketId, generation: u16) -> String;
     /// The content of a ticket's or a card's QR code, signed with the organization's key number `key`.
     fn ticket_code(&self, key: u16, order: &Order, printable: Printable) -> Option<String>;
-    /// The token that sets a password, accepts an invitation or confirms an address.
+    /// The token that sets a password, accepts an invitation, confirms an address or makes a device known.
     fn account_token(&self, link: LinkId) -> String;
     /// The token that opens a waitlist entry, and proves that its bearer received the e-mail.
-    fn waitlist_token(&self, entry: EntryId) -> String;
+    fn waitlist_token(&self, entry: &Entry) -> String;
     /// The token that confirms the consent which was recorded at this log index.
     fn consent_token(&self, customer: CustomerId, index: u64) -> String;
     /// The code with which a subscriber answers about their seats.
-    fn right_code(&self, right: RightId) -> String;
+    fn right_code(&self, right: &SeatRight) -> String;
     /// The token that proves to the shop that its bearer reads this address of the customer.
-    fn member_token(&self, customer: CustomerId, email: &str) -> String;
+    fn member_token(&self, customer: &Customer, email: &str) -> String;
     /// The token that activates a gift membership.
     fn gift_membership_token(&self, membership: booking::ids::MembershipId) -> String;
     /// The token that unsubscribes an address.

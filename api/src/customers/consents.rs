@@ -71,6 +71,10 @@ pub(crate) struct ConsentJson {
     wording: String,
     source: SourceJson,
     at: Time,
+    /// The other customer whose refusal binds this address or phone number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    refused_by: Option<CustomerId>,
 }
 
 impl ConsentJson {
@@ -97,14 +101,29 @@ impl ConsentJson {
                 Source::Import => SourceJson::Import,
             },
             at: Time(consent.at_ms),
+            refused_by: None,
         }
     }
 
     /// The answers that count for these customers as one.
     pub(super) fn current(state: &State, ids: &[CustomerId]) -> Vec<Self> {
-        let of =
-            |channel| ids.iter().filter_map(|id| state.consent(*id, channel)).max_by_key(|one| (one.state, one.index));
-        Channel::ALL.into_iter().filter_map(of).map(Self::new).collect()
+        let of = |channel| {
+            let (id, consent) = ids
+                .iter()
+                .filter_map(|id| Some((*id, state.consent(*id, channel)?)))
+                .max_by_key(|(_, one)| (one.state, one.index))?;
+            Some(Self { refused_by: state.refusal_by_other(id, channel).map(|(other, _)| other), ..Self::new(consent) })
+        };
+        Channel::ALL.into_iter().filter_map(of).collect()
+    }
+
+    /// The same for the customer's own eyes, without anything about a stranger who has their phone number.
+    pub(super) fn own(state: &State, id: CustomerId) -> Vec<Self> {
+        let without_other = |one: Self| match one.refused_by {
+            Some(_) => Self { wording: String::new(), refused_by: None, ..one },
+            None => one,
+        };
+        Self::current(state, &[id]).into_iter().map(without_other).collect()
     }
 }
 

@@ -26,7 +26,7 @@ pub(crate) struct CreditJson {
 }
 
 impl CreditJson {
-    fn spendable(state: &State, gifts: BTreeSet<GiftId>) -> Vec<Self> {
+    pub(super) fn spendable(state: &State, gifts: BTreeSet<GiftId>) -> Vec<Self> {
         let json = |id| {
             let (gift, balance) = (state.gift(id)?, state.available_gift_balance(id));
             (balance > 0).then(|| Self {

@@ -1,11 +1,14 @@
 //! Customers as a spreadsheet. It leaves out notes and access needs, because it is meant for mailing lists.
 
+use std::collections::HashSet;
+
 use axum::extract::{RawQuery, State as AxumState};
 use axum::http::request::Parts;
 use axum::response::Response;
 use booking::command::ReportExport;
-use booking::customers::Customer;
 use booking::customers::consent::{Channel, ConsentState};
+use booking::customers::{Customer, CustomerProfile, phone_numbers};
+use booking::ids::CustomerId;
 use booking::{State, rules_version};
 use documents::excel::ExcelWriter;
 use documents::spreadsheet::{Cell, Locale, Table};
@@ -53,7 +56,20 @@ fn row(state: &State, customer: &Customer, locale: Locale, now_ms: u64) -> Vec<C
         Some(ConsentState::Unconfirmed) | None => Cell::Empty,
     });
     let visits = Cell::Count(visits.try_into().unwrap_or(i64::MAX));
-    known.into_iter().map(Cell::Text).chain([visits, last]).chain(consents).collect()
+    let CustomerProfile { number, salutation, title, .. } = &*details.profile;
+    let more = [number, salutation, title].map(|text| Cell::Text(text.as_deref().unwrap_or_default().to_owned()));
+    known.into_iter().map(Cell::Text).chain([visits, last]).chain(consents).chain(more).collect()
+}
+
+/// What a mailing reaches only once: an address that a household may share.
+fn shared_address(customer: &Customer, channel: Channel) -> Option<(CustomerId, String)> {
+    let (household, details) = (customer.household()?, &customer.details);
+    let address = match channel {
+        Channel::Email => details.emails.first()?.to_ascii_lowercase(),
+        Channel::Post => details.profile.postal_address.to_lowercase().replace(|c: char| !c.is_alphanumeric(), ""),
+        Channel::Phone | Channel::Sms => phone_numbers(&details.phone).into_iter().next()?,
+    };
+    (!address.is_empty()).then_some((household, address))
 }
 
 fn excel(columns: &[&str], mut rows: impl Iterator<Item = Vec<Cell>>) -> Result<Vec<u8>, Problem> {
@@ -67,7 +83,8 @@ fn excel(columns: &[&str], mut rows: impl Iterator<Item = Vec<Cell>>) -> Result<
 }
 
 #[utoipa::path(get, path = "/api/v1/customer-export", tag = "Customers", summary = "Download customers as a spreadsheet",
-    description = "Recorded in the audit log. A browser has to confirm the password first.",
+    description = "Recorded in the audit log. A browser has to confirm the password first. With `consent`, an address \
+        that a household shares is listed once.",
     params(Filter, ("format" = Option<String>, Query, description = "`csv` (the default) or `xlsx`"),
         ("language" = Option<String>, Query, description = "Language of the headings")),
     responses((status = 200, description = "One row for each customer", content((String = "text/csv"),
@@ -88,13 +105,24 @@ pub(crate) async fn read(
     let t = &locale.texts.customers;
     let mut columns =
         vec![t.id, t.name, t.email, t.other_emails, t.phone, t.postal_address, t.tags, t.visits, t.last_visit];
-    columns.extend([t.marketing_email, t.marketing_post, t.marketing_phone, t.marketing_sms]);
+    columns.extend([
+        t.marketing_email,
+        t.marketing_post,
+        t.marketing_phone,
+        t.marketing_sms,
+        t.number,
+        t.salutation,
+        t.title,
+    ]);
     app.must_have_memory()?;
     confirmation::require(&app, &request.caller, &request.headers)?;
     let consistency = query.consistency.unwrap_or(Consistency::Linearizable);
     ensure_consistency(&app, consistency).await?;
+    let (channel, mut reached) = (filter.consent.map(Channel::from), HashSet::new());
     let written = select(&app, organization, filter, None, move |state, found| {
         let mut count = 0;
+        let found =
+            found.filter(|one| channel.and_then(|by| shared_address(one, by)).is_none_or(|to| reached.insert(to)));
         let rows = found.inspect(|_| count += 1).map(|customer| row(state, customer, locale, now_ms));
         let format = query.format.unwrap_or(Format::Csv);
         let bytes = if format == Format::Xlsx {

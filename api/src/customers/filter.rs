@@ -29,14 +29,14 @@ enum Balance {
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(super) struct Filter {
-    /// Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
-    /// membership number
+    /// Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference,
+    /// customer number or membership number
     pub(super) q: Option<String>,
     /// Only with this tag
     tag: Option<String>,
     /// Only with consent to marketing by `email`, `post`, `phone` or `sms`
     #[param(value_type = Option<String>)]
-    consent: Option<ChannelJson>,
+    pub(super) consent: Option<ChannelJson>,
     /// Only with tickets for this event
     #[param(value_type = Option<String>)]
     bought: Option<EventId>,

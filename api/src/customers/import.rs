@@ -39,6 +39,9 @@ pub(super) struct ImportBody {
     customers: Vec<RowBody>,
     #[serde(default)]
     preview: bool,
+    /// Whether somebody of another name at a known e-mail address is a further person in that household.
+    #[serde(default)]
+    households: bool,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -59,6 +62,9 @@ pub(crate) struct RowJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
+    /// `true` if the new customer shares an e-mail address with another; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    household: Option<bool>,
     /// Why the row was refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     detail: Option<String>,
@@ -70,17 +76,24 @@ pub(crate) struct RowJson {
 impl RowJson {
     pub(crate) fn refused(problem: &Problem) -> Self {
         let reason = ["reason", "pointer"].into_iter().find_map(|name| Some(problem.field(name)?.as_str()?.to_owned()));
-        Self { outcome: OutcomeJson::Refused, customer: None, detail: Some(problem.message().to_owned()), reason }
+        Self {
+            outcome: OutcomeJson::Refused,
+            customer: None,
+            household: None,
+            detail: Some(problem.message().to_owned()),
+            reason,
+        }
     }
 
     pub(crate) fn new(outcome: &RowOutcome, is_preview: bool) -> Self {
+        let household = matches!(outcome, RowOutcome::Housemate(_)).then_some(true);
         let (outcome, id) = match outcome {
-            RowOutcome::Created(id) => (OutcomeJson::Created, id),
+            RowOutcome::Created(id) | RowOutcome::Housemate(id) => (OutcomeJson::Created, id),
             RowOutcome::Completed(id) => (OutcomeJson::Completed, id),
             RowOutcome::Unchanged(id) => (OutcomeJson::Unchanged, id),
             RowOutcome::Refused(rejection) => return Self::refused(&Problem::rejected(rejection, None)),
         };
-        Self { outcome, customer: (!is_preview).then_some(*id), detail: None, reason: None }
+        Self { outcome, customer: (!is_preview).then_some(*id), household, detail: None, reason: None }
     }
 }
 
@@ -108,7 +121,11 @@ impl ConsentsJson {
     fn new(state: &State, json: ChannelJson, rows: &[ImportedCustomer], outcomes: &[RowOutcome]) -> Self {
         let (channel, mut says_yes) = (Channel::from(json), BTreeMap::<CustomerId, bool>::new());
         for (row, outcome) in rows.iter().zip(outcomes) {
-            if let RowOutcome::Created(id) | RowOutcome::Completed(id) | RowOutcome::Unchanged(id) = outcome {
+            if let RowOutcome::Created(id)
+            | RowOutcome::Housemate(id)
+            | RowOutcome::Completed(id)
+            | RowOutcome::Unchanged(id) = outcome
+            {
                 *says_yes.entry(*id).or_default() |=
                     row.consents.iter().any(|one| one.channel == channel && one.is_granted);
             }
@@ -134,7 +151,7 @@ struct Parsed {
 
 impl Parsed {
     /// With `keeps_refusals`, a row that cannot be read is still passed on if it refuses marketing.
-    fn new(bodies: Vec<RowBody>, keeps_refusals: bool) -> Self {
+    fn new(bodies: Vec<RowBody>, keeps_refusals: bool, households: bool) -> Self {
         let (mut rows, mut unreadable) = (Vec::new(), Vec::new());
         for RowBody { details, consents } in bodies {
             let consents: Vec<_> = consents.iter().map(|answer| answer.to_answer(Source::Import)).collect();
@@ -143,7 +160,8 @@ impl Parsed {
             let (refusal, is_partial) = (parsed.as_ref().err().map(RowJson::refused), parsed.is_err().then_some(true));
             let details = parsed.ok().or(partial);
             unreadable.push((refusal, details.is_some()));
-            rows.extend(details.map(|details| ImportedCustomer { details, consents, is_partial: Added(is_partial) }));
+            let (is_partial, is_by_name) = (Added(is_partial), Added(households.then_some(())));
+            rows.extend(details.map(|details| ImportedCustomer { details, consents, is_partial, is_by_name }));
         }
         Self { rows, unreadable }
     }
@@ -159,9 +177,9 @@ impl Parsed {
 }
 
 #[utoipa::path(post, path = "/api/v1/customer-imports", tag = "Customers", summary = "Import customers",
-    description = "A row is recognised by its e-mail address or, if the row or the customer has none, by its name with \
-        its phone number or postal address. It then only adds what that customer lacks. A refused row does not stop \
-        the others, and its refusals of marketing still count.",
+    description = "A row is recognised by its number, by its e-mail address or, if the row or the customer has none, by \
+        its name with its phone number or postal address. It then only adds what that customer lacks. A refused row \
+        does not stop the others, and its refusals of marketing still count.",
     request_body = ImportBody, responses((status = 200, description = "The result of each row", body = ResultJson)))]
 pub(crate) async fn create(
     AxumState(app): AxumState<App>,
@@ -169,13 +187,13 @@ pub(crate) async fn create(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let ImportBody { customers, preview } = request.json()?;
+    let ImportBody { customers, preview, households } = request.json()?;
     let max = if preview { PREVIEWED_MAX } else { limits::IMPORTED_CUSTOMERS_MAX };
     if !(1..=max).contains(&customers.len()) {
         return Err(Problem::malformed("body", "/customers", &format!("expected 1 to {max} customers")));
     }
     let keeps_refusals = app.cluster.state().follows(rules_version::KEPT_REFUSALS);
-    let parsed = app.finance.report_pool.run(move || Parsed::new(customers, keeps_refusals)).await?;
+    let parsed = app.finance.report_pool.run(move || Parsed::new(customers, keeps_refusals, households)).await?;
     let command = ImportCustomers { organization, rows: parsed.rows.clone() };
     if preview {
         app.cluster.linearizable().await?;

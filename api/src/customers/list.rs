@@ -21,13 +21,18 @@ use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
 use crate::json::people;
 
-/// A whole e-mail address, membership number or booking reference names one customer.
-fn exact_match(state: &State, organization: OrganizationId, text: &str) -> Option<CustomerId> {
-    let by_email = state.customer_by_email(organization, &people::email_for_lookup(text)).map(|customer| customer.id);
-    let by_number = || state.memberships_numbered(organization, text).find_map(|one| one.customer);
-    by_email
-        .or_else(by_number)
+/// A whole e-mail address names those who have it, and a membership number or a booking reference one customer.
+fn exact_matches(state: &State, organization: OrganizationId, text: &str) -> Vec<CustomerId> {
+    let email = people::email_for_lookup(text);
+    let by_email: Vec<_> = state.customers_by_email(organization, &email).map(|customer| customer.id).collect();
+    if !by_email.is_empty() {
+        return by_email;
+    }
+    let member = state.memberships_numbered(organization, text).find_map(|one| one.customer);
+    member
         .or_else(|| *state.orders_by_reference(organization, text.parse().ok()?).next()?.customer)
+        .into_iter()
+        .collect()
 }
 
 /// Gives `consume` the matching customers that follow `after`, off the async threads and without holding the state.
@@ -50,9 +55,11 @@ pub(super) async fn select<T: Send + 'static>(
         return app.finance.report_pool.run(scan).await;
     };
     indexes::query(app, organization, move |state, index| {
-        let exact = exact_match(state, organization, &text);
-        let (ids, mut seen) =
-            (exact.into_iter().chain(exact.is_none().then(|| index.find(&text)).into_iter().flatten()), HashSet::new());
+        // A customer's number may also be part of somebody else's phone number.
+        let numbered = state.customer_by_number(organization, &text).map(|customer| customer.id);
+        let exact = exact_matches(state, organization, &text);
+        let similar = exact.is_empty().then(|| index.find(&text)).into_iter().flatten();
+        let (ids, mut seen) = (numbered.into_iter().chain(exact).chain(similar), HashSet::new());
         let found = ids.filter_map(|id| state.customer(id)).filter(|customer| seen.insert(customer.id));
         let rest = found.skip_while(|customer| after.is_some_and(|id| id != customer.id)).skip(after.iter().len());
         consume(state, &mut rest.filter(|customer| filter.matches(state, customer, now_ms)))

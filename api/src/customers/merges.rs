@@ -58,6 +58,7 @@ fn open_pairs(
     let mut open = found.filter_map(|([a, b], reason)| {
         let (a, b) = (state.customer(a)?, state.customer(b)?);
         let is_settled = a.id == b.id
+            || (a.household().is_some() && a.household() == b.household() && !a.details.has_name(&b.details.name))
             || a.maintenance.not_duplicates.contains(&b.id)
             || b.maintenance.not_duplicates.contains(&a.id);
         (!is_settled && seen.insert((a.id.min(b.id), a.id.max(b.id)))).then(|| DuplicateJson {

@@ -3,7 +3,8 @@
 //! - `view`, `activity`: a customer as JSON, and its visits, usual seats and money
 //! - `list`, `filter`, `export`, `indexes`: finding customers
 //! - `bookings`, `merges`, `consents`, `import`, `settings`: the other changes that staff make
-//! - `account`: what signed-in buyers see of their own records
+//! - `household`, `links`: people who share an address; replacing the links that they were e-mailed
+//! - `account`, `personal_data`: what buyers see of their own records; everything about one person
 
 pub(crate) mod account;
 pub(crate) mod activity;
@@ -13,10 +14,13 @@ pub(crate) mod consents;
 pub(crate) mod credit;
 pub(crate) mod export;
 mod filter;
+pub(crate) mod household;
 pub(crate) mod import;
 pub(crate) mod indexes;
+pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod merges;
+pub(crate) mod personal_data;
 pub(crate) mod separating;
 pub(crate) mod settings;
 pub(crate) mod view;
@@ -80,7 +84,8 @@ async fn propose(
 }
 
 #[utoipa::path(post, path = "/api/v1/customers", tag = "Customers", summary = "Create a customer",
-    description = "Orders and reservations create theirs by themselves. 409 if an e-mail address belongs to another.",
+    description = "Orders and reservations create theirs by themselves. 409 if another has the number, or has an \
+        e-mail address and is not in the `household`.",
     request_body = DetailsJson, responses((status = 201, description = "The customer", body = ProfileJson)))]
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
@@ -115,7 +120,8 @@ struct UpdateQuery {
 #[utoipa::path(patch, path = "/api/v1/customers/{customer}", tag = "Customers", summary = "Update a customer",
     description = "JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed. With it, a \
         booking for somebody else keeps that person's name, and an institution's bookings keep their own phone number, \
-        and their own e-mail address unless the patch removes it.",
+        and their own e-mail address unless the patch removes it. Removing an address ends the links that went to \
+        it and sends new ones; those of orders and waitlist entries only with `update_bookings`.",
     params(("update_bookings" = Option<bool>, Query, description = "Also give the new name, e-mail address and phone \
         number to the customer's upcoming orders, reservations and waitlist entries")),
     request_body = DetailsJson,

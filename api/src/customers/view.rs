@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use booking::customers::activity::Visit;
 use booking::customers::{Customer, CustomerDetails, CustomerProfile};
 use booking::ids::CustomerId;
-use booking::{State, limits};
+use booking::{Added, State, limits};
 use search::names::{key, tidy};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -14,6 +14,7 @@ use super::activity::{TotalsJson, UsualSeatsJson, VisitJson};
 use super::called_off::CalledOffJson;
 use super::consents::ConsentJson;
 use super::credit::{CreditJson, CreditUseJson};
+use super::household::NamedJson;
 use super::separating::MergeStepJson;
 use crate::http::problem::Problem;
 use crate::json::people;
@@ -29,7 +30,7 @@ pub(crate) struct DetailsJson {
     name: String,
     /// A school or a company, not a person.
     institution: bool,
-    /// The main address first. Each belongs to only one customer.
+    /// The main address first. Only the customers of one household can share one.
     #[schema(max_items = 50)]
     emails: Vec<String>,
     #[schema(max_length = 64)]
@@ -42,6 +43,21 @@ pub(crate) struct DetailsJson {
     tags: Vec<String>,
     #[schema(max_length = 5_000)]
     notes: String,
+    /// From an earlier system. It is unique, whatever its case and leading zeros.
+    #[schema(max_length = 64)]
+    number: String,
+    #[schema(max_length = 64)]
+    salutation: String,
+    #[schema(max_length = 64)]
+    title: String,
+    /// The ID of a customer whose addresses this one may share. In a response, all of a household have the same one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    household: Option<CustomerId>,
+}
+
+fn unless_empty(typed: &str) -> Added<Box<str>, 12> {
+    Added(Some(tidy(typed)).filter(|text| !text.is_empty()).map(Box::from))
 }
 
 fn distinct(items: impl IntoIterator<Item = Box<str>>) -> Vec<Box<str>> {
@@ -60,20 +76,28 @@ impl DetailsJson {
             access_needs: details.profile.access_needs.to_string(),
             tags: details.profile.tags.iter().map(ToString::to_string).collect(),
             notes: details.profile.notes.to_string(),
+            number: details.profile.number.as_deref().unwrap_or_default().to_owned(),
+            salutation: details.profile.salutation.as_deref().unwrap_or_default().to_owned(),
+            title: details.profile.title.as_deref().unwrap_or_default().to_owned(),
+            household: *details.profile.household,
         }
     }
 
     /// Only what recognises a person, without the addresses that are not valid.
     pub(super) fn contacts(&self) -> CustomerDetails {
-        let short = |text: &str| tidy(text).chars().take(limits::ADDRESS_CHARS_MAX).collect();
+        let short = |text: &str| -> Box<str> { tidy(text).chars().take(limits::ADDRESS_CHARS_MAX).collect() };
         let emails = self.emails.iter().filter_map(|typed| people::parse_optional_email("/emails", typed).ok());
         CustomerDetails {
             name: short(&self.name),
             is_institution: self.institution,
             emails: distinct(emails.take(limits::CUSTOMER_EMAILS_MAX)).into(),
             phone: short(&self.phone),
-            profile: CustomerProfile { postal_address: short(&self.postal_address), ..CustomerProfile::default() }
-                .into(),
+            profile: CustomerProfile {
+                postal_address: short(&self.postal_address),
+                number: unless_empty(&short(&self.number)),
+                ..CustomerProfile::default()
+            }
+            .into(),
         }
     }
 
@@ -101,6 +125,10 @@ impl DetailsJson {
                 access_needs: lines(&self.access_needs),
                 tags: distinct(self.tags.iter().map(|tag| tidy(tag).into())).into(),
                 notes: lines(&self.notes),
+                number: unless_empty(&self.number),
+                salutation: unless_empty(&self.salutation),
+                title: unless_empty(&self.title),
+                household: Added(self.household),
             }
             .into(),
         })
@@ -167,6 +195,9 @@ pub(super) struct CustomerJson {
     /// The language of their latest order that has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     language: Option<String>,
+    /// The others in their household.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    household_members: Vec<NamedJson>,
 }
 
 impl CustomerJson {
@@ -181,6 +212,7 @@ impl CustomerJson {
             record: RecordJson::new(state, customer),
             totals: TotalsJson::new(state, customer.id, &orders, visits, now_ms),
             language: languages.max().map(|(_, language)| language.to_owned()),
+            household_members: state.housemates(customer).map(|other| NamedJson::new(other)).collect(),
             memberships: BadgeJson::of_customer(state, customer.id, now_ms),
             next_visit: visits.iter().find(|visit| visit.is_upcoming).and_then(|visit| VisitJson::new(state, visit)),
         }

@@ -17,7 +17,7 @@ use crate::messages::{announcements, outbox};
 use crate::selling::waitlist;
 
 /// The import of customers recognises these.
-const COLUMNS: [&str; 18] = [
+const COLUMNS: [&str; 21] = [
     "Customer ID",
     "Name",
     "Institution",
@@ -36,6 +36,9 @@ const COLUMNS: [&str; 18] = [
     "Marketing by phone: wording",
     "Marketing by text message",
     "Marketing by text message: wording",
+    "Customer number",
+    "Salutation",
+    "Title",
 ];
 
 fn unsubscribed<'a>(state: &'a State, customer: &'a Customer) -> impl Iterator<Item = &'a str> {
@@ -64,6 +67,9 @@ pub(super) fn table(source: &Source, output: &mut Output, name: &str) -> Written
             [&id, &details.name, institution, &email, &others, &details.phone, &profile.postal_address];
         let answers = Channel::ALL.into_iter().flat_map(|channel| answer(&source.state, customer, channel));
         let texts = texts.into_iter().chain([&*tags, &*profile.access_needs, &*profile.notes]).chain(answers);
+        let more =
+            [&profile.number, &profile.salutation, &profile.title].map(|text| text.as_deref().unwrap_or_default());
+        let texts = texts.chain(more);
         output.advance(1);
         output.row(&texts.map(|text| Cell::Text(text.to_owned())).collect::<Vec<_>>())
     })

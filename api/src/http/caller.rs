@@ -14,6 +14,7 @@ use booking::identity::openid::Permission;
 use booking::ids::{ClientId, EntryId, GrantId, HoldId, OrganizationId, RightId, SessionId, TicketId};
 use booking::limits::TRANSFERS_PER_TICKET_MAX;
 use booking::selling::orders::{Order, Ticket};
+use booking::selling::packages::renewal::SeatRight;
 
 use crate::app::App;
 use crate::http::cookies;
@@ -32,6 +33,8 @@ pub(crate) struct Caller {
     /// The scopes that the route table requires. Set once the caller is known to have one of them.
     route_scopes: &'static [Scope],
     signed_in: Option<SignedIn>,
+    /// A device that has followed a sign-in link. Its user stands for the address, and has no account.
+    known_device: Option<SignedIn>,
     /// Whether the signed-in user is an operator of the cluster, regardless of any organization.
     is_operator: bool,
     /// Whether the caller presented an OAuth access token.
@@ -118,8 +121,8 @@ impl Caller {
             } else if let Some(code) = token.strip_prefix("urt_") {
                 caller.seat_right = Some(find_right(app, code).await?);
             } else if token.starts_with("uwt_") {
-                caller.waitlist_entry =
-                    Some(app.tokens.verify_entry(token).ok_or_else(|| Kind::TokenInvalid.problem())?);
+                let verify = |state: &State| app.tokens.verify_entry(token, |id| *state.entry(id)?.link_generation);
+                caller.waitlist_entry = Some(app.find(verify).await?.ok_or_else(|| Kind::TokenInvalid.problem())?);
             } else {
                 caller
                     .hold_tokens
@@ -186,10 +189,14 @@ impl Caller {
         // The session may have just been started through another node.
         let lookup = |state: &State| {
             let session = state.session(id)?;
-            Some((session.clone(), state.user(session.user)?.clone()))
+            let user = state.user(session.user).cloned().or_else(|| session.owner_of_address().map(Arc::new));
+            Some((session.clone(), user?))
         };
         let Some((session, user)) = app.find(lookup).await? else { return Ok(()) };
         if session.ends_at_ms <= app.now_ms() {
+            return Ok(());
+        } else if session.email.is_some() {
+            self.known_device = Some(SignedIn { user, session: id });
             return Ok(());
         }
         self.signed_in = Some(SignedIn { user: user.clone(), session: id });
@@ -228,6 +235,11 @@ impl Caller {
         self.signed_in.as_ref()
     }
 
+    /// Whoever has proved an e-mail address, by signing in to its account or by a link.
+    pub(crate) fn proved(&self) -> Option<&SignedIn> {
+        self.signed_in.as_ref().or(self.known_device.as_ref())
+    }
+
     /// The user on whose behalf an OAuth client acts.
     pub(crate) fn delegating_user(&self) -> Option<&Arc<User>> {
         self.delegating_user.as_ref()
@@ -249,7 +261,7 @@ impl Caller {
         self.staff.is_some() || self.is_operator
     }
 
-    /// Whether the request has no credentials at all.
+    /// Whether the request has no credentials, or only those of a known device.
     pub(crate) fn is_anonymous(&self) -> bool {
         let has_identity = self.staff.is_some() || self.signed_in.is_some() || self.is_oauth_client;
         let has_link = self.waitlist_entry.is_some() || self.seat_right.is_some();
@@ -332,14 +344,19 @@ impl Caller {
         Err(Kind::RoleRequired.detail(format!("only an owner can {what}")).with("role", "owner"))
     }
 
-    /// Fails with 401 if the caller is anonymous.
+    /// Fails with 401 if the caller has no credentials at all.
     pub(crate) fn must_be_authenticated(&self) -> Result<(), Problem> {
-        if self.is_anonymous() { Err(Kind::TokenMissing.problem()) } else { Ok(()) }
+        if self.is_anonymous() && self.known_device.is_none() { Err(Kind::TokenMissing.problem()) } else { Ok(()) }
     }
 
     /// The signed-in user; fails with 401 if there is none.
     pub(crate) fn must_be_signed_in(&self) -> Result<&SignedIn, Problem> {
         self.signed_in.as_ref().ok_or_else(|| Kind::TokenMissing.detail("sign in first"))
+    }
+
+    /// Like `must_be_signed_in`, but a known device will do.
+    pub(crate) fn must_have_proved(&self) -> Result<&SignedIn, Problem> {
+        self.known_device.as_ref().map_or_else(|| self.must_be_signed_in(), Ok)
     }
 
     /// The caller's organization, if the caller has one of these scopes in it.
@@ -381,11 +398,10 @@ impl Caller {
         self.seat_right
     }
 
-    /// Whether the signed-in user is the order's buyer: the order was placed with their account or with their verified
-    /// e-mail address.
-    pub(crate) fn is_buyer_of(&self, order: &Order) -> bool {
+    /// Whether the caller is the order's buyer: has a token that opens it, or its account, or has proved its address.
+    pub(crate) fn is_buyer_of(&self, app: &App, order: &Order) -> bool {
         let is_theirs = |user: &User| order.account == Some(user.id) || user.has_email(&order.buyer.email);
-        self.signed_in.as_ref().is_some_and(|signed_in| is_theirs(&signed_in.user))
+        self.proved().is_some_and(|proved| is_theirs(&proved.user)) || app.tokens.opens_order(&self.hold_tokens, order)
     }
 
     /// Whether the caller has the token of this transferred ticket and is still its holder.
@@ -411,8 +427,8 @@ impl Caller {
 async fn find_right(app: &App, typed: &str) -> Result<RightId, Problem> {
     let wrong = || Kind::TokenInvalid.detail("no subscription has this code");
     let code = RightCode::parse(typed).ok_or_else(wrong)?;
-    let is_meant = |id: &RightId| app.tokens.is_genuine(&code.to_string(), |keys| keys.right(*id).to_string());
-    let lookup = |state: &State| state.rights_within(code.candidates()).map(|right| right.id).find(is_meant);
+    let is_meant = |right: &SeatRight| app.tokens.is_genuine(&code.to_string(), |keys| keys.right(right).to_string());
+    let lookup = |state: &State| Some(state.rights_within(code.candidates()).find(|right| is_meant(right))?.id);
     app.find(lookup).await?.ok_or_else(wrong)
 }
 

@@ -20,7 +20,7 @@ pub(crate) enum Access {
     /// Any valid token. The handler checks that the token is the resource's own, or that of a caller who may act on the
     /// resource.
     Token,
-    /// A signed-in user, for routes that concern the user's own account.
+    /// A signed-in user or a known device. A handler that needs an account asks for one.
     SignedIn,
     /// At least one of these scopes. A member with a limited role needs to be among these roles instead.
     AnyScope(&'static [Scope], &'static [Role]),
@@ -81,7 +81,7 @@ impl Access {
         match self {
             Self::Public | Self::Secret => Ok(()),
             Self::Token => caller.must_be_authenticated(),
-            Self::SignedIn => caller.must_be_signed_in().map(|_| ()),
+            Self::SignedIn => caller.must_have_proved().map(|_| ()),
             Self::AnyScope(scopes, roles) => caller.authorize(scopes, roles),
         }
     }

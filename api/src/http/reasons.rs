@@ -20,6 +20,7 @@ pub const OF_API: &[&str] = &[
     "mailing-finished",
     "month-changed",
     "month-not-ready",
+    "name-differs",
     "no-dates-left",
     "no-letters",
     "no-recipients",

@@ -67,7 +67,7 @@ impl WriteRequest {
     async fn read(request: Request, app: &App, limit: usize) -> Result<Self, Problem> {
         let (mut parts, body) = request.into_parts();
         let caller = Caller::identify(app, &mut parts).await?;
-        if caller.signed_in().is_some() && !is_same_origin(&parts.headers) {
+        if caller.proved().is_some() && !is_same_origin(&parts.headers) {
             return Err(Kind::CrossOrigin.problem());
         }
         let limit = if caller.is_staff() { limit } else { limit.min(BODY_BYTES_MAX) };

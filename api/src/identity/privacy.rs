@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State as AxumState;
+use booking::command::rejection::Conflict;
 use booking::command::reply::Erased;
 use booking::command::{EraseBuyer, EraseCustomer, SetRetention};
 use booking::ids::{CustomerId, OrderId, OrganizationId};
@@ -57,7 +58,7 @@ pub(crate) struct ErasureJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     customer: Option<CustomerId>,
-    /// All addresses that are erased, also the customer's former ones.
+    /// All addresses that are erased, also the customer's former ones, but none that their household shares.
     #[schema(value_type = Vec<String>)]
     emails: Vec<Box<str>>,
     erased: bool,
@@ -74,6 +75,9 @@ impl ErasureJson {
                 // Orders from earlier versions may have an address that was never normalized.
                 let matches_as_typed = state.orders_of_address(email).any(|order| order.organization == organization);
                 let email = if matches_as_typed { email.clone() } else { people::email_for_lookup(email) };
+                if state.is_shared_address(organization, &email) {
+                    return Err(Problem::rejected(&Conflict::SharedAddress.into(), None));
+                }
                 // A teacher who asks to be erased does not take the school along.
                 (
                     state.customer_by_email(organization, &email).filter(|found| !found.details.is_institution),
@@ -88,6 +92,8 @@ impl ErasureJson {
         let mut emails: Vec<Box<str>> = former.chain(current).collect();
         emails.retain(|email| typed.as_ref().is_none_or(|typed| !typed.eq_ignore_ascii_case(email)));
         emails.extend(typed);
+        // The others in the household keep their bookings.
+        emails.retain(|email| customer.is_none_or(|customer| !state.is_or_was_housemates(customer, email)));
         Ok(Self::preview(state, organization, customer.map(|customer| customer.id), &emails))
     }
 
@@ -134,7 +140,7 @@ pub(crate) struct RetentionJson {
     description = "Removes the name, e-mail address, phone number, answers and notes from all orders of an address, \
         as well as the e-mails about them, tickets that were transferred to it, and its waitlist entries. A person's \
         customer record goes too, with its other addresses and merged records. Tickets, \
-        scans and totals remain. Cannot be undone.", request_body = ErasureBody,
+        scans and totals remain. Cannot be undone. If several customers share the address, name one as `customer`.", request_body = ErasureBody,
     responses((status = 200, description = "What was erased, or would be", body = ErasureJson)))]
 pub(crate) async fn erase(
     AxumState(app): AxumState<App>,

@@ -1,6 +1,7 @@
 //! Validates and normalizes people's names and e-mail addresses in one place, before anything is sold, sent or stored.
 //! Names in the catalogue are handled in `names`, and proof of owning an address in `identity::accounts`.
 
+use booking::Added;
 use booking::selling::orders::Buyer;
 use idna::uts46::{AsciiDenyList, DnsLength, Hyphens, Uts46};
 use search::names::tidy;
@@ -137,6 +138,19 @@ pub(crate) struct BuyerJson {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, max_length = 64)]
     pub(crate) language: Option<Box<str>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) if_name_differs: Option<IfNameDiffers>,
+}
+
+/// Who is meant if the e-mail address is known only under other names. By default it is the `same_person`, and an
+/// `other_person` becomes a new customer in that household. With `ask`, a membership or a new subscription is refused
+/// with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum IfNameDiffers {
+    SamePerson,
+    OtherPerson,
+    Ask,
 }
 
 pub(crate) fn parse_buyer(body: &BuyerJson) -> Result<Buyer, Problem> {
@@ -146,5 +160,6 @@ pub(crate) fn parse_buyer(body: &BuyerJson) -> Result<Buyer, Problem> {
         email: parse_optional_email("/buyer/email", &body.email)?,
         phone: tidied(&body.phone),
         language: tidied(&body.language),
+        is_by_name: Added((body.if_name_differs == Some(IfNameDiffers::OtherPerson)).then_some(())),
     })
 }

@@ -1,8 +1,11 @@
 //! Implements the `composer` crate's `LinkSigner`, through which that crate gets the tokens for the links in messages.
 
-use booking::ids::{CustomerId, EntryId, HoldId, LinkId, MembershipId, RightId, ShowtimeId, TicketId};
+use booking::customers::Customer;
+use booking::ids::{CustomerId, LinkId, MembershipId, ShowtimeId, TicketId};
 use booking::messages::consent::SubscriptionId;
 use booking::selling::orders::Order;
+use booking::selling::packages::renewal::SeatRight;
+use booking::selling::waitlist::Entry;
 use composer::LinkSigner;
 use documents::ticket::Printable;
 
@@ -11,8 +14,8 @@ use crate::selling::queues::tickets;
 use crate::selling::tickets::sign;
 
 impl LinkSigner for Tokens {
-    fn order_token(&self, hold: HoldId) -> String {
-        self.hold(hold)
+    fn order_token(&self, order: &Order) -> String {
+        self.order(order)
     }
 
     fn ticket_token(&self, ticket: TicketId, generation: u16) -> String {
@@ -27,19 +30,19 @@ impl LinkSigner for Tokens {
         self.link(link)
     }
 
-    fn waitlist_token(&self, entry: EntryId) -> String {
-        self.entry(entry, true)
+    fn waitlist_token(&self, entry: &Entry) -> String {
+        self.mailed_entry(entry.id, *entry.link_generation)
     }
 
     fn consent_token(&self, customer: CustomerId, index: u64) -> String {
         self.consent(customer, index)
     }
 
-    fn right_code(&self, right: RightId) -> String {
+    fn right_code(&self, right: &SeatRight) -> String {
         self.right(right).to_string()
     }
 
-    fn member_token(&self, customer: CustomerId, email: &str) -> String {
+    fn member_token(&self, customer: &Customer, email: &str) -> String {
         self.member(customer, email)
     }
 

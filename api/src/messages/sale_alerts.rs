@@ -40,7 +40,7 @@ pub(crate) async fn ask(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let body: AlertBody = request.json()?;
-    let account_email = request.caller.signed_in().map(|session| session.user.email.clone());
+    let account_email = request.caller.proved().map(|session| session.user.email.clone());
     let email = match (&body.email, account_email.clone()) {
         (Some(email), _) => people::parse_email("/email", email)?,
         (None, Some(account_email)) => account_email,

@@ -168,7 +168,13 @@ fn command(request: &WriteRequest) -> Result<Reserve, Problem> {
         (None, minutes) => ReservationEnd::BeforeStart(minutes.unwrap_or(DEFAULT_MINUTES_BEFORE)),
     };
     let (phone, language) = (phone.map(Into::into), language.map(Into::into));
-    let buyer = people::parse_buyer(&BuyerJson { name: name.into(), email: email.into(), phone, language })?;
+    let buyer = people::parse_buyer(&BuyerJson {
+        name: name.into(),
+        email: email.into(),
+        phone,
+        language,
+        ..BuyerJson::default()
+    })?;
     Ok(Reserve {
         organization,
         hold,

@@ -32,8 +32,9 @@ pub(crate) mod text;
 
 pub use crate::catalogue::briefings::SetBriefing;
 pub use payloads::accounts::{
-    AddPasskey, AskLink, BeginSession, DeleteUser, EndSessions, FollowLink, Invite, RemovePasskey, RemoveSecondFactor,
-    ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole, SetSecondFactor, TransferOwnership, UpdateUser,
+    AddPasskey, AskLink, AskSignInLink, BeginSession, DeleteUser, EndSessions, FollowLink, FollowSignInLink, Invite,
+    RemovePasskey, RemoveSecondFactor, ReportAction, RevokeInvitation, SetOperator, SetPassword, SetRole,
+    SetSecondFactor, TransferOwnership, UpdateUser,
 };
 pub use payloads::archive::{ArchiveOrders, ArchiveRecords, GiveUpSegment, RecallOrders};
 pub use payloads::backups::{
@@ -59,8 +60,8 @@ pub use payloads::certificates::{CertificateChange, ChangeCertificate};
 pub use payloads::contacts::{ChangeContact, ContactChange};
 pub use payloads::corrections::{ChangeMethod, ReversePosting};
 pub use payloads::customers::{
-    ChangeCustomer, CreateCustomer, CustomerChange, EditCustomerAndBookings, EraseCustomer, ImportCustomers,
-    ReportExport, SetCustomerSettings, UndoMerge,
+    ChangeCustomer, CreateCustomer, CustomerChange, EditCustomerAndBookings, EraseCustomer, ImportCustomers, LinksOf,
+    ReplaceLinks, ReportExport, SetCustomerSettings, UndoMerge,
 };
 pub use payloads::desk::{ChangeGift, GiftChange, SetDeskSettings};
 pub use payloads::example::{ExampleEvent, ExampleSale, MakeExample, RemoveExample};

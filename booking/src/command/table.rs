@@ -52,7 +52,7 @@ use crate::operations::{backups, certificates};
 use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, FRONT_OF_HOUSE, HOLD_CHANGES,
-    HOLDER_TRANSFERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT,
+    HOLDER_TRANSFERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT, ONE_LINK,
     ORDER_LINES, PACKAGES, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES,
     SET_TIME, SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
 };
@@ -1456,5 +1456,24 @@ commands! {
         since: FRONT_OF_HOUSE, priority: InProgress, weight: 1,
         audit: None,
         lost: Counted(T::OrderDetails),
+    }
+    211 AskSignInLink(Box<AskSignInLink>) -> () {
+        rule: accounts::known_devices::ask(state, cx, c)?,
+        since: ONE_LINK, priority: New, weight: 1,
+        audit: None,
+        lost: Harmless,
+    }
+    212 FollowSignInLink(Box<FollowSignInLink>) -> SessionId {
+        rule: accounts::known_devices::follow(state, cx, c)?,
+        since: ONE_LINK, priority: New, weight: 1,
+        audit: None,
+        lost: Harmless,
+    }
+    /// Ends links that were e-mailed, and sends new ones.
+    213 ReplaceLinks(Box<ReplaceLinks>) -> () {
+        rule: customers::mailed_links::replace(state, cx, c)?,
+        since: ONE_LINK, priority: New, weight: ALONE,
+        audit: customers::mailed_links::audit(c),
+        lost: Repeated(T::Access),
     }
 }

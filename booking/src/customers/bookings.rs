@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::activity::is_upcoming;
-use super::{Customer, CustomerDetails, editing, find, separating, update};
+use super::{Customer, CustomerDetails, editing, find, mailed_links, separating, update};
 use crate::command::rejection::Rejection;
 use crate::command::{Actor, EditCustomerAndBookings, text};
 use crate::identity::accounts::User;
 use crate::ids::CustomerId;
 use crate::messages::contacts::{self, ContactId};
+use crate::messages::sale_alerts;
 use crate::selling::orders::{self, Buyer, Order, OrderStep};
 use crate::selling::reservations::{self, Reservation};
 use crate::selling::waitlist::{Entry, joining};
@@ -110,7 +111,11 @@ impl State {
         self.updates(
             self.orders_in_memory_of_customer(customer.id),
             self.reservations_of_customer(customer.id),
-            |entry| entry.organization == customer.organization && is_own(&entry.buyer.email),
+            |Entry { organization, buyer, .. }| {
+                *organization == customer.organization
+                    && is_own(&buyer.email)
+                    && (before.has_name(&buyer.name) || !self.is_or_was_housemates(customer, &buyer.email))
+            },
             |buyer| corrected(before, after, &former, buyer),
             now_ms,
         )
@@ -123,12 +128,17 @@ fn apply(state: &mut State, cx: &mut Context, updates: Updates, actor: Actor) {
             order.buyer = buyer;
             orders::add_step(order, now_ms, actor, OrderStep::BuyerChanged);
         });
+        orders::link::follow_address(state, cx, &order);
     }
     for (reservation, buyer) in updates.reservations {
         reservations::reassign(state, cx, reservation.hold, None, Some(buyer));
     }
     for (entry, buyer) in updates.entries {
+        let has_moved = !text::is_same_address(&entry.buyer.email, &buyer.email);
         joining::change(state, cx, entry.id, |entry| entry.buyer = buyer);
+        if has_moved && state.follows(rules_version::ONE_LINK) {
+            joining::replace_link(state, cx, entry.id);
+        }
     }
 }
 
@@ -205,5 +215,9 @@ pub(crate) fn follow_account(state: &mut State, cx: &mut Context, user: &User, e
     let is_all = updates.orders.len() <= limits::ORDERS_REWRITTEN_MAX;
     updates.orders.truncate(limits::ORDERS_REWRITTEN_MAX);
     apply(state, cx, updates, Actor::User(user.id));
+    if is_all && state.follows(rules_version::ONE_LINK) {
+        mailed_links::move_tickets(state, cx, None, [&user.email, email], |_| true);
+        sale_alerts::move_address(state, cx, None, [&user.email, email]);
+    }
     is_all
 }

@@ -1,17 +1,18 @@
 //! Consent to marketing, for each channel, with its wording, source and time. Only the customer or staff can lift a
-//! refusal: a merge, an import or a stranger at the checkout cannot.
+//! refusal: a merge, an import or a stranger at the checkout cannot. A refusal binds the address or phone number, and so
+//! also the others who have it.
 
 use serde::{Deserialize, Serialize};
 
-use super::{Customer, maintain, update};
+use super::{Customer, maintain, matching, update};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::text;
 use crate::ids::{CustomerId, OrganizationId};
-use crate::limits;
 use crate::messages::consent::SubscriptionId;
 use crate::messages::{self, MessageKind};
 use crate::selling::orders::Order;
 use crate::state::{Context, State};
+use crate::{limits, rules_version};
 
 /// Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -94,15 +95,51 @@ impl ConsentAnswer {
     }
 }
 
+impl Customer {
+    /// Whether this record has ever refused calls or text messages.
+    pub(super) fn has_refused_phone(&self) -> bool {
+        let mut refusals = self.consents.iter().filter(|consent| consent.state == ConsentState::Refused);
+        refusals.any(|consent| matches!(consent.channel, Channel::Phone | Channel::Sms))
+    }
+}
+
 impl State {
-    /// The consent or refusal that counts; `None` if the customer was never asked.
+    /// The consent or refusal that counts; `None` if nobody was asked.
     pub fn consent(&self, id: CustomerId, channel: Channel) -> Option<&Consent> {
+        self.refusal_by_other(id, channel).map(|(_, refusal)| refusal).or_else(|| self.own_consent(id, channel))
+    }
+
+    fn own_refusal(&self, id: CustomerId, channel: Channel) -> Option<&Consent> {
+        self.own_consent(id, channel).filter(|consent| consent.state == ConsentState::Refused)
+    }
+
+    /// Who else has refused marketing at a customer's address or phone number, unless the customer has too.
+    pub fn refusal_by_other(&self, id: CustomerId, channel: Channel) -> Option<(CustomerId, &Consent)> {
+        let own = self.customer_record(id).filter(|record| record.maintenance.merged.is_none())?;
+        let refusal = |other: &std::sync::Arc<Customer>| Some((other.id, self.own_refusal(other.id, channel)?));
+        let found = match channel {
+            Channel::Email => self.housemates(own).filter(|other| other.shares_email_with(own)).find_map(refusal),
+            Channel::Post => {
+                self.housemates(own).filter(|other| other.details.has_postal_address_of(&own.details)).find_map(refusal)
+            }
+            Channel::Phone | Channel::Sms => {
+                let records =
+                    own.details.refused_phone_keys().flat_map(|key| self.customers_by_key(own.organization, key));
+                let with_number = records.filter(|record| !record.details.has_other_phone(&own.details));
+                with_number.filter_map(|record| self.customer(record.id)).find_map(refusal)
+            }
+        };
+        found.filter(|_| self.own_refusal(id, channel).is_none())
+    }
+
+    /// The customer's own answer, with those of merged records.
+    pub(super) fn own_consent(&self, id: CustomerId, channel: Channel) -> Option<&Consent> {
         let own = self.customer_record(id)?.consents.iter().filter(|consent| consent.channel == channel);
         let answered = own.clone().rfind(|consent| consent.state != ConsentState::Unconfirmed);
         let merged = self.merged_into(id).filter_map(|record| {
             let is_overruled =
                 answered.zip(record.maintenance.merged.as_ref()).is_some_and(|(own, merge)| own.index > merge.index);
-            self.consent(record.id, channel).filter(|_| !is_overruled)
+            self.own_consent(record.id, channel).filter(|_| !is_overruled)
         });
         answered.or_else(|| own.clone().next_back()).into_iter().chain(merged).max_by_key(|one| (one.state, one.index))
     }
@@ -129,7 +166,17 @@ pub(super) fn push(customer: &mut Customer, new: Consent) {
 
 pub(super) fn record(state: &mut State, cx: &mut Context, id: CustomerId, answer: &ConsentAnswer) {
     let consent = answer.recorded(cx);
-    maintain(state, cx, id, |customer| push(customer, consent));
+    // Whoever reads the address can refuse for all who have it, and can allow e-mails to it again.
+    let is_for_address = matches!(answer.source, Source::Link | Source::Account);
+    let is_changed = |other: &Customer| match state.own_refusal(other.id, answer.channel) {
+        Some(_) => answer.is_granted && answer.channel == Channel::Email,
+        None => !answer.is_granted,
+    };
+    let own = state.customer_record(id).filter(|_| is_for_address).into_iter();
+    let others = own.flat_map(|own| state.housemates(own).filter(|other| other.shares_email_with(own)));
+    for id in others.filter(|other| is_changed(other)).map(|other| other.id).chain([id]).collect::<Vec<_>>() {
+        maintain(state, cx, id, |customer| push(customer, consent.clone()));
+    }
 }
 
 pub(super) fn answer(
@@ -160,7 +207,13 @@ pub(super) fn confirm(state: &mut State, cx: &mut Context, id: CustomerId, reque
 /// Records the tick in the box, or asks the owner of the address to confirm it, at most once a day.
 pub(crate) fn tick_box(state: &mut State, cx: &mut Context, order: &Order, answer: &ConsentAnswer) {
     let (organization, email) = (order.organization, &order.buyer.email);
-    let Some(customer) = state.customer_by_email(organization, email).cloned() else { return };
+    let customer = matching::choose(state.customers_by_email(organization, email), &order.buyer.name, false);
+    let Some(customer) = customer.cloned() else { return };
+    // A teacher cannot answer for the school, whose marketing goes to its main address.
+    let is_main = customer.details.emails.first().is_some_and(|main| text::is_same_address(main, email));
+    if customer.details.is_institution && !is_main && state.follows(rules_version::HOUSEHOLDS) {
+        return;
+    }
     let is_recent = |old: &Consent| old.state == ConsentState::Unconfirmed && cx.now_ms < old.at_ms + limits::DAY_MS;
     if state.may_market(customer.id, Channel::Email) || customer.consents.iter().any(is_recent) {
         return;
@@ -184,7 +237,7 @@ pub(crate) fn unsubscribed(state: &mut State, cx: &mut Context, id: Subscription
     let Some(customer) = state.customers_by_key(id.organization, id.address).next().map(|found| found.id) else {
         return;
     };
-    if state.consent(customer, Channel::Email).is_none_or(|old| old.state != ConsentState::Refused) {
+    if state.own_refusal(customer, Channel::Email).is_none() {
         let refusal = ConsentAnswer { is_granted: false, source: Source::Link, ..ConsentAnswer::at_checkout("") };
         record(state, cx, customer, &refusal);
     }

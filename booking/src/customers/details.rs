@@ -6,9 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Rejection, Violation};
 use crate::command::text;
-use crate::limits;
+use crate::ids::CustomerId;
 use crate::selling::orders::Buyer;
 use crate::store::sparse::{SharedDefault, Sparse};
+use crate::{Added, limits};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct CustomerDetails {
@@ -27,6 +28,12 @@ pub struct CustomerProfile {
     pub access_needs: Box<str>,
     pub tags: Box<[Box<str>]>,
     pub notes: Box<str>,
+    /// From an earlier system. It is unique in the organization, whatever its case and leading zeros.
+    pub number: Added<Box<str>, 12>,
+    pub salutation: Added<Box<str>, 12>,
+    pub title: Added<Box<str>, 12>,
+    /// In a command, any customer of the household. In a record, the one whom all its customers name.
+    pub household: Added<CustomerId, 12>,
 }
 
 impl SharedDefault for CustomerProfile {
@@ -42,6 +49,14 @@ fn fill(own: &mut Box<str>, other: &str) -> Box<str> {
     }
     *own = other.into();
     own.clone()
+}
+
+fn fill_added<T: Clone>(own: &mut Added<T, 12>, other: &Added<T, 12>) -> Added<T, 12> {
+    if own.is_some() {
+        return Added(None);
+    }
+    own.clone_from(other);
+    other.clone()
 }
 
 fn append_lines(own: &mut Box<str>, other: &str) -> Box<str> {
@@ -75,6 +90,11 @@ impl CustomerDetails {
             || (!email.is_empty() && !self.emails.iter().any(|own| own.eq_ignore_ascii_case(email)))
     }
 
+    /// The name with its title, as in a postal address.
+    pub fn titled_name(&self) -> String {
+        self.profile.title.as_ref().map_or_else(|| self.name.to_string(), |title| format!("{title} {}", self.name))
+    }
+
     pub fn has_email(&self, email: &str) -> bool {
         self.emails.iter().any(|own| text::is_same_address(own, email))
     }
@@ -98,6 +118,10 @@ impl CustomerDetails {
         text::count("tags", self.profile.tags.len(), 0, limits::CUSTOMER_TAGS_MAX)?;
         self.profile.tags.iter().try_for_each(|tag| text::at_most("tags", tag, limits::LABEL_CHARS_MAX))?;
         text::at_most("phone", &self.phone, limits::LABEL_CHARS_MAX)?;
+        let CustomerProfile { number, salutation, title, .. } = &*self.profile;
+        for (field, value) in [("number", number), ("salutation", salutation), ("title", title)] {
+            text::at_most(field, value.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
+        }
         text::at_most("postal_address", &self.profile.postal_address, limits::ADDRESS_CHARS_MAX)?;
         text::at_most("access_needs", &self.profile.access_needs, limits::CUSTOMER_TEXT_CHARS_MAX)?;
         text::at_most("notes", &self.profile.notes, limits::CUSTOMER_TEXT_CHARS_MAX)
@@ -113,6 +137,10 @@ impl CustomerDetails {
             access_needs: append_lines(&mut profile.access_needs, &other.profile.access_needs),
             tags: extend(&mut profile.tags, &other.profile.tags),
             notes: append_lines(&mut profile.notes, &other.profile.notes),
+            number: fill_added(&mut profile.number, &other.profile.number),
+            salutation: fill_added(&mut profile.salutation, &other.profile.salutation),
+            title: fill_added(&mut profile.title, &other.profile.title),
+            household: fill_added(&mut profile.household, &other.profile.household),
         };
         self.profile = profile.into();
         Self {
@@ -124,11 +152,17 @@ impl CustomerDetails {
         }
     }
 
-    /// Removes what `absorb` added, unless it has been edited since.
+    /// Removes what `absorb` added, unless it has been edited since. The household is left to `household::separate`.
     pub(super) fn subtract(&mut self, added: &Self) {
         self.retain_emails(|email| !added.has_email(email));
         let Self { name, is_institution, emails: _, phone, profile } = self;
-        let CustomerProfile { postal_address, access_needs, tags, notes } = &mut **profile;
+        let CustomerProfile { postal_address, access_needs, tags, notes, number, salutation, title, household: _ } =
+            &mut **profile;
+        for (own, added) in
+            [(number, &added.profile.number), (salutation, &added.profile.salutation), (title, &added.profile.title)]
+        {
+            own.take_if(|own| Some(&*own) == added.as_ref());
+        }
         *is_institution &= !added.is_institution;
         *tags = tags.iter().filter(|tag| !added.profile.tags.contains(tag)).cloned().collect();
         for (own, added) in

@@ -1,6 +1,6 @@
 //! Creating and changing a customer.
 
-use super::{Customer, CustomerDetails, consent, find, former_emails, maintain, merging, refusals};
+use super::{Customer, CustomerDetails, consent, find, former_emails, household, mailed_links, merging, refusals};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ChangeCustomer, CreateCustomer, CustomerChange, text};
 use crate::finance::refunds;
@@ -18,9 +18,10 @@ pub(super) fn check_details(
     details: &CustomerDetails,
 ) -> Result<(), Rejection> {
     details.check()?;
-    let mut owners = details.emails.iter().filter_map(|email| state.customer_by_email(organization, email));
-    if owners.any(|owner| Some(owner.id) != own) {
-        return Err(Conflict::EmailOfOtherCustomer.into());
+    household::check(state, organization, own, details)?;
+    let numbered = details.profile.number.as_deref().and_then(|number| state.customer_by_number(organization, number));
+    if numbered.is_some_and(|other| Some(other.id) != own) {
+        return Err(Conflict::CustomerNumberTaken.into());
     }
     if own.is_none() && state.customer_count(organization) >= limits::CUSTOMERS_MAX {
         return Err(text::too_many("customers", limits::CUSTOMERS_MAX));
@@ -30,8 +31,9 @@ pub(super) fn check_details(
 
 pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateCustomer) -> Result<CustomerId, Rejection> {
     check_details(state, c.organization, None, &c.details)?;
-    let id = super::create(state, cx, c.organization, c.details.clone());
-    maintain(state, cx, id, |_| {});
+    let id = super::create(state, cx, c.organization, CustomerDetails::default());
+    household::store(state, cx, id, &c.details);
+    refusals::recall(state, cx, id);
     Ok(id)
 }
 
@@ -42,7 +44,7 @@ pub(super) fn set_details(state: &mut State, cx: &mut Context, id: CustomerId, d
     let lost = before.details.keys().filter(|key| !remaining.contains(key));
     refusals::keep(state, cx, before.organization, lost, &refused);
     former_emails::note(state, cx, id, details);
-    maintain(state, cx, id, |customer| customer.details = details.clone());
+    household::keeping_refusals(state, cx, &before, |state, cx| household::store(state, cx, id, details));
     refusals::recall(state, cx, id);
     let merged: Vec<_> = state.records_of_customer(id).into_iter().skip(1).map(|record| record.id).collect();
     for id in merged {
@@ -66,6 +68,7 @@ pub(super) fn edit(
     }
     check_details(state, customer.organization, Some(customer.id), details)?;
     set_details(state, cx, customer.id, details);
+    mailed_links::follow_addresses(state, cx, customer, details);
     Ok(())
 }
 

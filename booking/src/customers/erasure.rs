@@ -1,11 +1,12 @@
 //! Removes customers with all their merged records: on request, or when neither orders nor staff keep them.
 
-use super::{editing, find, former_emails, refusals, update};
+use super::{Customer, editing, find, former_emails, household, refusals, update};
 use crate::command::change::Change;
 use crate::command::rejection::Rejection;
 use crate::command::reply::Erased;
 use crate::command::{Actor, EraseCustomer, text};
 use crate::finance::gift_vouchers::credit;
+use crate::identity::privacy;
 use crate::ids::{CustomerId, OrganizationId};
 use crate::limits;
 use crate::operations::archive::ArchiveKey;
@@ -21,6 +22,7 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
         let Some(customer) = state.customer(id).filter(|found| found.maintenance.maintained_at_ms.is_none()) else {
             continue;
         };
+        let customer = customer.clone();
         let (id, organization) = (customer.id, customer.organization);
         if !state.customer_has_orders(id)
             && state.reservations_of_customer(id).next().is_none()
@@ -31,10 +33,15 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
             rights::forget_customer(state, cx, id);
             memberships::forget_customer(state, cx, id);
             let refused = refusals::of_customer(state, id);
-            for record in state.records_of_customer(id).into_iter().cloned().collect::<Vec<_>>() {
-                refusals::keep(state, cx, organization, record.details.keys(), &refused);
-                credit::forget_customer(state, cx, record.id);
-                state.customers.all.remove(&mut cx.journal, record.id);
+            household::keeping_refusals(state, cx, &customer, |state, cx| {
+                for record in state.records_of_customer(id).into_iter().cloned().collect::<Vec<_>>() {
+                    refusals::keep(state, cx, organization, record.details.keys(), &refused);
+                    credit::forget_customer(state, cx, record.id);
+                    state.customers.all.remove(&mut cx.journal, record.id);
+                }
+            });
+            if let Some(household) = customer.household() {
+                household::settle(state, cx, organization, household);
             }
         }
     }
@@ -69,30 +76,49 @@ fn end_reservations(state: &mut State, cx: &mut Context, id: CustomerId) {
     }
 }
 
+/// Erases what has the customer's name and an address of the household, since the address itself is not erased.
+fn erase_by_name(state: &mut State, cx: &mut Context, actor: Actor, customer: &Customer) -> Result<(), Rejection> {
+    let own = customer.details.emails.iter().map(|email| &**email).chain(former_emails::all(customer));
+    let shared: Vec<_> = own.filter(|email| state.is_or_was_housemates(customer, email)).collect();
+    state.require_in_memory(shared.iter().filter_map(|email| text::address_key(email)).map(ArchiveKey::Holder))?;
+    for email in shared {
+        for id in state.tickets_transferred_to(email).map(|(order, _)| order.id).collect::<Vec<_>>() {
+            let Some(order) = state.order(id).cloned() else { continue };
+            erase_personal_data(state, cx, actor, &order, false, EraseHolders::Person(&customer.details, email));
+        }
+        privacy::erase_entries(state, cx, customer.organization, "", |buyer| {
+            text::is_same_address(&buyer.email, email) && customer.details.has_name(&buyer.name)
+        })?;
+    }
+    Ok(())
+}
+
 pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &EraseCustomer) -> Result<Erased, Rejection> {
-    find(state, c.organization, c.id)?;
+    let customer = find(state, c.organization, c.id)?.clone();
     state.require_in_memory(state.archive_keys_of_customer(c.id))?;
+    erase_by_name(state, cx, actor, &customer)?;
     end_reservations(state, cx, c.id);
     Ok(erase_orders(state, cx, actor, c.id))
 }
 
 /// The keys of the orders that [`erase_address`] may change.
 pub(crate) fn archive_keys(state: &State, organization: OrganizationId, email: &str) -> Vec<ArchiveKey> {
-    let person = state.customer_by_email(organization, email).filter(|customer| !customer.details.is_institution);
-    person.into_iter().flat_map(|customer| state.archive_keys_of_customer(customer.id)).collect()
+    let people = state.customers_by_email(organization, email).filter(|customer| !customer.details.is_institution);
+    people.flat_map(|customer| state.archive_keys_of_customer(customer.id)).collect()
 }
 
 /// Takes an e-mail address from its customer. A person who has no other address is erased, except for reservations.
-/// Returns whether that is finished.
+/// Of several who share it, that is only the one with this name. Returns whether it is finished.
 pub(crate) fn erase_address(
     state: &mut State,
     cx: &mut Context,
     actor: Actor,
     organization: OrganizationId,
-    email: &str,
+    (email, name): (&str, &str),
 ) -> bool {
-    let mut is_finished = true;
-    if let Some(customer) = state.customer_by_email(organization, email).cloned() {
+    let (mut is_finished, is_shared) = (true, state.is_shared_address(organization, email));
+    let customer = state.customers_by_email(organization, email).find(|one| !is_shared || one.details.has_name(name));
+    if let Some(customer) = customer.cloned() {
         let mut details = customer.details.clone();
         details.retain_emails(|own| !text::is_same_address(own, email));
         if details.emails.is_empty() && !details.is_institution {

@@ -20,6 +20,14 @@ fn of_record(record: &Customer) -> &[FormerEmail] {
     record.maintenance.former_emails.as_deref().unwrap_or_default()
 }
 
+pub(super) fn all(record: &Customer) -> impl Iterator<Item = &str> {
+    of_record(record).iter().map(|former| &*former.email)
+}
+
+pub(super) fn has(record: &Customer, email: &str) -> bool {
+    all(record).any(|former| text::is_same_address(former, email))
+}
+
 fn set(record: &mut Customer, mut all: Vec<FormerEmail>) {
     all.drain(..all.len().saturating_sub(limits::CUSTOMER_EMAILS_MAX));
     if all != of_record(record) {
@@ -66,7 +74,7 @@ pub(super) fn note(state: &mut State, cx: &mut Context, id: CustomerId, details:
 pub(super) fn forget(state: &mut State, cx: &mut Context, organization: OrganizationId, email: &str) {
     let is_erased = |former: &str| text::is_same_address(former, email);
     let all = state.customers_changed_from(organization, 0);
-    let with_it = all.filter(|record| of_record(record).iter().any(|former| is_erased(&former.email)));
+    let with_it = all.filter(|record| has(record, email));
     for id in with_it.map(|record| record.id).collect::<Vec<_>>() {
         update(state, cx, id, |record| remove(record, is_erased));
     }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::consent::{self, Channel, ConsentAnswer, ConsentState};
 use super::editing::check_details;
-use super::{CustomerDetails, create, maintain, refusals};
+use super::{CustomerDetails, create, household, matching, refusals};
 use crate::command::rejection::{Rejection, Violation};
 use crate::command::{ImportCustomers, text};
 use crate::ids::{CustomerId, OrganizationId};
@@ -18,6 +18,8 @@ pub struct ImportedCustomer {
     pub consents: Vec<ConsentAnswer>,
     /// Set if `details` are only what could be read of the row. It is then refused, but its refusals count.
     pub is_partial: Added<bool, 11>,
+    /// Present if somebody of another name at a known address is a further person in that household.
+    pub is_by_name: Added<(), 12>,
 }
 
 /// Append-only.
@@ -27,11 +29,37 @@ pub enum RowOutcome {
     Completed(CustomerId),
     Unchanged(CustomerId),
     Refused(Rejection),
+    /// Like `Created`, in the household of somebody who has the same e-mail address.
+    Housemate(CustomerId),
+}
+
+impl RowOutcome {
+    /// The outcome of a row that has created something for the customer whose outcome this is.
+    pub(crate) fn created(self, customer: CustomerId) -> Self {
+        if let Self::Housemate(_) = self { self } else { Self::Created(customer) }
+    }
+}
+
+impl ImportedCustomer {
+    /// The customer of a row that is about something else.
+    pub(crate) fn of_row(details: &CustomerDetails, is_by_name: Added<(), 12>) -> Self {
+        Self { details: details.clone(), consents: Vec::new(), is_partial: Added(None), is_by_name }
+    }
+
+    /// Somebody who has one of the row's addresses, and is another person by their number or name.
+    fn housemate(&self, state: &State, organization: OrganizationId, own: Option<CustomerId>) -> Option<CustomerId> {
+        let is_other = |other: &CustomerDetails| {
+            other.has_other_number(&self.details)
+                || (self.is_by_name.is_some() && !other.may_have_name(&self.details.name))
+        };
+        let mut all = self.details.emails.iter().flat_map(|email| state.customers_by_email(organization, email));
+        all.find(|other| Some(other.id) != own && is_other(&other.details)).map(|other| other.id)
+    }
 }
 
 /// A refusal always counts. A consent counts only for somebody who has neither answered nor unsubscribed.
 fn is_news(state: &State, id: CustomerId, answer: &ConsentAnswer) -> bool {
-    let current = state.consent(id, answer.channel).map_or(ConsentState::Unconfirmed, |consent| consent.state);
+    let current = state.own_consent(id, answer.channel).map_or(ConsentState::Unconfirmed, |consent| consent.state);
     let has_unsubscribed = state.customer_record(id).is_some_and(|customer| {
         let mut emails = customer.details.emails.iter();
         answer.channel == Channel::Email && emails.any(|email| !state.may_send_optional(customer.organization, email))
@@ -47,9 +75,10 @@ fn is_news(state: &State, id: CustomerId, answer: &ConsentAnswer) -> bool {
 pub(crate) fn known_customer<'s>(
     state: &'s State,
     organization: OrganizationId,
-    details: &CustomerDetails,
+    row: &ImportedCustomer,
 ) -> Option<&'s std::sync::Arc<super::Customer>> {
-    state.recognise(organization, details).or_else(|| {
+    let details = &row.details;
+    state.recognise(organization, details, row.is_by_name.is_some()).or_else(|| {
         let mut namesakes = state.customers_by_contact(organization, details).into_iter();
         namesakes.find(|found| found.details.emails.is_empty() && state.follows(rules_version::CONTACT_MATCHING))
     })
@@ -68,14 +97,18 @@ pub(crate) fn complete(
     if *row.is_partial == Some(true) || row.details.keys().next().is_none() {
         return Err(Violation::CustomerWithoutContact.into());
     }
-    let known = known_customer(state, organization, &row.details);
+    let known = known_customer(state, organization, row);
     let known = known.map(|known| (known.id, known.details.clone()));
     let (known, mut details) = known.map_or_else(Default::default, |(id, details)| (Some(id), details));
     let mut is_changed = details.absorb(&row.details) != CustomerDetails::default();
+    let housemate = row.housemate(state, organization, known);
+    if details.profile.household.is_none() && housemate.is_some() {
+        *details.profile.household = housemate;
+    }
     check_details(state, organization, known, &details)?;
     let id = known.unwrap_or_else(|| create(state, cx, organization, CustomerDetails::default()));
     if is_changed {
-        maintain(state, cx, id, |customer| customer.details = details);
+        household::store(state, cx, id, &details);
         refusals::recall(state, cx, id);
     }
     for answer in &row.consents {
@@ -87,6 +120,7 @@ pub(crate) fn complete(
     Ok((
         id,
         match known {
+            None if housemate.is_some() => RowOutcome::Housemate(id),
             None => RowOutcome::Created(id),
             Some(_) if is_changed => RowOutcome::Completed(id),
             Some(_) => RowOutcome::Unchanged(id),
@@ -111,8 +145,11 @@ fn spread_refusals(
     let mut details = row.details.clone();
     details.emails = details.emails.into_iter().take(limits::CUSTOMER_EMAILS_MAX).collect();
     details.phone = details.phone.chars().take(limits::LABEL_CHARS_MAX).collect();
-    let by_email = details.emails.iter().filter_map(|email| state.customer_by_email(organization, email));
-    let ids: Vec<_> = by_email.chain(state.customers_by_contact(organization, &details)).map(|one| one.id).collect();
+    let owners = details.emails.iter().map(|email| state.customers_by_email(organization, email));
+    let by_email = owners.filter_map(|owners| matching::choose(owners, &details.name, false));
+    let by_number = details.profile.number.as_deref().and_then(|number| state.customer_by_number(organization, number));
+    let ids: Vec<_> =
+        by_email.chain(by_number).chain(state.customers_by_contact(organization, &details)).map(|one| one.id).collect();
     for id in ids {
         for answer in &answers {
             if is_news(state, id, answer) {

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::Customer;
 use super::refusals::KeptRefusals;
 use super::settings::CustomerSettings;
+use super::{Customer, household, matching};
 use crate::command::text;
 use crate::ids::{CustomerId, OrganizationId};
 use crate::state::State;
@@ -48,18 +48,25 @@ pub(crate) struct CustomerIndex {
     merged: ChunkMap<(CustomerId, CustomerId), ()>,
 }
 
-/// The customers of one organization. Merged records are only in `by_version`.
+/// The customers of one organization. Merged records are only in `by_version`, and under their lasting keys.
 #[derive(Debug, Clone, Default, PartialEq)]
 struct OwnCustomers {
     by_version: ChunkMap<(u64, CustomerId), ()>,
     ids: ChunkMap<CustomerId, ()>,
-    /// By the key of an e-mail address, or by a contact key.
+    /// By the key of an e-mail address, a contact, a household or a number, or of a phone that has refused marketing.
     by_key: ChunkMap<(u128, CustomerId), ()>,
     maintained: ChunkMap<(u64, CustomerId), ()>,
 }
 
 fn key_entries(customer: &Customer) -> impl Iterator<Item = (u128, CustomerId)> {
-    customer.details.keys().map(|key| (key, customer.id))
+    customer.details.keys().chain(customer.household().map(household::key)).map(|key| (key, customer.id))
+}
+
+/// A merge can be undone, so the record keeps its number. Its refusals count for the customer that it leads to.
+fn lasting_entries(record: &Customer) -> impl Iterator<Item = (u128, CustomerId)> {
+    let number = record.details.number_key().filter(|_| record.maintenance.merged.is_some());
+    let phones = record.has_refused_phone().then(|| record.details.refused_phone_keys());
+    number.into_iter().chain(phones.into_iter().flatten()).map(|key| (key, record.id))
 }
 
 fn maintained_entry(customer: &Customer) -> Option<(u64, CustomerId)> {
@@ -76,13 +83,16 @@ impl OwnCustomers {
         Self {
             by_version: all.iter().map(|customer| (customer.version, customer.id)).collect(),
             ids: unmerged().map(|customer| customer.id).collect(),
-            by_key: unmerged().flat_map(key_entries).collect(),
+            by_key: unmerged().flat_map(key_entries).chain(all.iter().copied().flat_map(lasting_entries)).collect(),
             maintained: unmerged().filter_map(maintained_entry).collect(),
         }
     }
 
     fn set(&mut self, customer: &Customer, is_present: bool) {
         self.by_version.set((customer.version, customer.id), (), is_present);
+        for entry in lasting_entries(customer) {
+            self.by_key.set(entry, (), is_present);
+        }
         if customer.maintenance.merged.is_some() {
             return;
         }
@@ -207,8 +217,23 @@ impl State {
         ids.into_iter().flatten().filter_map(|((_, id), ())| self.customer_record(*id))
     }
 
+    /// Oldest first. There are several only in a household.
+    pub fn customers_by_email<'s>(
+        &'s self,
+        organization: OrganizationId,
+        email: &str,
+    ) -> impl Iterator<Item = &'s Arc<Customer>> {
+        let found = text::address_key(email).into_iter().flat_map(move |key| self.customers_by_key(organization, key));
+        found.filter(move |found| found.details.has_email(email))
+    }
+
+    /// The oldest customer with this address.
     pub fn customer_by_email(&self, organization: OrganizationId, email: &str) -> Option<&Arc<Customer>> {
-        self.customers_by_key(organization, text::address_key(email)?).find(|found| found.details.has_email(email))
+        self.customers_by_email(organization, email).next()
+    }
+
+    pub fn customer_by_number(&self, organization: OrganizationId, number: &str) -> Option<&Arc<Customer>> {
+        self.customers_by_key(organization, matching::number_key(number)).find_map(|record| self.customer(record.id))
     }
 
     pub(crate) fn longest_unmaintained(&self, organization: OrganizationId) -> Option<(u64, CustomerId)> {

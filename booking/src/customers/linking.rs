@@ -1,7 +1,7 @@
 //! Links orders and reservations to their customers. The command that stores them does it, so two nodes cannot create
 //! the same customer twice. Those from before there were customers are linked a few with each tick.
 
-use super::{CustomerDetails, create, refusals, update};
+use super::{CustomerDetails, create, household, matching, refusals, update};
 use crate::command::rejection::{Rejection, Resource};
 use crate::command::text;
 use crate::ids::{CustomerId, HoldId, OrderId, OrganizationId};
@@ -45,7 +45,14 @@ pub(crate) fn check_named(
 
 /// The customer that [`link`] would find.
 pub(crate) fn known(state: &State, organization: OrganizationId, buyer: &Buyer) -> Option<CustomerId> {
-    state.recognise(organization, &CustomerDetails::of_buyer(buyer)).map(|customer| customer.id)
+    state.recognise(organization, &CustomerDetails::of_buyer(buyer), buyer.is_by_name.is_some()).map(|found| found.id)
+}
+
+/// Checks that [`link`] can add the buyer to a household, if it has to.
+pub(crate) fn check_room(state: &State, organization: OrganizationId, buyer: &Buyer) -> Result<(), Rejection> {
+    let is_new = buyer.is_by_name.is_some() && known(state, organization, buyer).is_none();
+    let other = is_new.then(|| state.customer_by_email(organization, &buyer.email)).flatten();
+    other.map_or(Ok(()), |other| household::check_room(state, other))
 }
 
 /// Finds or creates the buyer's customer.
@@ -60,11 +67,17 @@ pub(crate) fn link(
         return None;
     }
     let typed = || CustomerDetails::of_buyer(buyer);
+    let is_by_name = buyer.is_by_name.is_some() && check_room(state, organization, buyer).is_ok();
     let known = match buyer.email.trim_ascii() {
-        "" => state.recognise(organization, &typed()),
-        email => state.customer_by_email(organization, email),
+        "" => state.recognise(organization, &typed(), false),
+        email => matching::choose(state.customers_by_email(organization, email), &buyer.name, is_by_name),
     };
-    let Some(known) = known.cloned() else { return Some(create(state, cx, organization, typed())) };
+    let Some(known) = known.cloned() else {
+        let other = is_by_name.then(|| Some(state.customer_by_email(organization, &buyer.email)?.id)).flatten();
+        let id = create(state, cx, organization, typed());
+        household::set(state, cx, id, other);
+        return Some(id);
+    };
     if by == EnteredBy::Staff && known.details.would_absorb(buyer) {
         update(state, cx, known.id, |customer| drop(customer.details.absorb(&typed())));
         refusals::recall(state, cx, known.id);
@@ -85,7 +98,8 @@ pub(crate) fn relink(state: &mut State, cx: &mut Context, order: &Order, buyer: 
         && state.reservations_of_record(known.id).next().is_none()
         && state.cancelled_reservations_of(known.id).next().is_none();
     if is_copy && is_only_source && known.details == CustomerDetails::of_buyer(&order.buyer) {
-        if let Some(other) = state.customer_by_email(order.organization, &buyer.email).filter(|c| c.id != known.id) {
+        let owner = matching::choose(state.customers_by_email(order.organization, &buyer.email), &buyer.name, false);
+        if let Some(other) = owner.filter(|owner| owner.id != known.id) {
             return Some(other.id);
         }
         update(state, cx, known.id, |customer| customer.details = CustomerDetails::of_buyer(buyer));

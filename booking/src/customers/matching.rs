@@ -1,7 +1,9 @@
-//! Recognises a customer by an e-mail address, or by the name together with a phone number or the postal address. A
-//! name alone is never enough.
+//! Recognises a customer by their number, by an e-mail address, or by the name together with a phone number or the
+//! postal address. A name alone is never enough, but it chooses among those who share an address.
 
 use std::sync::Arc;
+
+use itertools::Itertools as _;
 
 use super::{Customer, CustomerDetails};
 use crate::command::text;
@@ -66,7 +68,67 @@ fn folded(text: &str) -> String {
     all
 }
 
+/// Whether two names have the same words, in any order. "Schäfer, Käthe" is "Käthe Schäfer", but "K. Schäfer" may be
+/// Karl.
+pub fn is_same_name(one: &str, other: &str) -> bool {
+    let words = |name: &str| {
+        name.split([' ', ',', '-']).map(folded).filter(|word| !word.is_empty()).sorted_unstable().collect::<Vec<_>>()
+    };
+    words(one) == words(other)
+}
+
+/// Spreadsheets drop leading zeros.
+pub(super) fn number_key(number: &str) -> u128 {
+    digest::hash(("number", number.trim_ascii().trim_start_matches('0').to_ascii_lowercase()))
+}
+
+/// Chooses among the customers with one address. If none has the name, it is the oldest, unless the name must match.
+pub(super) fn choose<'s>(
+    mut customers: impl Iterator<Item = &'s Arc<Customer>>,
+    name: &str,
+    must_match: bool,
+) -> Option<&'s Arc<Customer>> {
+    let first = customers.next()?;
+    if first.household().is_none() && !must_match {
+        return Some(first);
+    }
+    let all: Vec<_> = std::iter::once(first).chain(customers).collect();
+    let named = all.iter().find(|one| one.details.has_name(name));
+    named.or_else(|| all.iter().find(|one| !must_match || one.details.may_have_name(name))).copied()
+}
+
 impl CustomerDetails {
+    /// With or without the title and the salutation.
+    pub fn has_name(&self, name: &str) -> bool {
+        let titled = self.titled_name();
+        let greeted = self.profile.salutation.iter().map(|salutation| format!("{salutation} {titled}"));
+        is_same_name(&self.name, name) || greeted.chain([titled.clone()]).any(|own| is_same_name(&own, name))
+    }
+
+    /// An institution's orders have the names of its people.
+    pub(super) fn may_have_name(&self, name: &str) -> bool {
+        self.is_institution || self.name.is_empty() || name.is_empty() || self.has_name(name)
+    }
+
+    pub(super) fn number_key(&self) -> Option<u128> {
+        self.profile.number.as_deref().map(number_key)
+    }
+
+    pub(super) fn has_other_number(&self, other: &Self) -> bool {
+        self.number_key().zip(other.number_key()).is_some_and(|(own, other)| own != other)
+    }
+
+    /// The keys under which the index has those who have refused marketing at one of these phone numbers.
+    pub(super) fn refused_phone_keys(&self) -> impl Iterator<Item = u128> + use<> {
+        let whole = phone_numbers(&self.phone).into_iter().filter(|number| number.len() >= ENDING_DIGITS);
+        whole.map(|number| digest::hash(("refused phone", ending(&number)))).sorted_unstable().dedup()
+    }
+
+    pub fn has_postal_address_of(&self, other: &Self) -> bool {
+        let (own, others) = (&self.profile.postal_address, &other.profile.postal_address);
+        !own.is_empty() && folded(own) == folded(others)
+    }
+
     /// Hashes of the name with each phone number and with the postal address.
     pub(super) fn contact_keys(&self) -> Vec<u128> {
         let (all_digits, address) = (digits(&self.phone), &self.profile.postal_address);
@@ -85,7 +147,11 @@ impl CustomerDetails {
 
     /// The hashes of everything by which this customer can be recognised.
     pub(super) fn keys(&self) -> impl Iterator<Item = u128> {
-        self.emails.iter().filter_map(|email| text::address_key(email)).chain(self.contact_keys())
+        self.emails
+            .iter()
+            .filter_map(|email| text::address_key(email))
+            .chain(self.contact_keys())
+            .chain(self.number_key())
     }
 
     /// What had to be equal before [`rules_version::CONTACT_MATCHING`].
@@ -96,7 +162,7 @@ impl CustomerDetails {
     }
 
     /// Namesakes with different numbers stay apart, because a list may give no more than the town as their address.
-    fn has_other_phone(&self, other: &Self) -> bool {
+    pub(super) fn has_other_phone(&self, other: &Self) -> bool {
         let (own, others) = (phone_numbers(&self.phone), phone_numbers(&other.phone));
         let is_shared = |one: &String| others.iter().any(|other| one.ends_with(other) || other.ends_with(one));
         !own.is_empty() && !others.is_empty() && !own.iter().any(is_shared)
@@ -116,17 +182,35 @@ impl State {
                 || (!is_exact && !found.details.has_other_phone(details))
         };
         let all = details.contact_keys().into_iter().flat_map(|key| self.customers_by_key(organization, key));
-        let mut all: Vec<_> = all.filter(is_same).collect();
+        let mut all: Vec<_> = all.filter(is_same).filter(|found| !found.details.has_other_number(details)).collect();
         all.sort_by_key(|found| found.id);
         all.dedup_by_key(|found| found.id);
         all
     }
 
-    /// The customer that these details describe.
-    pub(super) fn recognise(&self, organization: OrganizationId, details: &CustomerDetails) -> Option<&Arc<Customer>> {
-        if details.emails.is_empty() {
+    /// The customer that these details describe. With `is_by_name`, an address is not enough if the name differs.
+    pub(super) fn recognise(
+        &self,
+        organization: OrganizationId,
+        details: &CustomerDetails,
+        is_by_name: bool,
+    ) -> Option<&Arc<Customer>> {
+        if let Some(found) =
+            details.profile.number.as_deref().and_then(|number| self.customer_by_number(organization, number))
+        {
+            return Some(found);
+        } else if details.emails.is_empty() {
             return self.customers_by_contact(organization, details).into_iter().next();
         }
-        details.emails.iter().find_map(|email| self.customer_by_email(organization, email))
+        details.emails.iter().find_map(|email| {
+            let all = self.customers_by_email(organization, email);
+            choose(all.filter(|found| !found.details.has_other_number(details)), &details.name, is_by_name)
+        })
+    }
+
+    /// Whether the address is known, but only under other names.
+    pub fn name_differs(&self, organization: OrganizationId, email: &str, name: &str) -> bool {
+        self.customer_by_email(organization, email).is_some()
+            && choose(self.customers_by_email(organization, email), name, true).is_none()
     }
 }

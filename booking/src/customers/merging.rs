@@ -4,7 +4,9 @@
 use std::sync::Arc;
 
 use super::consent::{self, Channel, ConsentState};
-use super::{Customer, CustomerDetails, Merge, UndoneMerge, bookings, find, former_emails, maintain, update};
+use super::{
+    Customer, CustomerDetails, Merge, UndoneMerge, bookings, find, former_emails, household, maintain, update,
+};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::text;
 use crate::ids::CustomerId;
@@ -14,7 +16,14 @@ use crate::{Added, limits, rules_version};
 impl State {
     /// The record of a customer that brought an e-mail address.
     pub fn record_of_address(&self, id: CustomerId, email: &str) -> Option<&Arc<Customer>> {
-        let merged = self.merged_into(id).filter_map(|record| self.record_of_address(record.id, email)).last();
+        // In a household, the record that was kept may have had the address too.
+        let has_brought =
+            |record: &&Arc<Customer>| record.maintenance.merged.iter().any(|merge| merge.added.has_email(email));
+        let merged = self
+            .merged_into(id)
+            .filter(has_brought)
+            .filter_map(|record| self.record_of_address(record.id, email))
+            .last();
         merged.or_else(|| self.customer_record(id).filter(|record| record.details.has_email(email)))
     }
 
@@ -34,6 +43,8 @@ impl State {
         let other = find(self, kept.organization, other)?;
         if other.id == kept.id {
             return Err(Conflict::SameCustomer.into());
+        } else if kept.household().zip(other.household()).is_some_and(|(own, others)| own != others) {
+            return Err(Conflict::OtherHousehold.into());
         }
         let records = self.records_of_customer(kept.id).len() + self.records_of_customer(other.id).len();
         text::count("merged records", records, 0, limits::MERGED_RECORDS_MAX)?;
@@ -48,7 +59,11 @@ pub(super) fn merge(state: &mut State, cx: &mut Context, kept: &Customer, other:
     let [details, added] = state.merged_details(kept, other)?;
     let merge = Merge { into: kept.id, at_ms: cx.now_ms, index: cx.at.index, added, has_updated_bookings: Added(None) };
     update(state, cx, other, |record| record.maintenance.merged = Some(merge.into()));
+    let household = *details.profile.household;
     maintain(state, cx, kept.id, |customer| customer.details = details);
+    if let Some(household) = household {
+        household::settle(state, cx, kept.organization, household);
+    }
     Ok(())
 }
 
@@ -60,10 +75,16 @@ pub(super) fn find_merge<'a>(state: &'a State, kept: &Customer, other: CustomerI
 pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: CustomerId) -> Result<(), Rejection> {
     let merge = find_merge(state, kept, other)?.clone();
     // Nobody can tell which of the two has refused while they were one.
-    let current = Channel::ALL.into_iter().filter_map(|channel| state.consent(kept.id, channel));
+    let current = Channel::ALL.into_iter().filter_map(|channel| state.own_consent(kept.id, channel));
     let refusals: Vec<_> =
         current.filter(|c| c.state == ConsentState::Refused && c.index >= merge.index).cloned().collect();
-    maintain(state, cx, kept.id, |customer| customer.details.subtract(&merge.added));
+    let others_number = state.customer_record(other).and_then(|record| record.details.number_key());
+    maintain(state, cx, kept.id, |customer| {
+        customer.details.subtract(&merge.added);
+        if customer.details.number_key() == others_number {
+            *customer.details.profile.number = None;
+        }
+    });
     maintain(state, cx, other, |record| {
         record.maintenance.merged = None;
         for refusal in refusals {
@@ -71,6 +92,7 @@ pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: 
         }
     });
     former_emails::give_back(state, cx, kept.id, other, merge.index);
+    household::separate(state, cx, [kept.id, other], merge.added.profile.household.is_some());
     if merge.has_updated_bookings.is_some() {
         bookings::separate(state, cx, [kept.id, other], merge.at_ms);
     }

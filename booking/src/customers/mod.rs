@@ -3,19 +3,23 @@
 //!
 //! - `index`, `details`: the tables, and what staff know about a customer
 //! - `matching`, `linking`: recognising a customer, and finding or creating the customer of an order or a reservation
+//! - `household`: customers who share their addresses
 //! - `editing`, `merging`, `separating`, `importing`, `settings`: the commands of staff
 //! - `bookings`, `former_emails`: giving upcoming bookings new contact details, and the addresses that were replaced
+//! - `mailed_links`: ending the links that a customer was e-mailed, and sending new ones
 //! - `consent`, `refusals`: who may be sent marketing, and the refusals that outlast their customer
 //! - `erasure`: removing a customer, on request or when nothing keeps the record
 //! - `activity`, `first_timers`: visits, usual seats and first visits, which follow from the orders
 //!
-//! Invariant: an e-mail address belongs to at most one customer of an organization that has not been merged.
+//! Invariant: the customers of an organization who have the same e-mail address are in one household.
 //!
 //! May call: `messages`. Exceptions:
 //!
 //! - `linking`, `editing`, `bookings`, `separating`, `erasure` → `selling`: orders and reservations name their
 //!   customer, follow its details, and are erased with it.
 //! - `separating`, `erasure` → `finance`: credit names its customer.
+//! - `mailed_links` → `selling`, `identity`: their records have the links.
+//! - `erasure` → `identity`: waitlist entries are erased as they are for an address.
 
 pub mod activity;
 pub mod bookings;
@@ -25,9 +29,11 @@ pub(crate) mod editing;
 pub(crate) mod erasure;
 pub mod first_timers;
 pub mod former_emails;
+mod household;
 pub mod importing;
 mod index;
 pub(crate) mod linking;
+pub(crate) mod mailed_links;
 mod matching;
 pub(crate) mod merging;
 pub mod refusals;
@@ -47,7 +53,7 @@ use crate::store::sparse::{SharedDefault, Sparse};
 use consent::Consent;
 pub use details::{CustomerDetails, CustomerProfile};
 pub(crate) use index::{Customers, UnindexedCustomers};
-pub use matching::phone_numbers;
+pub use matching::{is_same_name, phone_numbers};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Customer {
@@ -80,6 +86,8 @@ pub struct Maintenance {
     pub undone_merges: Added<Vec<UndoneMerge>, 11>,
     /// The last addresses that were taken off this record, oldest first.
     pub former_emails: Added<Vec<former_emails::FormerEmail>, 11>,
+    /// How often staff have replaced the member's link.
+    pub link_generation: Added<u16, 12>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]

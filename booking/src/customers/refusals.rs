@@ -17,7 +17,7 @@ pub struct KeptRefusals(pub Box<[Consent]>);
 
 /// The refusals that count for a customer.
 pub(super) fn of_customer(state: &State, id: CustomerId) -> Vec<Consent> {
-    let current = Channel::ALL.into_iter().filter_map(|channel| state.consent(id, channel));
+    let current = Channel::ALL.into_iter().filter_map(|channel| state.own_consent(id, channel));
     current.filter(|consent| consent.state == ConsentState::Refused).cloned().collect()
 }
 
@@ -44,7 +44,7 @@ pub(super) fn recall(state: &mut State, cx: &mut Context, id: CustomerId) {
     let Some(customer) = state.customer(id).filter(|_| !state.customers.refusals.is_empty()).cloned() else { return };
     let kept = customer.details.keys().filter_map(|key| state.customers.refusals.get(&(customer.organization, key)));
     for refusal in kept.flat_map(|kept| kept.0.iter().cloned()).collect::<Vec<_>>() {
-        let is_settled = state.consent(customer.id, refusal.channel).is_some_and(|current| match current.state {
+        let is_settled = state.own_consent(customer.id, refusal.channel).is_some_and(|current| match current.state {
             ConsentState::Refused => true,
             ConsentState::Granted => current.source != Source::Import && current.index > refusal.index,
             ConsentState::Unconfirmed => false,

@@ -10,11 +10,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogue::Showtime;
 use crate::command::idempotency::IdempotencyRecord;
-use crate::command::rejection::{Rejection, Resource, Violation};
+use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::reply::{Erased, Reply};
 use crate::command::{Actor, EraseBuyer, LeaveWaitlist, SetRetention, text};
 use crate::customers::erasure;
 use crate::finance::lost_sales;
+use crate::identity::accounts::known_devices;
 use crate::ids::{CustomerId, EntryId, OrderId, OrganizationId, ShowtimeId};
 use crate::messages::contacts::{self, ContactId};
 use crate::messages::mailings::timetable::ShowtimeStart;
@@ -23,7 +24,7 @@ use crate::messages::{self, sale_alerts};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::door::Holder;
 use crate::selling::orders::editing::{self, EraseHolders};
-use crate::selling::orders::{Order, OrderStep};
+use crate::selling::orders::{Buyer, Order, OrderStep};
 use crate::selling::reservations::{self, Reservation};
 use crate::selling::waitlist::{Entry, Waitlist, joining};
 use crate::state::{Context, State};
@@ -92,6 +93,9 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
     let Some(address) = text::address_key(&c.email) else {
         return Err(Violation::NotAnEmailAddress { member: "email".into() }.into());
     };
+    if state.is_shared_address(c.organization, &c.email) {
+        return Err(Conflict::SharedAddress.into());
+    }
     let of_customer = erasure::archive_keys(state, c.organization, &c.email);
     state
         .require_in_memory([ArchiveKey::Buyer(address), ArchiveKey::Holder(address)].into_iter().chain(of_customer))?;
@@ -112,31 +116,36 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
     if batch.len() == limits::ORDERS_SEARCHED_MAX {
         return Ok(Erased { upto: batch.last().copied() });
     }
-    if !erasure::erase_address(state, cx, actor, c.organization, &c.email) {
+    if !erasure::erase_address(state, cx, actor, c.organization, (&c.email, "")) {
         return Ok(Erased { upto: Some(batch.last().copied().unwrap_or(c.after)) });
     }
     if state.follows(rules_version::OUTBOX_ERASURE) {
-        erase_entries_and_messages(state, cx, c)?;
+        erase_entries(state, cx, c.organization, &c.email, |buyer| text::is_same_address(&buyer.email, &c.email))?;
     }
     leave_lists(state, cx, c)?;
+    known_devices::forget(state, cx, &c.email);
     lost_sales::erase(state, cx, c.organization, &c.email);
     reservations::erase(state, cx, c.organization, &c.email);
     Ok(Erased { upto: None })
 }
 
-/// Erases the person from all their waitlist entries, including finished ones, and removes every message to them.
-fn erase_entries_and_messages(state: &mut State, cx: &mut Context, c: &EraseBuyer) -> Result<(), Rejection> {
+/// Erases a person from all their waitlist entries, including finished ones, and removes every message to `email`.
+pub(crate) fn erase_entries(
+    state: &mut State,
+    cx: &mut Context,
+    organization: OrganizationId,
+    email: &str,
+    is_theirs: impl Fn(&Buyer) -> bool,
+) -> Result<(), Rejection> {
     let entries: Vec<EntryId> = Entry::scan(state)
-        .filter(|(_, entry)| {
-            entry.organization == c.organization && text::is_same_address(&entry.buyer.email, &c.email)
-        })
+        .filter(|(_, entry)| entry.organization == organization && is_theirs(&entry.buyer))
         .map(|(_, entry)| entry.id)
         .collect();
     for id in &entries {
-        leave_anonymously(state, cx, c.organization, *id)?;
+        leave_anonymously(state, cx, organization, *id)?;
         contacts::updates::remove(state, cx, ContactId::Entry(*id));
     }
-    messages::erase_address(state, cx, c.organization, &c.email, &entries);
+    messages::erase_address(state, cx, organization, email, &entries);
     Ok(())
 }
 

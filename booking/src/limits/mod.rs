@@ -23,6 +23,8 @@ pub const TEXT_CHARS_MAX: usize = 20_000;
 /// The most customers up to which staff can add or import more. A sale is never refused for this.
 pub const CUSTOMERS_MAX: usize = 2_000_000;
 pub const CUSTOMER_EMAILS_MAX: usize = 50;
+/// Customers in one household.
+pub const HOUSEHOLD_MAX: usize = 20;
 pub const CUSTOMER_TAGS_MAX: usize = 50;
 /// For notes, access needs and a segment's filter.
 pub const CUSTOMER_TEXT_CHARS_MAX: usize = 5_000;
@@ -202,6 +204,8 @@ pub const STAFF_MAX: usize = 1_000;
 pub const SESSIONS_PER_USER_MAX: usize = 20;
 /// Lifetime of a session: 30 days.
 pub const SESSION_MS: u64 = 2_592_000_000;
+/// How long a sign-in link makes a device known: 400 days, which is the longest that browsers keep a cookie.
+pub const KNOWN_DEVICE_MS: u64 = 34_560_000_000;
 /// Pending links with the same purpose per e-mail address, so that nobody can flood another person's inbox. Further
 /// requests succeed but send nothing.
 pub const LINKS_PER_ADDRESS_MAX: usize = 3;

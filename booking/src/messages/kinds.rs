@@ -12,6 +12,7 @@ use crate::finance::bank_transfers::{IbanChange, transfers};
 use crate::finance::books::schedule::ScheduledReport;
 use crate::finance::gift_vouchers::withdrawal::WithdrawalMessage;
 use crate::identity::accounts::LinkPurpose;
+use crate::identity::accounts::known_devices::SignInMessage;
 use crate::ids::{EntryId, LinkId, OrderId, OrganizationId, RefundId, SeasonTicketId, ShowtimeId, TicketId};
 use crate::messages::contacts::{Channel, ContactId};
 use crate::messages::mailings::MailingItem;
@@ -97,6 +98,7 @@ pub enum MessageKind {
     /// The receipt for a paid order that has extras or donations, but no tickets.
     Confirmation(OrderId),
     Member(Box<MemberMessage>),
+    SignIn(Box<SignInMessage>),
 }
 
 #[derive(Clone, Copy)]
@@ -149,6 +151,7 @@ impl MessageKind {
             | Self::AddressChanged
             | Self::SecondFactorRemoved
             | Self::PasskeyAdded => row("account", Account, None, &[]),
+            Self::SignIn(m) => row("account", m.organization.map_or(Account, Organization), None, &[]),
             Self::Tickets(order) => row("tickets", Buyer(*order), O::Tickets, &[Sms]),
             Self::Refund(order, _) => row("refund", Buyer(*order), O::Refund, &[Bulk]),
             Self::RefundByGiftOrBank(order, _) => row("refund", Buyer(*order), None, &[Bulk]),
@@ -228,7 +231,7 @@ impl MessageKind {
     }
 
     /// Whose phone number and browsers apply. The holder of a transferred ticket has only an e-mail address.
-    pub(crate) fn contact(&self) -> Option<ContactId> {
+    pub fn contact(&self) -> Option<ContactId> {
         match self.row().subject {
             Subject::Buyer(order) => Some(ContactId::Order(order)),
             Subject::Entry(entry) => Some(ContactId::Entry(entry)),

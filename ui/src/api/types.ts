@@ -139,7 +139,7 @@ export interface paths {
         };
         /**
          * Download your personal data
-         * @description Everything except passwords and tokens.
+         * @description Everything except passwords, tokens, and the staff's own notes and tags on customers and orders.
          */
         get: operations["get_account_data"];
         put?: never;
@@ -334,6 +334,26 @@ export interface paths {
          * @description Ends all your other sessions.
          */
         put: operations["put_account_password"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/account/received-tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the tickets that were transferred to you
+         * @description The valid ones, without archived ones.
+         */
+        get: operations["get_account_received-tickets"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -1415,7 +1435,7 @@ export interface paths {
         };
         /**
          * Download customers as a spreadsheet
-         * @description Recorded in the audit log. A browser has to confirm the password first.
+         * @description Recorded in the audit log. A browser has to confirm the password first. With `consent`, an address that a household shares is listed once.
          */
         get: operations["get_customer-export"];
         put?: never;
@@ -1437,7 +1457,7 @@ export interface paths {
         put?: never;
         /**
          * Import customers
-         * @description A row is recognised by its e-mail address or, if the row or the customer has none, by its name with its phone number or postal address. It then only adds what that customer lacks. A refused row does not stop the others, and its refusals of marketing still count.
+         * @description A row is recognised by its number, by its e-mail address or, if the row or the customer has none, by its name with its phone number or postal address. It then only adds what that customer lacks. A refused row does not stop the others, and its refusals of marketing still count.
          */
         post: operations["post_customer-imports"];
         delete?: never;
@@ -1482,7 +1502,7 @@ export interface paths {
         put?: never;
         /**
          * Create a customer
-         * @description Orders and reservations create theirs by themselves. 409 if an e-mail address belongs to another.
+         * @description Orders and reservations create theirs by themselves. 409 if another has the number, or has an e-mail address and is not in the `household`.
          */
         post: operations["post_customers"];
         delete?: never;
@@ -1510,7 +1530,7 @@ export interface paths {
         head?: never;
         /**
          * Update a customer
-         * @description JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed. With it, a booking for somebody else keeps that person's name, and an institution's bookings keep their own phone number, and their own e-mail address unless the patch removes it.
+         * @description JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed. With it, a booking for somebody else keeps that person's name, and an institution's bookings keep their own phone number, and their own e-mail address unless the patch removes it. Removing an address ends the links that went to it and sends new ones; those of orders and waitlist entries only with `update_bookings`.
          */
         patch: operations["patch_customers_customer"];
         trace?: never;
@@ -1552,6 +1572,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/customers/{customer}/data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download everything about a customer
+         * @description The `customer` with the staff's notes, their `orders`, and whatever else they have, such as `memberships`, `seat_rights` and `waitlists`.
+         */
+        get: operations["get_customers_customer_data"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/customers/{customer}/duplicates/{other}": {
         parameters: {
             query?: never;
@@ -1567,6 +1607,26 @@ export interface paths {
          * @description They can still be merged.
          */
         delete: operations["delete_customers_customer_duplicates_other"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/customers/{customer}/links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace all of a customer's links
+         * @description Those of their orders that are not archived, seat rights, memberships and waitlist entries, and of tickets that were transferred to them. Their known devices are signed out.
+         */
+        post: operations["post_customers_customer_links"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -2638,7 +2698,7 @@ export interface paths {
         };
         /**
          * Get your own memberships
-         * @description For somebody who is signed in or has a member's token. 404 if the organization does not know them.
+         * @description For somebody who is signed in, is on a known device or has a member's token. 404 if the organization does not know them.
          */
         get: operations["get_member"];
         put?: never;
@@ -3222,6 +3282,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/orders/{order}/link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace an order's link
+         * @description Ends all its tokens, also those of its holds. The buyer is e-mailed the new link if the order has tickets to come or awaits a bank transfer. The codes of its tickets stay valid.
+         */
+        post: operations["post_orders_order_link"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/orders/{order}/options": {
         parameters: {
             query?: never;
@@ -3520,7 +3600,7 @@ export interface paths {
         put?: never;
         /**
          * Erase a buyer's personal data
-         * @description Removes the name, e-mail address, phone number, answers and notes from all orders of an address, as well as the e-mails about them, tickets that were transferred to it, and its waitlist entries. A person's customer record goes too, with its other addresses and merged records. Tickets, scans and totals remain. Cannot be undone.
+         * @description Removes the name, e-mail address, phone number, answers and notes from all orders of an address, as well as the e-mails about them, tickets that were transferred to it, and its waitlist entries. A person's customer record goes too, with its other addresses and merged records. Tickets, scans and totals remain. Cannot be undone. If several customers share the address, name one as `customer`.
          */
         post: operations["post_organizations_organization_erasures"];
         delete?: never;
@@ -4848,6 +4928,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/seat-rights/{right}/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace a right's code
+         * @description Also ends the code on a printed letter. A subscriber who has yet to answer is e-mailed the new one.
+         */
+        post: operations["post_seat-rights_right_code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/seat-rights/{right}/holds": {
         parameters: {
             query?: never;
@@ -5838,6 +5938,46 @@ export interface paths {
          * @description Offers people the tickets they want, in the order of the line, until none are left. They keep their place in line until they buy. Nobody is invited to the same date twice.
          */
         post: operations["post_showtimes_showtime_waitlist_invitations"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sign-in-links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask for a sign-in link
+         * @description The link works once, within half an hour. An address can have three unused ones. The response does not reveal whether the address is known.
+         */
+        post: operations["post_sign-in-links"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sign-in-links/follow": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Use a sign-in link
+         * @description Sets the session cookie until the device signs out, for up to 400 days. It opens the address's orders, cards and credit, but no account and no role. A session for another address ends.
+         */
+        post: operations["post_sign-in-links_follow"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7247,6 +7387,7 @@ export interface components {
             second_factor_needed: boolean;
         };
         AccountData: {
+            /** @description On a known device, it stands for the address and has no name. */
             account: components["schemas"]["Account"];
             /** @description Applications with access to the account. */
             grants: components["schemas"]["Grant"][];
@@ -7254,6 +7395,8 @@ export interface components {
             letters: components["schemas"]["LetterJson"][];
             /** @description Orders with the account or its e-mail address, newest first. */
             orders: components["schemas"]["Order"][];
+            /** @description What else each organization keeps, such as `memberships` and `waitlists`. */
+            organizations: Record<string, never>[];
             /** @description Phone numbers that get text messages about the orders. */
             phones: string[];
             sessions: components["schemas"]["Session"][];
@@ -8072,6 +8215,7 @@ export interface components {
         Buyer: {
             /** @description Required unless sold at the box office. An international domain is stored as `xn--…`. */
             email?: string;
+            if_name_differs?: components["schemas"]["IfNameDiffers"] | null;
             /** @description BCP 47 language tag. */
             language?: string | null;
             /** @description Required unless sold at the box office. A name that contains a web address is refused, because it could be used for spam. */
@@ -8630,6 +8774,8 @@ export interface components {
             till?: components["schemas"]["Till"] | null;
         };
         Customer: components["schemas"]["CustomerRecord"] & {
+            /** @description The others in their household. */
+            household_members?: components["schemas"]["NamedCustomer"][];
             /** @description The language of their latest order that has one. */
             language?: string | null;
             /** @description The schemes that the customer is in now. */
@@ -8667,10 +8813,15 @@ export interface components {
             /** @default  */
             access_needs: string;
             /**
-             * @description The main address first. Each belongs to only one customer.
+             * @description The main address first. Only the customers of one household can share one.
              * @default []
              */
             emails: string[];
+            /**
+             * @description The ID of a customer whose addresses this one may share. In a response, all of a household have the same one.
+             * @default null
+             */
+            household: string | null;
             /**
              * @description A school or a company, not a person.
              * @default false
@@ -8683,16 +8834,27 @@ export interface components {
             name: string;
             /** @default  */
             notes: string;
+            /**
+             * @description From an earlier system. It is unique, whatever its case and leading zeros.
+             * @default
+             */
+            number: string;
             /** @default  */
             phone: string;
             /** @default  */
             postal_address: string;
+            /** @default  */
+            salutation: string;
             /** @default [] */
             tags: string[];
+            /** @default  */
+            title: string;
         };
         CustomerImport: {
             /** @description Up to 500, or 20,000 for a preview. */
             customers: components["schemas"]["ImportedCustomer"][];
+            /** @description Whether somebody of another name at a known e-mail address is a further person in that household. */
+            households?: boolean;
             preview?: boolean;
         };
         /** @description Numbers of customers, by the answer that counts after the import. */
@@ -8716,6 +8878,8 @@ export interface components {
             customer?: string | null;
             /** @description Why the row was refused. */
             detail?: string | null;
+            /** @description `true` if the new customer shares an e-mail address with another; otherwise absent. */
+            household?: boolean | null;
             outcome: components["schemas"]["CustomerImportOutcome"];
             /** @description The same for programs: a reason such as `email-of-other-customer`, or a field such as `/emails/0`. */
             reason?: string | null;
@@ -8771,12 +8935,17 @@ export interface components {
             consents: components["schemas"]["MarketingConsent"][];
             created_at: components["schemas"]["Time"];
             /**
-             * @description The main address first. Each belongs to only one customer.
+             * @description The main address first. Only the customers of one household can share one.
              * @default []
              */
             emails: string[];
             /** @description Addresses that were taken off the record, and that no customer has now. Not in the change feed. */
             former_emails?: string[];
+            /**
+             * @description The ID of a customer whose addresses this one may share. In a response, all of a household have the same one.
+             * @default null
+             */
+            household: string | null;
             id: string;
             /**
              * @description A school or a company, not a person.
@@ -8792,12 +8961,21 @@ export interface components {
             name: string;
             /** @default  */
             notes: string;
+            /**
+             * @description From an earlier system. It is unique, whatever its case and leading zeros.
+             * @default
+             */
+            number: string;
             /** @default  */
             phone: string;
             /** @default  */
             postal_address: string;
+            /** @default  */
+            salutation: string;
             /** @default [] */
             tags: string[];
+            /** @default  */
+            title: string;
         };
         CustomerSettings: {
             /**
@@ -8894,7 +9072,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -9127,7 +9305,7 @@ export interface components {
             credit?: components["schemas"]["Money"][];
             /** @description The customer that is erased, with its merged records. */
             customer?: string | null;
-            /** @description All addresses that are erased, also the customer's former ones. */
+            /** @description All addresses that are erased, also the customer's former ones, but none that their household shares. */
             emails: string[];
             erased: boolean;
             /** @description The number of this buyer's orders. */
@@ -10260,6 +10438,11 @@ export interface components {
             email: string;
             name: string;
         };
+        /**
+         * @description Who is meant if the e-mail address is known only under other names. By default it is the `same_person`, and an `other_person` becomes a new customer in that household. With `ask`, a membership or a new subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address.
+         * @enum {string}
+         */
+        IfNameDiffers: "same_person" | "other_person" | "ask";
         Image: {
             /** @description Average colour, `#rrggbb`, to show while the image loads. */
             color: string;
@@ -10533,6 +10716,9 @@ export interface components {
             name: string;
             /** @description You can only give scopes that you have. */
             scopes: components["schemas"]["Scope"][];
+        };
+        KnownDevice: {
+            email: string;
         };
         LastRestore: {
             /** @description The moment that was restored. Whatever happened between this and `at` is missing. */
@@ -10869,6 +11055,8 @@ export interface components {
         MarketingConsent: {
             at: components["schemas"]["Time"];
             channel: components["schemas"]["MarketingChannel"];
+            /** @description The other customer whose refusal binds this address or phone number. */
+            refused_by?: string | null;
             source: components["schemas"]["MarketingConsentSource"];
             state: components["schemas"]["MarketingConsentState"];
             wording: string;
@@ -10924,6 +11112,8 @@ export interface components {
             waives_fees: boolean;
         };
         MemberImport: {
+            /** @description Whether somebody of another name at a known e-mail address is a further person in that household. */
+            households?: boolean;
             /** @description Up to 500, or 20,000 for a preview. */
             members: components["schemas"]["ImportedMember"][];
             preview?: boolean;
@@ -11353,6 +11543,10 @@ export interface components {
              */
             amount: number;
             reason: string;
+        };
+        NamedCustomer: {
+            id: string;
+            name: string;
         };
         NamedLine: {
             /** Format: int32 */
@@ -12038,18 +12232,26 @@ export interface components {
         };
         OwnCustomerRecord: {
             consents: components["schemas"]["MarketingConsent"][];
+            /** @description That of the address. It is on the first record of an organization. */
             credit: components["schemas"]["CustomerCredit"][];
             /** @description Without the staff's notes and tags, or what was merged in from records with other addresses. */
             details: components["schemas"]["CustomerDetails"];
+            id: string;
             organization: string;
             organization_name: string;
+            /** @description The renewals that the customer has been invited to. */
+            seat_rights: components["schemas"]["NextSeatRight"][];
         };
         OwnCustomerRecords: {
+            /** @description One for each customer with the address. */
             records: components["schemas"]["OwnCustomerRecord"][];
         };
         OwnMemberships: {
+            customer: string;
             /** @description The address that the caller has proved. */
             email: string;
+            /** @description The others with this address. */
+            household: components["schemas"]["NamedCustomer"][];
             /** @description Those that have been started, oldest first. */
             memberships: components["schemas"]["CustomerMembership"][];
             name: string;
@@ -12823,6 +13025,7 @@ export interface components {
             code: "malformed-request" | "token-missing" | "token-invalid" | "token-expired" | "role-required" | "sign-in-failed" | "code-missing" | "second-factor-required" | "cross-origin" | "not-found" | "changes-gone" | "method-not-allowed" | "not-acceptable" | "request-timeout" | "seats-taken" | "not-enough-places" | "seats-available" | "already-waiting" | "orphan-seat" | "not-on-sale" | "voucher-used-up" | "conflict" | "hold-expired" | "precondition-failed" | "too-large" | "unsupported-media-type" | "idempotency-key-reused" | "too-many-places" | "too-many-for-buyer" | "amount-too-small" | "answer-wrong" | "invalid-plan" | "invalid-image" | "rule-violated" | "rate-limited" | "queue-required" | "address-limit" | "proof-required" | "voucher-invalid" | "internal" | "provider-unreachable" | "wallet-unreachable" | "no-leader" | "no-majority" | "node-behind" | "outcome-unknown" | "disk-full";
             /** @description A name in a file, a number in a template. */
             column?: string | number;
+            customers?: components["schemas"]["NamedCustomer"][];
             detail: string;
             errors?: {
                 detail?: string;
@@ -13127,6 +13330,18 @@ export interface components {
             /** @description Whether prices and fees already include it. If so, it is not added to the total. */
             included: boolean;
             name: string;
+        };
+        ReceivedTicket: {
+            showtime: string;
+            starts_at: components["schemas"]["Time"];
+            ticket: string;
+            title: string;
+            /** @description Opens the ticket, like that in its e-mail. */
+            token: string;
+            zone: string;
+        };
+        ReceivedTickets: {
+            items: components["schemas"]["ReceivedTicket"][];
         };
         RecordedScan: {
             /** @description When the scan was made. */
@@ -13888,6 +14103,9 @@ export interface components {
             id: string;
         };
         SessionStatus: {
+            /** @description The address that the caller has proved, by an account or by a sign-in link. */
+            email?: string | null;
+            /** @description Whether the caller is signed in to an account. */
             signed_in: boolean;
         };
         Sessions: {
@@ -14129,6 +14347,20 @@ export interface components {
             email: string;
             password: string;
         };
+        SignInLink: {
+            /** @description The token from the link: `usl_…`. */
+            token: string;
+        };
+        SignInLinkRequest: {
+            /** Format: email */
+            email: string;
+            /** @description A BCP 47 language tag. */
+            language?: string | null;
+            /** @description In whose name the e-mail is sent. */
+            organization?: string | null;
+            /** @description Where the link is to lead on to. */
+            showtime?: string | null;
+        };
         /** @description An amount that was received, or paid out if it is negative. */
         SignedTender: {
             /** Format: int64 */
@@ -14204,6 +14436,8 @@ export interface components {
             webhook_url: string;
         };
         SubscriberImport: {
+            /** @description Whether somebody of another name at a known e-mail address is a further person in that household. */
+            households?: boolean;
             /** @description Set it on every batch but the last, so that no substitute takes the seat of a later row. */
             more?: boolean;
             preview?: boolean;
@@ -16231,15 +16465,22 @@ export interface components {
             };
             content?: never;
         };
-        /** @description Revoked */
+        /** @description Replaced */
         "204-5": {
             headers: {
                 [name: string]: unknown;
             };
             content?: never;
         };
-        /** @description Ended */
+        /** @description Revoked */
         "204-6": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content?: never;
+        };
+        /** @description Ended */
+        "204-7": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16423,8 +16664,8 @@ export interface components {
         /** @description Check the plan without saving it */
         preview: boolean;
         /**
-         * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
-         *     membership number
+         * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference,
+         *     customer number or membership number
          */
         q: string;
         /** @description ID of the right */
@@ -16897,6 +17138,32 @@ export interface operations {
         };
         responses: {
             200: components["responses"]["200-2"];
+        };
+    };
+    "get_account_received-tickets": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The tickets */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReceivedTickets"];
+                };
+            };
         };
     };
     "put_account_second-factor": {
@@ -18445,8 +18712,8 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
-                 *     membership number
+                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference,
+                 *     customer number or membership number
                  */
                 q?: components["parameters"]["q"];
                 /** @description Only with this tag */
@@ -18528,8 +18795,8 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
-                 *     membership number
+                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference,
+                 *     customer number or membership number
                  */
                 q?: components["parameters"]["q"];
                 /** @description Only with this tag */
@@ -18654,8 +18921,8 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference or
-                 *     membership number
+                 * @description Beginnings of words in the name or e-mail address, part of a phone number, or a whole booking reference,
+                 *     customer number or membership number
                  */
                 q?: components["parameters"]["q"];
                 /** @description Only with this tag */
@@ -18836,6 +19103,35 @@ export interface operations {
             200: components["responses"]["201-4"];
         };
     };
+    get_customers_customer_data: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the customer */
+                customer: components["parameters"]["customer"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Their data */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, never>;
+                };
+            };
+        };
+    };
     delete_customers_customer_duplicates_other: {
         parameters: {
             query?: never;
@@ -18854,6 +19150,24 @@ export interface operations {
         requestBody?: never;
         responses: {
             200: components["responses"]["201-4"];
+        };
+    };
+    post_customers_customer_links: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the customer */
+                customer: components["parameters"]["customer"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: components["responses"]["204-5"];
         };
     };
     put_customers_customer_merges_other: {
@@ -19477,7 +19791,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-5"];
+            204: components["responses"]["204-6"];
         };
     };
     get_events_event_showtimes: {
@@ -20504,7 +20818,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-5"];
+            204: components["responses"]["204-6"];
         };
     };
     get_ledger: {
@@ -20754,6 +21068,8 @@ export interface operations {
             query?: {
                 /** @description Needed without `X-Member-Token` */
                 organization?: string;
+                /** @description Which of the people with the address. By default a member, if there is one */
+                customer?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
             };
@@ -21736,6 +22052,24 @@ export interface operations {
             202: components["responses"]["202"];
         };
     };
+    post_orders_order_link: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the order */
+                order: components["parameters"]["order"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: components["responses"]["204-5"];
+        };
+    };
     get_orders_order_options: {
         parameters: {
             query?: {
@@ -22569,7 +22903,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-5"];
+            204: components["responses"]["204-6"];
         };
     };
     get_organizations_organization_members: {
@@ -24495,6 +24829,24 @@ export interface operations {
             200: components["responses"]["201-15"];
         };
     };
+    "post_seat-rights_right_code": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the right */
+                right: components["parameters"]["right"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            204: components["responses"]["204-5"];
+        };
+    };
     "post_seat-rights_right_holds": {
         parameters: {
             query?: never;
@@ -24618,7 +24970,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-6"];
+            204: components["responses"]["204-7"];
         };
     };
     post_sessions_challenge: {
@@ -24725,7 +25077,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-6"];
+            204: components["responses"]["204-7"];
         };
     };
     "get_showtime-changes": {
@@ -25058,7 +25410,7 @@ export interface operations {
             query?: {
                 /** @description As if the caller joined this scheme */
                 joining?: string;
-                /** @description Staff only: for this customer */
+                /** @description For this customer. Only staff can name somebody whose address the caller has not proved */
                 customer?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
@@ -26223,6 +26575,52 @@ export interface operations {
             };
         };
     };
+    "post_sign-in-links": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignInLinkRequest"];
+            };
+        };
+        responses: {
+            202: components["responses"]["202"];
+        };
+    };
+    "post_sign-in-links_follow": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignInLink"];
+            };
+        };
+        responses: {
+            /** @description The address */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["KnownDevice"];
+                };
+            };
+        };
+    };
     get_stripe: {
         parameters: {
             query?: {
@@ -27374,7 +27772,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-6"];
+            204: components["responses"]["204-7"];
         };
     };
     patch_vouchers_voucher: {

@@ -2,11 +2,39 @@
 
 use booking::State;
 use booking::identity::accounts::LinkPurpose;
+use booking::identity::accounts::known_devices::SignInMessage;
+use booking::ids::LinkId;
 use booking::messages::{Message, MessageKind};
 use translations::{EmailText, fill};
 
 use super::EmailContent;
 use crate::{Composer, Links};
+
+/// A link that has been used or has expired is hidden too, so that nobody can sign in with an old message from the
+/// outbox.
+fn url(composer: &Composer, state: &State, page: &str, id: LinkId, links: Links) -> String {
+    match (state.link(id), links) {
+        (Some(_), Links::Shown) => format!("{}/{page}#{}", composer.base_url, composer.signer.account_token(id)),
+        (Some(_), Links::Hidden) | (None, _) => {
+            "(this link has been used, has expired, or was in an e-mail that has been sent)".to_owned()
+        }
+    }
+}
+
+pub(super) fn sign_in(composer: &Composer, state: &State, about: &SignInMessage, links: Links) -> EmailContent {
+    let texts = translations::for_language(about.language.as_deref()).messages;
+    let organization = about.organization.and_then(|id| state.organization(id));
+    let page = about.showtime.map_or_else(|| "find".to_owned(), |id| format!("find?show={id}"));
+    EmailContent {
+        language: texts.language,
+        from: organization.map(|organization| organization.name.to_string()).unwrap_or_default(),
+        subject: texts.account.sign_in.subject.to_owned(),
+        before: vec![texts.account.sign_in.text.to_owned()],
+        link: Some((texts.account.sign_in.button, url(composer, state, &page, about.link, links))),
+        after: vec![texts.account.sign_in.private.to_owned(), texts.ignore_if_not_requested.to_owned()],
+        ..EmailContent::default()
+    }
+}
 
 /// The content of an account e-mail, or `None` for any other kind of message. The language comes from an order placed
 /// with the same e-mail address, if there is one.
@@ -33,17 +61,9 @@ pub(super) fn content(composer: &Composer, state: &State, message: &Message, lin
                     ("account?for=invitation", EmailContent { before, ..notice(texts.account.invitation) })
                 }
                 LinkPurpose::Address(_) => ("account?for=address", ignorable(texts.account.confirm_address)),
+                LinkPurpose::SignIn => return None,
             };
-            // A link that has been used or has expired is hidden too, so that nobody can sign in with an old message
-            // from the outbox.
-            let link = match (state.link(*id), links) {
-                (Some(_), Links::Shown) => {
-                    format!("{}/{page}#{}", composer.base_url, composer.signer.account_token(*id))
-                }
-                (Some(_), Links::Hidden) | (None, _) => "(this link has been used, has expired, or was in an e-mail \
-                    that has been sent)"
-                    .to_owned(),
-            };
+            let link = url(composer, state, page, *id, links);
             EmailContent { link: Some((texts.buttons.follow_link, link)), ..content }
         }
         MessageKind::PasswordSet => notice(texts.account.password_changed),

@@ -52,6 +52,7 @@ use booking::catalogue::ShowtimeState;
 use booking::finance::books::invoices::Invoice;
 use booking::finance::money::Money;
 use booking::ids::{RefundId, TicketId};
+use booking::messages::contacts::{Channel, ContactId};
 use booking::messages::showtime::{ScheduleChange, ScheduleMessage};
 use booking::messages::{Message, MessageKind};
 use booking::selling::orders::{Order, OrderState, OrderStep, Ticket, TicketPlace};
@@ -149,6 +150,20 @@ struct OrderContext<'a> {
 
 type WriteAboutOrder<'a> = dyn Fn(&OrderContext<'_>) -> Option<EmailContent> + 'a;
 
+fn is_to_earlier_address(state: &State, message: &Message) -> bool {
+    let is_other = |current: &str| !current.trim_ascii().eq_ignore_ascii_case(&message.to);
+    let is_earlier = match message.kind.contact() {
+        Some(ContactId::Order(id)) => {
+            state.order(id).is_some_and(|one| !one.has_first_link() && is_other(&one.buyer.email))
+        }
+        Some(ContactId::Entry(id)) => {
+            state.entry(id).is_some_and(|one| one.link_generation.is_some() && is_other(&one.buyer.email))
+        }
+        None => false,
+    };
+    is_earlier && message.channel() == Channel::Email
+}
+
 impl EmailContent {
     /// The message's content from the current state. `None` if the message is obsolete.
     pub(crate) fn for_message(
@@ -158,6 +173,8 @@ impl EmailContent {
         links: Links,
         now_ms: u64,
     ) -> Option<Self> {
+        // A message that is sent again to an earlier address must not carry the link that has replaced its own.
+        let links = if is_to_earlier_address(state, message) { Links::Hidden } else { links };
         let content = Self::for_kind(composer, state, message, links, now_ms)?;
         let mut content =
             Self { unsubscribe: unsubscribe_footer(composer, state, message, content.language, links), ..content };
@@ -182,10 +199,11 @@ impl EmailContent {
             | MessageKind::AddressChanged
             | MessageKind::SecondFactorRemoved
             | MessageKind::PasskeyAdded => accounts::content(composer, state, message, links),
+            MessageKind::SignIn(about) => Some(accounts::sign_in(composer, state, about, links)),
             MessageKind::Waitlist(entry, kind) => waitlist::content(composer, state, *entry, *kind, links),
             MessageKind::Reservation(reservation) => reservations::content(state, reservation),
             MessageKind::ConfirmConsent(request) => consent::content(composer, state, request, links),
-            MessageKind::SeatRight(about) => renewal::content(composer, state, about, links, now_ms),
+            MessageKind::SeatRight(about) => renewal::content(composer, state, (about, to), links, now_ms),
             MessageKind::Member(about) => memberships::content(composer, state, (about, to), links),
             MessageKind::SubscriptionCancelled(_, id) => order(&|o| o.subscription_cancelled(*id, message)),
             MessageKind::Report(report) => report::content(composer, state, report),
@@ -265,8 +283,7 @@ impl<'a> OrderContext<'a> {
     }
 
     fn order_link(&self, order: &Order) -> String {
-        let hold = order.access_holds().next().unwrap_or_default();
-        self.link(&format!("/o/{}", order.id), || self.composer.signer.order_token(hold))
+        self.link(&format!("/o/{}", order.id), || self.composer.signer.order_token(order))
     }
 
     fn ticket_link(&self, ticket: &Ticket) -> String {

@@ -10,14 +10,19 @@ use crate::{Composer, Links};
 pub(super) fn content(
     composer: &Composer,
     state: &State,
-    about: &RightMessage,
+    (about, to): (&RightMessage, &str),
     links: Links,
     now_ms: u64,
 ) -> Option<EmailContent> {
     let right = state.seat_right(about.right)?;
+    // An earlier address must not get the code that has replaced its own.
+    let customer = right.customer.and_then(|id| state.customer(id)).filter(|_| right.code_generation.is_some());
+    if customer.is_some_and(|customer| !customer.details.has_email(to)) {
+        return None;
+    }
     let Notice { texts, organizer, subject, paragraphs, package, seats, dates } =
         Notice::new(state, right, about.news, now_ms)?;
-    let code = if links == Links::Shown { composer.signer.right_code(right.id) } else { "…".to_owned() };
+    let code = if links == Links::Shown { composer.signer.right_code(right) } else { "…".to_owned() };
     let button = if seats.is_empty() { texts.renewal.view } else { texts.renewal.button };
     let link = (about.news != News::Lapsed).then(|| (button, format!("{}/renew#{code}", composer.base_url)));
     let card =

@@ -41,7 +41,7 @@ pub(super) fn content(
     let url = if kind == WaitlistMessageKind::Lapsed {
         format!("{}/e/{}", composer.base_url, view.showtime.event)
     } else {
-        let token = if links == Links::Shown { composer.signer.waitlist_token(id) } else { "…".to_owned() };
+        let token = if links == Links::Shown { composer.signer.waitlist_token(entry) } else { "…".to_owned() };
         format!("{}/w/{id}#{token}", composer.base_url)
     };
     let moment = formatter.format_time_in_zone(details.starts_at_ms, &details.zone);

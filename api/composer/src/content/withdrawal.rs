@@ -23,8 +23,7 @@ impl OrderContext<'_> {
     }
 
     fn withdrawal_link(&self, order: &Order) -> String {
-        let hold = order.access_holds().next().unwrap_or_default();
-        self.link(&format!("/withdraw?order={}", order.id), || self.composer.signer.order_token(hold))
+        self.link(&format!("/withdraw?order={}", order.id), || self.composer.signer.order_token(order))
     }
 
     /// A voucher has no performance, so times are those of the organization's first venue, and name their zone.

@@ -1,6 +1,7 @@
 //! Lays out renewal letters as a PDF, one A4 page each. Positions are in points from the upper left.
 
 use booking::State;
+use booking::customers::CustomerDetails;
 use booking::selling::packages::renewal::{News, Origin, SeatRight};
 use krilla::metadata::Metadata;
 use translations::fill;
@@ -35,11 +36,12 @@ impl Letter {
         let is_first = right.origin != Origin::Waitlist && right.offered_until_ms == 0;
         let notice = Notice::new(state, right, if is_first { News::Invited } else { News::Offered }, now_ms)?;
         let (texts, brand) = (&notice.texts.renewal, &state.organization(right.organization)?.brand);
-        let postal = right.customer.and_then(|id| state.customer(id)).map(|one| &*one.details.profile.postal_address);
-        let lines = postal.unwrap_or_default().lines().map(str::to_owned);
+        let details = right.customer.and_then(|id| state.customer(id)).map(|customer| &customer.details);
+        let name = details.map_or_else(|| subscriber_name(state, right), CustomerDetails::titled_name);
+        let lines = details.into_iter().flat_map(|details| details.profile.postal_address.lines()).map(str::to_owned);
         let call = brand.contact_phone().map(|phone| fill(texts.call, &[("phone", phone)]));
         Some(Self {
-            address: [subscriber_name(state, right)].into_iter().chain(lines).collect(),
+            address: [name].into_iter().chain(lines).collect(),
             instructions: [fill(texts.scan, &[("url", page_url)])].into_iter().chain(call).collect(),
             link: format!("{page_url}#{code}"),
             code,

@@ -4,11 +4,14 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use booking::customers::Customer;
 use booking::ids::{
     ClientId, CustomerId, EntryId, EventId, GrantId, HoldId, KeyId, LinkId, MembershipId, OrderId, OrganizationId,
-    RightId, SessionId, TicketId, UserId,
+    SessionId, TicketId, UserId,
 };
 use booking::messages::consent::SubscriptionId;
+use booking::selling::orders::Order;
+use booking::selling::packages::renewal::SeatRight;
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
@@ -120,20 +123,38 @@ impl DerivedKeys {
         self.ticket_series
     }
 
-    /// The hashed input ends in a generation number that is always 0, reserved so that hold tokens can be rotated in
-    /// future.
+    fn access_hash(&self, kind: [u8; 3], id: u128, generation: u32) -> [u8; 32] {
+        let hash = self.holds.clone().chain_update(kind).chain_update(id.to_be_bytes());
+        hash.chain_update(generation.to_be_bytes()).finalize().into_bytes().into()
+    }
+
     fn hold_hash(&self, id: HoldId) -> [u8; 32] {
-        let hash = self.holds.clone().chain_update(b"hld").chain_update(id.0.to_be_bytes());
-        hash.chain_update(0_u32.to_be_bytes()).finalize().into_bytes().into()
+        self.access_hash(*b"hld", id.0, 0)
+    }
+
+    fn order_hash(&self, order: &Order) -> [u8; 32] {
+        match *order.link {
+            Some(link) => self.access_hash(*b"ord", order.id.0, link.generation.into()),
+            None => self.hold_hash(order.access_holds().next().unwrap_or_default()),
+        }
     }
 
     /// The token of a hold and of the order made from it.
     pub fn hold(&self, id: HoldId) -> String {
+        self.hold_token(self.hold_hash(id))
+    }
+
+    /// The token in an order's e-mails. It looks like that of a hold, and is sent in the same ways.
+    pub(crate) fn order(&self, order: &Order) -> String {
+        self.hold_token(self.order_hash(order))
+    }
+
+    fn hold_token(&self, hash: [u8; 32]) -> String {
         let mut text = String::with_capacity(60);
         text.push_str("uht_");
         text.push_str(&self.key_id);
         text.push('_');
-        URL_SAFE_NO_PAD.encode_string(self.hold_hash(id), &mut text);
+        URL_SAFE_NO_PAD.encode_string(hash, &mut text);
         text
     }
 
@@ -218,9 +239,10 @@ impl DerivedKeys {
     }
 
     /// A member's token: `umt_`, the customer's id and an HMAC, which covers the address that it is sent to.
-    pub(crate) fn member(&self, customer: CustomerId, email: &str) -> String {
-        let key = self.members.clone().chain_update(email.to_ascii_lowercase());
-        format_token("umt_", &customer.to_string(), &tag(&key, customer.0))
+    pub(crate) fn member(&self, record: &Customer, email: &str) -> String {
+        let key =
+            of_generation(&self.members, *record.maintenance.link_generation).chain_update(email.to_ascii_lowercase());
+        format_token("umt_", &record.id.to_string(), &tag(&key, record.id.0))
     }
 
     /// The token that activates a gift: `ugm_`, the membership's id and an HMAC.
@@ -228,8 +250,8 @@ impl DerivedKeys {
         format_token("ugm_", &id.to_string(), &tag(&self.gift_memberships, id.0))
     }
 
-    pub(crate) fn right(&self, id: RightId) -> RightCode {
-        RightCode::new(id, tag(&self.rights, id.0))
+    pub(crate) fn right(&self, right: &SeatRight) -> RightCode {
+        RightCode::new(right.id, tag(&of_generation(&self.rights, *right.code_generation), right.id.0))
     }
 
     /// A promoter's token: `upt_`, the event's id and an HMAC, which covers the log index that created the link.
@@ -238,22 +260,26 @@ impl DerivedKeys {
         format_token("upt_", &event.to_string(), &tag(&key, event.0))
     }
 
-    fn entry_hash(&self, id: EntryId, mailed: bool) -> [u8; 32] {
-        let hash = self.entries.clone().chain_update(id.0.to_be_bytes()).chain_update([u8::from(mailed)]);
-        hash.finalize().into_bytes().into()
+    fn entry_hash(&self, id: EntryId, mailed: bool, generation: Option<u16>) -> [u8; 32] {
+        let key = of_generation(&self.entries, generation.filter(|_| mailed));
+        key.chain_update(id.0.to_be_bytes()).chain_update([u8::from(mailed)]).finalize().into_bytes().into()
     }
 
-    /// A waitlist entry's token. There are two: one is returned on joining, and the other (`mailed`) is sent by e-mail
-    /// and so proves ownership of the address.
-    pub fn entry(&self, id: EntryId, mailed: bool) -> String {
-        format_token("uwt_", &id.to_string(), &self.entry_hash(id, mailed))
+    /// The token that is returned on joining a waitlist.
+    pub fn entry(&self, id: EntryId) -> String {
+        format_token("uwt_", &id.to_string(), &self.entry_hash(id, false, None))
+    }
+
+    /// The token in a waitlist entry's e-mails, which proves ownership of the address.
+    pub fn mailed_entry(&self, id: EntryId, generation: Option<u16>) -> String {
+        format_token("uwt_", &id.to_string(), &self.entry_hash(id, true, generation))
     }
 
     /// Verifies a waitlist token. Returns the entry's id, and whether this is the token that was sent by e-mail.
-    pub fn verify_entry(&self, text: &str) -> Option<(EntryId, bool)> {
+    pub fn verify_entry(&self, text: &str, generation_of: impl Fn(EntryId) -> Option<u16>) -> Option<(EntryId, bool)> {
         let (id, hash) = split_token(text, "uwt_", EntryId::PREFIX)?;
         let id: EntryId = id.parse().ok()?;
-        let is_match = |mailed: &bool| self.entry_hash(id, *mailed).ct_eq(&hash).into();
+        let is_match = |mailed: &bool| self.entry_hash(id, *mailed, generation_of(id)).ct_eq(&hash).into();
         [false, true].into_iter().find(is_match).map(|mailed| (id, mailed))
     }
 
@@ -385,6 +411,11 @@ impl DerivedKeys {
         tokens.iter().fold(false, |found, token| found | bool::from(token.0.ct_eq(&hash)))
     }
 
+    /// Whether one of the tokens is that of this order's e-mails.
+    pub(super) fn has_order_token(&self, tokens: &[HoldToken], order: &Order) -> bool {
+        tokens.iter().fold(false, |found, token| found | bool::from(token.0.ct_eq(&self.order_hash(order))))
+    }
+
     /// An API key's secret. It is never stored: it is returned when the key is created, and derived again if that
     /// request is retried.
     pub fn api_key(&self, id: KeyId) -> String {
@@ -398,6 +429,11 @@ impl DerivedKeys {
 
 fn tag(key: &HmacSha256, id: u128) -> [u8; 32] {
     key.clone().chain_update(id.to_be_bytes()).finalize().into_bytes().into()
+}
+
+/// A link that has never been replaced has no generation. The zero byte keeps one apart from an address.
+fn of_generation(key: &HmacSha256, generation: Option<u16>) -> HmacSha256 {
+    generation.into_iter().fold(key.clone(), |key, number| key.chain_update([0]).chain_update(number.to_be_bytes()))
 }
 
 fn format_token(prefix: &str, id: &str, hash: &[u8; 32]) -> String {

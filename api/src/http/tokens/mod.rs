@@ -15,6 +15,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use booking::ids::{EntryId, GrantId, HoldId, LinkId, OrderId, SessionId, TicketId, UserId};
 use booking::messages::consent::SubscriptionId;
+use booking::selling::orders::Order;
 use raft::FormerSecret;
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
@@ -115,6 +116,13 @@ impl Tokens {
         self.valid_keys().any(|derived| derived.has_hold_token(tokens, id))
     }
 
+    /// Whether one of the tokens opens this order.
+    pub(crate) fn opens_order(&self, tokens: &[HoldToken], order: &Order) -> bool {
+        let mut holds = order.access_holds().filter(|_| order.link.is_none_or(|link| link.keeps_hold_tokens));
+        holds.any(|hold| self.has_hold_token(tokens, hold))
+            || self.valid_keys().any(|keys| keys.has_order_token(tokens, order))
+    }
+
     /// Parses a ticket token. Returns `None` if it is malformed or not from a valid secret.
     pub fn parse_ticket_token(&self, text: &str) -> Option<TicketToken> {
         self.valid_keys().find_map(|derived| derived.parse_ticket_token(text))
@@ -146,8 +154,8 @@ impl Tokens {
     }
 
     /// Verifies a waitlist token. Returns the entry's id, and whether this is the token that was sent by e-mail.
-    pub fn verify_entry(&self, text: &str) -> Option<(EntryId, bool)> {
-        self.valid_keys().find_map(|derived| derived.verify_entry(text))
+    pub fn verify_entry(&self, text: &str, generation_of: impl Fn(EntryId) -> Option<u16>) -> Option<(EntryId, bool)> {
+        self.valid_keys().find_map(|derived| derived.verify_entry(text, &generation_of))
     }
 
     /// Verifies an unsubscribe token and returns the subscription's id.

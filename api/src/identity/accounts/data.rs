@@ -8,12 +8,14 @@ use axum::response::{IntoResponse, Response};
 use booking::ids::{MessageId, OrderId};
 use booking::messages::contacts::ContactId;
 use serde::Serialize;
+use serde_json::Value;
 use utoipa::ToSchema;
 
 use super::sessions::{self, SessionJson};
 use super::{AccountJson, account_json, orders};
 use crate::app::App;
-use crate::http::problem::{Kind, Problem};
+use crate::customers::personal_data;
+use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::identity::openid::grants::{self, GrantJson};
@@ -32,6 +34,7 @@ pub(crate) struct SentMessageJson {
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = AccountData)]
 pub(crate) struct DataJson<'a> {
+    /// On a known device, it stands for the address and has no name.
     account: AccountJson,
     sessions: Vec<SessionJson>,
     /// Applications with access to the account.
@@ -43,13 +46,16 @@ pub(crate) struct DataJson<'a> {
     phones: BTreeSet<Box<str>>,
     /// Orders with the account or its e-mail address, newest first.
     orders: Vec<OrderJson<'a>>,
+    /// What else each organization keeps, such as `memberships` and `waitlists`.
+    #[schema(value_type = Vec<Object>)]
+    organizations: Vec<Value>,
 }
 
 #[utoipa::path(get, path = "/api/v1/account/data", tag = "Accounts", summary = "Download your personal data",
-    description = "Everything except passwords and tokens.",
+    description = "Everything except passwords, tokens, and the staff's own notes and tags on customers and orders.",
     responses((status = 200, description = "Your data", body = DataJson)))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
-    let signed_in = request.caller.must_be_signed_in()?;
+    let signed_in = request.caller.must_have_proved()?;
     request.ensure_consistency(&app, Consistency::Linearizable).await?;
     let mut all_orders = Vec::new();
     let mut after: Option<OrderId> = None;
@@ -65,7 +71,10 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     // A copy, because all messages are searched.
     let copy = app.cluster.detach();
     let state = copy.state();
-    let user = state.user(signed_in.user.id).ok_or_else(|| Kind::TokenInvalid.problem())?;
+    let user = &signed_in.user;
+    let devices = state.known_devices(&user.email).filter(|device| device.user != user.id);
+    let devices = devices.map(|device| SessionJson::new(device, signed_in));
+    let own_orders: Vec<_> = all_orders.iter().map(|(_, order)| order).collect();
     let messages = state
         .messages_from(MessageId(0))
         .filter(|message| user.has_email(&message.to))
@@ -73,8 +82,9 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     let contacts = all_orders.iter().filter_map(|(_, order)| state.contact(ContactId::Order(order.id)));
     let phones = contacts.filter_map(|contact| contact.phone.clone());
     let data = DataJson {
-        account: account_json(&app, state, user),
-        sessions: sessions::sessions_json(state, signed_in),
+        account: account_json(&app, state, state.user(user.id).unwrap_or(user)),
+        organizations: personal_data::of_address(&app, state, &user.email, &own_orders),
+        sessions: sessions::sessions_json(state, signed_in).into_iter().chain(devices).collect(),
         grants: grants::grants_json(state, user.id),
         letters: messages.collect(),
         phones: phones.collect(),

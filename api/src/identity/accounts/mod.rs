@@ -32,6 +32,7 @@ use second_factor::SecondFactorJson;
 
 pub(crate) mod confirmation;
 pub(crate) mod data;
+pub(crate) mod known_devices;
 pub(crate) mod operators;
 pub(crate) mod orders;
 pub(crate) mod passkeys;

@@ -48,6 +48,18 @@ pub(crate) struct SessionJson {
     current: bool,
 }
 
+impl SessionJson {
+    pub(super) fn new(session: &Session, caller: &SignedIn) -> Self {
+        Self {
+            id: session.id,
+            device: session.device.clone(),
+            began_at: Time(session.began_at_ms),
+            ends_at: Time(session.ends_at_ms),
+            current: session.id == caller.session,
+        }
+    }
+}
+
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Sessions)]
 pub(crate) struct SessionsJson {
@@ -95,6 +107,14 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     Ok(response)
 }
 
+/// The id and the description of the device for a new session.
+pub(super) fn new_session(app: &App, request: &WriteRequest) -> (SessionId, Box<str>) {
+    // The id uses wall-clock time, because OAuth clients compare the sign-in time with their own clocks.
+    let id = SessionId::mint(app.wall_ms(), random_u128());
+    let agent = request.headers().get(header::USER_AGENT).and_then(|v| v.to_str().ok()).unwrap_or_default();
+    (id, agent.chars().filter(|c| !c.is_control()).take(limits::NAME_CHARS_MAX).collect())
+}
+
 /// Starts a session and sets its cookie on the response. A retry starts a second session, which is harmless.
 pub(super) async fn start_session(
     app: &App,
@@ -103,10 +123,7 @@ pub(super) async fn start_session(
     proof: Option<Proof>,
     response: &mut Response,
 ) -> Result<(), Problem> {
-    // The id uses wall-clock time, because OAuth clients compare the sign-in time with their own clocks.
-    let id = SessionId::mint(app.wall_ms(), random_u128());
-    let agent = request.headers().get(header::USER_AGENT).and_then(|v| v.to_str().ok()).unwrap_or_default();
-    let device = agent.chars().filter(|c| !c.is_control()).take(limits::NAME_CHARS_MAX).collect();
+    let (id, device) = new_session(app, request);
     let command = BeginSession { id, user: user.id, password_index: user.password_index, device, proof };
     let proposal = request.command_request(idempotency::minted(), command);
     // The caller is still anonymous, so `command_request` leaves out the IP address and request id. They are added here
@@ -130,20 +147,17 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
 
 /// All sessions of the signed-in user, oldest first.
 pub(super) fn sessions_json(state: &State, signed_in: &SignedIn) -> Vec<SessionJson> {
-    let view = |session: &std::sync::Arc<Session>| SessionJson {
-        id: session.id,
-        device: session.device.clone(),
-        began_at: Time(session.began_at_ms),
-        ends_at: Time(session.ends_at_ms),
-        current: session.id == signed_in.session,
-    };
-    state.sessions_of(signed_in.user.id).map(view).collect()
+    state.sessions_of(signed_in.user.id).map(|session| SessionJson::new(session, signed_in)).collect()
 }
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = SessionStatus)]
 struct StatusJson {
+    /// Whether the caller is signed in to an account.
     signed_in: bool,
+    /// The address that the caller has proved, by an account or by a sign-in link.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    email: Option<String>,
 }
 
 #[utoipa::path(get, path = "/api/v1/sessions/status", tag = "Accounts", summary = "Ask whether you are signed in",
@@ -151,7 +165,8 @@ struct StatusJson {
     responses((status = 200, description = "Whether the request has a valid session", body = StatusJson)))]
 pub(crate) async fn status(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     request.ensure_consistency(&app, Consistency::Local).await?;
-    let json = StatusJson { signed_in: request.caller.signed_in().is_some() };
+    let email = request.caller.proved().map(|proved| proved.user.email.to_string());
+    let json = StatusJson { signed_in: request.caller.signed_in().is_some(), email };
     Ok(ApiResponse::ok(&json)?.at_index(app.cluster.applied()))
 }
 
@@ -178,7 +193,7 @@ pub(crate) async fn delete(
 pub(crate) async fn sign_out(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<Response, Problem> {
     request.no_body()?;
     // Without a session there is nothing to end, but a stale cookie is still cleared.
-    let Some(signed_in) = request.caller.signed_in().cloned() else {
+    let Some(signed_in) = request.caller.proved().cloned() else {
         let mut response = ApiResponse::no_content().into_response();
         clear_cookie(&app, response.headers_mut());
         return Ok(response);

@@ -7,7 +7,7 @@ use booking::customers::CustomerDetails;
 use booking::customers::importing::{self, RowOutcome};
 use booking::ids::SchemeId;
 use booking::selling::memberships::staff::ImportedMember;
-use booking::{State, limits};
+use booking::{Added, State, limits};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -36,12 +36,13 @@ struct RowBody {
 }
 
 impl RowBody {
-    fn parse(self) -> Result<ImportedMember, Problem> {
+    fn parse(self, households: bool) -> Result<ImportedMember, Problem> {
         Ok(ImportedMember {
             ends_at_ms: end_of_day(&self.valid_until).map_err(|problem| problem.with_reason("valid_until"))?,
             details: self.details.into_details(&CustomerDetails::default())?,
             number: self.number.trim().into(),
             language: self.language.as_deref().map(str::trim).filter(|tag| !tag.is_empty()).map(Box::from),
+            is_by_name: Added(households.then_some(())),
         })
     }
 }
@@ -54,6 +55,9 @@ pub(crate) struct ImportBody {
     members: Vec<RowBody>,
     #[serde(default)]
     preview: bool,
+    /// Whether somebody of another name at a known e-mail address is a further person in that household.
+    #[serde(default)]
+    households: bool,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -74,14 +78,17 @@ pub(crate) async fn create(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let ImportBody { members, preview } = request.json()?;
+    let ImportBody { members, preview, households } = request.json()?;
     let max = if preview { PREVIEWED_MAX } else { limits::IMPORTED_MEMBERS_MAX };
     if !(1..=max).contains(&members.len()) {
         return Err(Problem::malformed("body", "/members", &format!("expected 1 to {max} rows")));
     }
     app.must_find(|state| state.scheme(scheme).filter(|one| one.organization == organization).map(drop)).await?;
-    let parsed =
-        app.finance.report_pool.run(move || members.into_iter().map(RowBody::parse).collect::<Vec<_>>()).await?;
+    let parsed = app
+        .finance
+        .report_pool
+        .run(move || members.into_iter().map(|row| row.parse(households)).collect::<Vec<_>>())
+        .await?;
     let rows: Vec<_> = parsed.iter().flatten().cloned().collect();
     let result = |outcomes: &[RowOutcome]| {
         let mut outcomes = outcomes.iter().map(|outcome| RowJson::new(outcome, preview));

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use axum::extract::State as AxumState;
 use booking::catalogue::prices::{Per, PriceTier, TicketType};
 use booking::command::{ActivateMembership, SendMemberLink};
-use booking::ids::{MembershipId, OrganizationId, PackageId, SchemeId, ShowtimeId};
+use booking::ids::{CustomerId, MembershipId, OrganizationId, PackageId, SchemeId, ShowtimeId};
 use booking::selling::memberships::MembershipState;
 use booking::selling::memberships::benefits::{Beneficiary, Entitlement};
 use booking::selling::packages::SeasonTicketState;
@@ -18,11 +18,12 @@ use super::schemes::SchemeJson;
 use super::view::MembershipJson;
 use crate::app::App;
 use crate::catalogue::visibility;
+use crate::customers::household::{self, NamedJson};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
-use crate::json::people::{self, BuyerJson};
+use crate::json::people::{self, BuyerJson, IfNameDiffers};
 use crate::json::prices::{self, TierJson, TierPricesJson};
 use crate::json::time::Time;
 use crate::selling::promo_codes::DiscountJson;
@@ -59,6 +60,9 @@ pub(crate) struct MemberQuery {
     /// Needed without `X-Member-Token`
     #[param(value_type = Option<String>)]
     organization: Option<OrganizationId>,
+    /// Which of the people with the address. By default a member, if there is one
+    #[param(value_type = Option<String>)]
+    customer: Option<CustomerId>,
     #[param(ignore)]
     consistency: Option<Consistency>,
 }
@@ -68,7 +72,11 @@ pub(crate) struct MemberQuery {
 struct MemberJson {
     #[schema(value_type = String)]
     organization: OrganizationId,
+    #[schema(value_type = String)]
+    customer: CustomerId,
     name: String,
+    /// The others with this address.
+    household: Vec<NamedJson>,
     /// The address that the caller has proved.
     email: String,
     /// Those that have been started, oldest first.
@@ -81,19 +89,26 @@ struct MemberJson {
 }
 
 #[utoipa::path(get, path = "/api/v1/member", tag = "Memberships", summary = "Get your own memberships",
-    description = "For somebody who is signed in or has a member's token. 404 if the organization does not know them.",
+    description = "For somebody who is signed in, is on a known device or has a member's token. 404 if the \
+        organization does not know them.",
     params(MemberQuery, MemberHeader), responses((status = 200, description = "The member", body = MemberJson)))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let query: MemberQuery = request.query()?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let proved = proof::proved(&app, &state, (&request.caller, &request.headers), query.organization)?;
-    let proof::Proved { customer, organization, email } = proved.ok_or_else(|| Kind::NotFound.problem())?;
+    let proved = proved.ok_or_else(|| Kind::NotFound.problem())?;
+    let customer = query.customer.or_else(|| proved.favoured(&state, &[], app.now_ms()));
+    let customer = customer.filter(|id| proved.customers.contains(id)).ok_or_else(|| Kind::NotFound.problem())?;
+    let proof::Proved { customers, organization, email } = proved;
+    let others = customers.into_iter().filter(|id| *id != customer);
     let mut own: Vec<_> = state.memberships_of_customer(customer).filter(|one| one.ends_at_ms > 0).collect();
     own.sort_by_key(|one| one.starts_at_ms);
     let schemes = state.schemes_of(organization).filter(|scheme| own.iter().any(|one| one.scheme == scheme.id));
     let seats = state.season_tickets_of_customer(customer).filter(|one| one.state == SeasonTicketState::Active);
     let json = MemberJson {
         organization,
+        customer,
+        household: others.filter_map(|id| NamedJson::for_address(&state, id, &email)).collect(),
         name: state.own_details(customer, &email).map(|details| details.name.into()).unwrap_or_default(),
         email: email.into(),
         memberships: own.iter().map(|one| MembershipJson::new(&state, one, app.now_ms())).collect(),
@@ -109,7 +124,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
 pub(crate) struct BenefitsQuery {
     /// As if the caller joined this scheme
     joining: Option<String>,
-    /// Staff only: for this customer
+    /// For this customer. Only staff can name somebody whose address the caller has not proved
     customer: Option<String>,
     #[param(ignore)]
     consistency: Option<Consistency>,
@@ -230,7 +245,10 @@ pub(crate) async fn activate(AxumState(app): AxumState<App>, request: WriteReque
     };
     let Some(member) = member else { return ApiResponse::ok(&json()?) };
     request.limit_message_rate(&app)?;
-    let written =
-        app.write(&request, organization, ActivateMembership { id, member: people::parse_buyer(&member)? }).await?;
+    let (asks, member) = (member.if_name_differs == Some(IfNameDiffers::Ask), people::parse_buyer(&member)?);
+    if asks && json()?.open {
+        household::ask_who(&app.cluster.state(), &request.caller, organization, &member)?;
+    }
+    let written = app.write(&request, organization, ActivateMembership { id, member }).await?;
     written.ok(&json()?)
 }

@@ -1,10 +1,10 @@
-//! Who a request is for. A customer proves that by signing in or with the token from an e-mail, and staff name them.
-//! An address that somebody types proves nothing.
+//! Who a request is for. A customer proves that by signing in, on a known device or with a member's token, and staff
+//! name them. An address that somebody types proves nothing.
 
 use axum::http::HeaderMap;
 use booking::ids::{CustomerId, OrganizationId};
 use booking::selling::memberships::benefits::Beneficiary;
-use booking::selling::presales::Presale;
+use booking::selling::presales::{self, Presale};
 use booking::{State, identity::api_keys::Scope};
 
 use crate::app::App;
@@ -22,21 +22,34 @@ pub(crate) struct MemberHeader {
     member_token: Option<String>,
 }
 
-/// A customer, with the address that they have proved.
+/// An address that the caller has proved.
 #[derive(Debug, Clone)]
 pub(crate) struct Proved {
-    pub(crate) customer: CustomerId,
+    /// Those who have it, oldest first. A member's token proves only its own.
+    pub(crate) customers: Vec<CustomerId>,
     pub(crate) organization: OrganizationId,
     pub(crate) email: Box<str>,
 }
 
-/// A token lasts for as long as its customer has the address that it was sent to.
+impl Proved {
+    /// The person who gains most: first by an open presale, and then by a membership.
+    pub(crate) fn favoured(&self, state: &State, presales: &[Presale], now_ms: u64) -> Option<CustomerId> {
+        self.customers.iter().copied().min_by_key(|id| {
+            let who = Beneficiary { customer: Some(*id), joining: None };
+            let from_ms = presales::for_beneficiary(state, presales, who, now_ms).unwrap_or(u64::MAX);
+            let is_member = state.running_memberships(*id, now_ms).next().is_some();
+            (from_ms.max(now_ms), !is_member, state.season_tickets_of_customer(*id).next().is_none())
+        })
+    }
+}
+
+/// A token lasts for as long as its customer has the address that it was sent to, or until staff replace it.
 fn from_token(app: &App, state: &State, token: &str) -> Option<Proved> {
     let id: CustomerId = format!("{}_{}", CustomerId::PREFIX, token.split('_').nth(1)?).parse().ok()?;
-    let customer = state.customer(id)?;
+    let (record, customer) = (state.customer_record(id)?, state.customer(id)?);
     let email =
-        customer.details.emails.iter().find(|email| app.tokens.is_genuine(token, |keys| keys.member(id, email)))?;
-    Some(Proved { customer: customer.id, organization: customer.organization, email: email.clone() })
+        customer.details.emails.iter().find(|email| app.tokens.is_genuine(token, |keys| keys.member(record, email)))?;
+    Some(Proved { customers: vec![customer.id], organization: customer.organization, email: email.clone() })
 }
 
 /// Without `organization`, only a token can say whose customer the caller is.
@@ -54,10 +67,11 @@ pub(crate) fn proved(
         }
     }
     // A clerk's own membership must not reach the customer at the desk.
-    let account = caller.signed_in().zip(organization.filter(|own| !caller.can_sell(*own)));
-    Ok(account.and_then(|(signed_in, organization)| {
-        let email = &signed_in.user.email;
-        Some(Proved { customer: state.customer_by_email(organization, email)?.id, organization, email: email.clone() })
+    let address = caller.proved().zip(organization.filter(|own| !caller.can_sell(*own)));
+    Ok(address.and_then(|(proved, organization)| {
+        let email = &proved.user.email;
+        let customers: Vec<_> = state.customers_by_email(organization, email).map(|customer| customer.id).collect();
+        (!customers.is_empty()).then(|| Proved { customers, organization, email: email.clone() })
     }))
 }
 
@@ -83,16 +97,24 @@ impl Named<'_> {
         before: Beneficiary,
     ) -> Result<Beneficiary, Problem> {
         let joining = self.joining.map_or(Ok(before.joining), |text| parse("joining", text))?;
-        if self.customer.is_none() && request.0.signed_in().is_none() && !request.1.contains_key("x-member-token") {
+        if self.customer.is_none() && request.0.proved().is_none() && !request.1.contains_key("x-member-token") {
             return Ok(Beneficiary { joining, ..before });
         }
         let state = app.cluster.state();
-        let customer = match self.customer {
-            Some(text) => {
+        let own = if self.customer.is_some() && request.0.can_sell(organization) {
+            None
+        } else {
+            proved(app, &state, request, Some(organization))?
+        };
+        let is_own = |id: &CustomerId| own.as_ref().is_some_and(|own| own.customers.contains(id));
+        let customer = if let Some(text) = self.customer {
+            if !text.parse().is_ok_and(|id| is_own(&id)) {
                 request.0.staff(Scope::Sell)?.must_work_for(organization)?;
-                parse("customer", text)?
             }
-            None => proved(app, &state, request, Some(organization))?.map(|found| found.customer).or(before.customer),
+            parse("customer", text)?
+        } else {
+            let favoured = || own.as_ref()?.favoured(&state, presales, app.now_ms());
+            before.customer.filter(is_own).or_else(favoured).or(before.customer)
         };
         // A house without members goes on selling during an upgrade, and its holds stay small.
         let can_matter = !presales.is_empty() || state.schemes_of(organization).next().is_some();

@@ -58,6 +58,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::customers::household;
 use crate::finance::gift_vouchers::shop;
 use crate::finance::lost_sales;
 use crate::finance::refunds::unusual;
@@ -68,7 +69,7 @@ use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
-use crate::json::people::{self, BuyerJson};
+use crate::json::people::{self, BuyerJson, IfNameDiffers};
 use crate::json::time::Time;
 use crate::messages::contacts;
 use crate::selling::holds::voucher_code;
@@ -207,6 +208,9 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
     }
+    if body.buyer.if_name_differs == Some(IfNameDiffers::Ask) {
+        ask_who(&app, &request.caller, &order).await?;
+    }
     costs::check(&app, &request, &order, is_free).await?;
     let result = app.propose(&request, tenant, order).await?;
     result.accepted_or(|rejection| answers::rejection_problem(&request, rejection))?;
@@ -218,6 +222,25 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     let json = view(&app, &order, &showtimes, OrderViewer::from_organization(organization));
     let json = json.with_token(lines::own_token(&app, &order));
     Ok(ApiResponse::created(&json)?.with_result(&result))
+}
+
+/// Asks who is meant, if the order has something that belongs to a person and does not name the customer.
+async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder) -> Result<(), Problem> {
+    let mut own = order.lines.iter().flat_map(|lines| &lines.memberships).filter(|one| !one.is_gift);
+    let scheme = own.next().map(|one| one.scheme);
+    // A renewal has its customer already.
+    let seller = |state: &State| {
+        let holds: Vec<_> = order.holds.iter().map(|id| state.hold(*id)).collect::<Option<_>>()?;
+        let seats = holds.iter().filter_map(|hold| Some((hold.organization, hold.package.as_ref()?.seats.first()?)));
+        let (renewed, new): (Vec<_>, Vec<_>) = seats.partition(|(_, seat)| seat.right.is_some());
+        let of_scheme = scheme.and_then(|id| Some(state.scheme(id)?.organization));
+        Some(of_scheme.or(new.first().map(|(organization, _)| *organization)).filter(|_| renewed.is_empty()))
+    };
+    let Some(organization) = app.find(seller).await?.flatten().filter(|_| order.customer.is_none()) else {
+        return Ok(());
+    };
+    app.cluster.linearizable().await?;
+    household::ask_who(&app.cluster.state(), caller, organization, &order.buyer)
 }
 
 /// Waits until the provider has created the payment page, or for [`PAYMENT_PAGE_TIMEOUT`], and returns the order as it
@@ -252,7 +275,7 @@ pub(crate) async fn authorize_change(
     let caller = &request.caller;
     let order = app.must_find(|s| s.order(id).filter(|order| order.exchange_order.is_none()).cloned()).await?;
     let staff = caller.can_sell(order.organization).then_some(order.organization);
-    if staff.is_some() || is_buyer(app, caller, &order) {
+    if staff.is_some() || caller.is_buyer_of(app, &order) {
         return Ok((staff, order.organization));
     }
     Err(Kind::NotFound.problem())
@@ -304,12 +327,7 @@ fn viewer_role(caller: &Caller, order: &Order) -> OrderViewer {
 
 /// Whether the caller may see the order, as staff of its organization or as its buyer.
 pub(crate) fn may_see(app: &App, caller: &Caller, order: &Order) -> bool {
-    viewer_role(caller, order) == OrderViewer::Staff || is_buyer(app, caller, order)
-}
-
-/// Whether the caller is the order's buyer: has the token of one of its holds, or an account with its e-mail address.
-pub(crate) fn is_buyer(app: &App, caller: &Caller, order: &Order) -> bool {
-    caller.is_buyer_of(order) || order.access_holds().any(|hold| caller.has_hold_token(app, hold))
+    viewer_role(caller, order) == OrderViewer::Staff || caller.is_buyer_of(app, order)
 }
 
 #[utoipa::path(get, path = "/api/v1/orders/{order}", tag = "Holds and orders", summary = "Get an order",

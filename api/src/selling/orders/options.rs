@@ -139,7 +139,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
         ShareJson { code: &tender.reference, amount: money(tender.amount), left: money(left) }
     });
     let credit =
-        request.caller.signed_in().into_iter().flat_map(|own| CreditJson::of_account(&state, &own.user, organization));
+        request.caller.proved().into_iter().flat_map(|own| CreditJson::of_account(&state, &own.user, organization));
     let options = OptionsJson {
         credit: credit.filter(|credit| credit.balance.currency == total.currency).collect(),
         asks_for_consent: state.follows(rules_version::CUSTOMERS)

@@ -363,8 +363,8 @@ pub(super) fn item<'a>(order: &Order, part: &OrderPart, showtime_view: &'a Showt
 }
 
 fn buyer_json(order: &Order) -> BuyerJson {
-    let Buyer { name, email, phone, language } = order.buyer.clone();
-    BuyerJson { name, email, phone, language }
+    let Buyer { name, email, phone, language, .. } = order.buyer.clone();
+    BuyerJson { name, email, phone, language, if_name_differs: None }
 }
 
 fn disputes(state: &State, order: &Order) -> Vec<DisputeJson> {

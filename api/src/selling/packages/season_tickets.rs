@@ -191,7 +191,7 @@ impl Loaded {
             Err(Kind::Conflict
                 .detail("the season ticket has been refunded and no longer has a card")
                 .with_reason("season-ticket-refunded"))
-        } else if caller.can_sell(self.order.organization) || orders::is_buyer(app, caller, &self.order) {
+        } else if caller.can_sell(self.order.organization) || caller.is_buyer_of(app, &self.order) {
             Ok(())
         } else {
             Err(Kind::RoleRequired.detail("to see a card you need the sell scope").with("scope", "sell"))
@@ -249,7 +249,9 @@ impl Loaded {
 
     fn json_for(&self, app: &App, state: &State, caller: &Caller) -> SeasonTicketJson<'_> {
         let code = self.check_card_access(app, caller).ok().and_then(|()| self.code(app, state));
-        let renewal = code.as_ref().and_then(|_| NextRightJson::after(app, state, &self.record));
+        let is_staff = caller.can_sell(self.order.organization);
+        let renewal =
+            code.as_ref().and_then(|_| NextRightJson::after(app, state, (&self.record, &self.order), is_staff));
         SeasonTicketJson {
             renewal,
             ..self.json(state, caller.can_read_orders(self.order.organization), code, app.now_ms())

@@ -87,7 +87,7 @@ pub(crate) async fn check(app: &App, request: &WriteRequest, showtime: &Showtime
     }
     if queue.settings.proof == Proof::Off
         || request.caller.can_sell(showtime.organization)
-        || request.caller.signed_in().is_some()
+        || request.caller.proved().is_some()
     {
         return Ok(HoldPermission::Open);
     }

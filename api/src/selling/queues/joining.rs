@@ -67,8 +67,7 @@ fn identify_person(
     if body.visitor.as_ref().is_some_and(|visitor| !VISITOR_CHARS.contains(&visitor.chars().count())) {
         return Err(Problem::malformed("body", "/visitor", "expected 16 to 64 random characters"));
     }
-    let account =
-        request.caller.signed_in().map(|signed_in| tickets::email_pseudonym(&app.tokens, id, &signed_in.user.email));
+    let account = request.caller.proved().map(|proved| tickets::email_pseudonym(&app.tokens, id, &proved.user.email));
     let browser = || Some(tickets::pseudonym(&app.tokens, id, &format!("browser {}", body.visitor.as_ref()?)));
     let pseudonym = ticket.map(|ticket| ticket.pseudonym).or(account).or_else(browser);
     let pseudonym = pseudonym.ok_or_else(|| Problem::malformed("body", "/visitor", "missing field `visitor`"))?;

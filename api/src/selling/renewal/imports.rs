@@ -11,7 +11,7 @@ use booking::customers::importing::RowOutcome;
 use booking::ids::PackageId;
 use booking::selling::orders::TicketPlace;
 use booking::selling::packages::renewal::{self, ImportedSubscriber};
-use booking::{Reply, limits};
+use booking::{Added, Reply, limits};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -65,6 +65,9 @@ pub(crate) struct ImportBody {
     /// Set it on every batch but the last, so that no substitute takes the seat of a later row.
     #[serde(default)]
     more: bool,
+    /// Whether somebody of another name at a known e-mail address is a further person in that household.
+    #[serde(default)]
+    households: bool,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -104,16 +107,22 @@ impl RowBody {
                 .map(|ms| ms.ok_or_else(|| wrong("since", "expected a year or a date in the past")))
                 .transpose()?,
             language: self.language.as_deref().map(str::trim).filter(|tag| !tag.is_empty()).map(Box::from),
+            is_by_name: Added(None),
         })
     }
 }
 
 /// The rows that can be read, and for each row of the request its refusal if it cannot.
-fn parse_all(bodies: Vec<RowBody>, plan: &Plan, now_ms: u64) -> (Vec<ImportedSubscriber>, Vec<Option<RowJson>>) {
+fn parse_all(
+    (bodies, households): (Vec<RowBody>, bool),
+    plan: &Plan,
+    now_ms: u64,
+) -> (Vec<ImportedSubscriber>, Vec<Option<RowJson>>) {
     let (index, mut rows, mut refusals, mut in_area) = (SeatIndex::new(plan), Vec::new(), Vec::new(), BTreeMap::new());
     for parsed in bodies.into_iter().map(|body| body.parse(plan, &index, now_ms)) {
         refusals.push(parsed.as_ref().err().map(RowJson::refused));
         let Ok(mut row) = parsed else { continue };
+        *row.is_by_name = households.then_some(());
         if let TicketPlace::Area(area) = row.place {
             let CustomerDetails { name, emails, phone, .. } = &row.details;
             let count = in_area.entry((area, name.clone(), emails.clone(), phone.clone())).or_insert(0);
@@ -136,7 +145,7 @@ pub(crate) async fn create(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let ImportBody { subscribers, preview, more } = request.json()?;
+    let ImportBody { subscribers, preview, more, households } = request.json()?;
     let max = if preview { PREVIEWED_MAX } else { limits::IMPORTED_CUSTOMERS_MAX };
     if !(1..=max).contains(&subscribers.len()) {
         return Err(Problem::malformed("body", "/subscribers", &format!("expected 1 to {max} rows")));
@@ -144,7 +153,8 @@ pub(crate) async fn create(
     let (own, now_ms) = (own_package(&app, organization, package).await?, app.now_ms());
     let home = home_plan(&app.cluster.state(), &own, now_ms)?;
     let plan = home.id;
-    let (rows, refusals) = app.finance.report_pool.run(move || parse_all(subscribers, &home, now_ms)).await?;
+    let (rows, refusals) =
+        app.finance.report_pool.run(move || parse_all((subscribers, households), &home, now_ms)).await?;
     let batch = |rows: &[_], is_last| ImportSubscribers { organization, package, plan, rows: rows.to_vec(), is_last };
     let batches = rows.chunks(limits::IMPORTED_SUBSCRIBERS_MAX).map(|rows| batch(rows, false));
     let batches: Vec<_> = batches.chain((!more).then(|| batch(&[], true))).collect();

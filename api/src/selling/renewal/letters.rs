@@ -43,7 +43,7 @@ pub(crate) async fn print(
         let wanted =
             state.rights_in(id).filter(|right| only.map_or(all || needs_letter(state, right), |id| right.id == id));
         let letters =
-            wanted.filter_map(|right| Letter::new(state, right, &url, tokens.right(right.id).to_string(), now_ms));
+            wanted.filter_map(|right| Letter::new(state, right, &url, tokens.right(right).to_string(), now_ms));
         let letters: Vec<_> = letters.collect();
         if letters.is_empty() {
             return Err(Kind::Conflict.detail(

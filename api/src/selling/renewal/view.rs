@@ -3,6 +3,7 @@
 use booking::State;
 use booking::catalogue::Showtime;
 use booking::ids::{CustomerId, EventId, OrderId, OrganizationId, PackageId, RightId, ShowtimeId};
+use booking::selling::orders::Order;
 use booking::selling::orders::TicketPlace;
 use booking::selling::packages::renewal::{Obstacle, Offers, Origin, RightOffer, RightState, SeatRight, Wish};
 use booking::selling::packages::{Package, PackageDates, SeasonSeat, SeasonTicket};
@@ -257,15 +258,31 @@ pub(crate) struct NextRightJson {
 }
 
 impl NextRightJson {
-    pub(crate) fn after(app: &App, state: &State, record: &SeasonTicket) -> Option<Self> {
+    /// For whoever has the order of a season ticket. Its link must not lead on to a code that went to a newer address.
+    pub(crate) fn after(
+        app: &App,
+        state: &State,
+        (record, order): (&SeasonTicket, &Order),
+        is_staff: bool,
+    ) -> Option<Self> {
         let right =
             state.rights_after(record).filter(|right| state.is_invited(right)).max_by_key(|right| right.package)?;
+        let customer = right.customer.and_then(|id| state.customer(id));
+        let is_current = match &*order.buyer.email {
+            "" => true,
+            email => customer.is_none_or(|customer| customer.details.has_email(email)),
+        };
+        (is_staff || is_current).then(|| Self::new(app, state, right))?
+    }
+
+    pub(crate) fn new(app: &App, state: &State, right: &SeatRight) -> Option<Self> {
+        state.is_invited(right).then_some(())?;
         Some(Self {
             right: right.id,
             package_name: state.package_name(right.package).to_owned(),
             state: StateJson::new(&right.state),
             answer_by: state.renewal(right.package)?.terms.map(|terms| Time(right.deadline_ms(terms))),
-            code: app.tokens.right(right.id).to_string(),
+            code: app.tokens.right(right).to_string(),
         })
     }
 }
@@ -449,15 +466,14 @@ impl<'a> RightViews<'a> {
         let (mut json, sells) = (self.for_staff(right), caller.can_sell(right.organization));
         json.dates = with_dates.then(|| self.dates.included().map(|(_, date)| self.date(date)).collect());
         json.customer = json.customer.filter(|_| caller.can_read_orders(right.organization));
-        json.code = sells.then(|| app.tokens.right(right.id).to_string());
+        json.code = sells.then(|| app.tokens.right(right).to_string());
         if sells || caller.seat_right() == Some(right.id) {
             let can = self.state.choices(right, sells, self.now_ms);
             let (hold, keep, wish, pause) = (can.hold, can.keep_on_invoice, can.wish, can.pause);
             json.can =
                 ChoicesJson { hold, keep, wish, pause, end: can.end, undo: can.undo, bring_back: can.bring_back };
             if let Some(order) = &mut json.order {
-                let hold = self.state.order(order.id).and_then(|found| found.access_holds().next());
-                order.token = hold.map(|hold| app.tokens.hold(hold));
+                order.token = self.state.order(order.id).map(|found| app.tokens.order(found));
             }
         }
         json

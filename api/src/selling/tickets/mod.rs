@@ -237,7 +237,7 @@ fn check_code_access(app: &App, caller: &Caller, order: &Order, ticket: &Ticket)
             .detail("the ticket has been transferred: only its new holder can see the code")
             .with_reason("ticket-transferred"));
     }
-    if orders::is_buyer(app, caller, order) {
+    if caller.is_buyer_of(app, order) {
         return Ok(());
     }
     Err(Kind::RoleRequired.detail("to see a ticket's code you need the sell scope").with("scope", "sell"))

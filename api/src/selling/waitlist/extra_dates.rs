@@ -45,7 +45,7 @@ pub(super) fn related(
         let entry = state.entry(id)?;
         Some(RelatedJson {
             entry: id,
-            token: (!for_staff).then(|| app.tokens.entry(id, false)),
+            token: (!for_staff).then(|| app.tokens.entry(id)),
             showtime: entry.showtime,
             starts_at: Time(state.showtime(entry.showtime)?.details.starts_at_ms),
             state: EntryStateJson::from_state(entry.state),

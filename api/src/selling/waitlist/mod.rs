@@ -223,7 +223,11 @@ pub(crate) fn view(app: &App, state: &State, entry: &Entry, for_staff: bool) -> 
     let chance = position.and_then(|place| state.offer_chance(entry.organization, place));
     let offer = if let EntryState::Offered(hold) = entry.state { state.hold(hold) } else { None };
     let order = if let EntryState::Claimed(order) = entry.state { Some(order) } else { None };
-    let hold = order.and_then(|order| state.order(order)).and_then(|order| order.parts.first()).map(|part| part.hold);
+    let hold = order
+        .and_then(|order| state.order(order))
+        .filter(|order| order.has_first_link())
+        .and_then(|order| order.parts.first())
+        .map(|part| part.hold);
     let buyer = &entry.buyer;
     EntryJson {
         id: entry.id,
@@ -233,6 +237,7 @@ pub(crate) fn view(app: &App, state: &State, entry: &Entry, for_staff: bool) -> 
         state: EntryStateJson::from_state(entry.state),
         preferences: PreferencesJson::from_preferences(&entry.preferences),
         buyer: BuyerJson {
+            if_name_differs: None,
             name: buyer.name.clone(),
             email: buyer.email.clone(),
             phone: buyer.phone.clone(),
@@ -286,7 +291,7 @@ pub(crate) async fn join(
     let preferences = body.preferences.to_preferences(&showtime_view)?;
     gate::check_waitlist(&app, &request, &showtime_view.showtime).await?;
     let is_staff = request.caller.can_sell(organization);
-    let is_own_address = request.caller.signed_in().is_some_and(|signed_in| signed_in.user.has_email(&buyer.email));
+    let is_own_address = request.caller.proved().is_some_and(|proved| proved.user.has_email(&buyer.email));
     if !is_staff && !is_own_address {
         request.limit_message_rate(&app)?;
     }
@@ -305,7 +310,7 @@ pub(crate) async fn join(
     result.accepted()?;
     app.catch_up(result.index).await?;
     let entry = written_entry(&app, entry_id, is_staff)?;
-    let entry = EntryJson { token: Some(app.tokens.entry(entry_id, false)), ..entry };
+    let entry = EntryJson { token: Some(app.tokens.entry(entry_id)), ..entry };
     Ok(ApiResponse::created(&entry)?.with_result(&result))
 }
 

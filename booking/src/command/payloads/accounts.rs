@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::Added;
+use crate::identity::accounts::known_devices::SignInMessage;
 use crate::identity::accounts::{Proof, Role};
 use crate::identity::audit::Action;
 use crate::ids::{LinkId, OrganizationId, PasskeyId, SessionId, UserId};
@@ -171,4 +172,20 @@ pub struct ReportAction {
     pub object: Box<str>,
     /// The affected account; `None` for an action on the cluster.
     pub user: Option<UserId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AskSignInLink {
+    pub email: Box<str>,
+    /// It has the id for the new link.
+    pub message: SignInMessage,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FollowSignInLink {
+    pub link: LinkId,
+    /// The id for the new session.
+    pub session: SessionId,
+    /// A description of the device, supplied by the client.
+    pub device: Box<str>,
 }

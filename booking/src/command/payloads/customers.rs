@@ -6,7 +6,7 @@ use crate::customers::CustomerDetails;
 use crate::customers::consent::ConsentAnswer;
 use crate::customers::importing::ImportedCustomer;
 use crate::customers::settings::CustomerSettings;
-use crate::ids::{CustomerId, HoldId, OrderId, OrganizationId};
+use crate::ids::{CustomerId, HoldId, OrderId, OrganizationId, RightId};
 use crate::messages::contacts::ContactId;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -89,4 +89,18 @@ pub struct ReportExport {
     /// Otherwise it has only customers.
     pub is_whole: bool,
     pub customers: u32,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReplaceLinks {
+    pub organization: OrganizationId,
+    pub of: LinksOf,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LinksOf {
+    Order(OrderId),
+    SeatRight(RightId),
+    /// All of theirs. Their devices are signed out too.
+    Customer(CustomerId),
 }

@@ -309,4 +309,8 @@ reasons! {
     PresaleTicketsKept => "tickets were bought in this subscription's presale, so it can only be cancelled for the end \
         of the season",
     MemberJoinsByTransfer => "this address belongs to a member: use the member's link, or pay by card",
+    CustomerNumberTaken => "another customer has this number",
+    HouseholdFull { max: usize } => "a household can have up to {max} customers",
+    OtherHousehold => "these customers are in different households: take one of them out first",
+    SharedAddress => "several customers share this e-mail address: choose one of them",
 }

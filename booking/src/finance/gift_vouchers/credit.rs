@@ -230,15 +230,12 @@ impl State {
         named.map(|((_, gift), ())| *gift).collect()
     }
 
-    /// The credit of the record that brought an e-mail address, so that a mistaken merge cannot give anybody's money
+    /// The credit of the records that brought an e-mail address, so that a mistaken merge cannot give anybody's money
     /// away. An institution has none, because its addresses belong to different people.
     pub fn credit_of_address(&self, organization: OrganizationId, email: &str) -> BTreeSet<GiftId> {
-        let customer = self.customer_by_email(organization, email);
-        let record = customer.and_then(|customer| self.record_of_address(customer.id, email));
-        record
-            .filter(|record| !record.details.is_institution)
-            .map(|one| self.credit_of_record(one.id))
-            .unwrap_or_default()
+        let customers = self.customers_by_email(organization, email);
+        let records = customers.filter_map(|customer| self.record_of_address(customer.id, email));
+        records.filter(|record| !record.details.is_institution).flat_map(|one| self.credit_of_record(one.id)).collect()
     }
 
     /// Includes that of merged records.

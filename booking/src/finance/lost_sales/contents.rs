@@ -42,6 +42,8 @@ pub struct OrderContents {
     pub season_seats: Added<Shared<[SeasonSeat]>, 11>,
     pub lines: Added<Shared<[OrderLine]>, 11>,
     pub adds_to: Added<OrderId, 11>,
+    /// Of the buyer.
+    pub is_by_name: Added<(), 12>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -135,6 +137,7 @@ impl OrderContents {
             season_seats: order.season_seats.clone(),
             lines: lines::stored(order.stored_lines().iter().map(without_secrets).collect()),
             adds_to: order.adds_to,
+            is_by_name: order.buyer.is_by_name,
         }
     }
 

@@ -51,6 +51,7 @@ impl LostOrder {
                 email: email.into(),
                 phone: None,
                 language: contents.language.clone(),
+                is_by_name: contents.is_by_name,
             });
         let buyer = &named.filter(|buyer| placing::check_buyer(buyer).is_ok()).unwrap_or_default();
         let payment = contents.payment(OnlinePayment::already_captured(paid.id, paid.intent, amount.amount, at_ms));

@@ -22,12 +22,16 @@ pub(crate) fn request(state: &mut State, cx: &mut Context, c: &AskLink) -> Resul
         state.accounts.users.get(&user).ok_or(Rejection::NotFound(Resource::User))?;
     }
     let purpose = c.user.map_or(LinkPurpose::Account, LinkPurpose::Address);
-    // The limit applies per purpose, so that other people's requests for this address cannot lock its owner out.
-    let pending = state.links_to_address(&c.email).filter(|link| discriminant(&link.purpose) == discriminant(&purpose));
-    if pending.count() < limits::LINKS_PER_ADDRESS_MAX {
-        send(state, cx, c.id, &c.email, purpose, limits::LINK_MS)?;
+    if has_room(state, &c.email, purpose) {
+        send(state, cx, (c.id, purpose), &c.email, limits::LINK_MS, MessageKind::Link(c.id, purpose))?;
     }
     Ok(c.id)
+}
+
+/// The limit applies per purpose, so that other people's requests for this address cannot lock its owner out.
+pub(super) fn has_room(state: &State, email: &str, purpose: LinkPurpose) -> bool {
+    let pending = state.links_to_address(email).filter(|link| discriminant(&link.purpose) == discriminant(&purpose));
+    pending.count() < limits::LINKS_PER_ADDRESS_MAX
 }
 
 pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<LinkId, Rejection> {
@@ -42,20 +46,21 @@ pub(crate) fn invite(state: &mut State, cx: &mut Context, c: &Invite) -> Result<
     if staff::count(state, c.organization) + state.invitations_of(c.organization).count() >= limits::STAFF_MAX {
         return Err(text::too_many("members and invitations", limits::STAFF_MAX));
     }
-    send(state, cx, c.id, &c.email, LinkPurpose::Invitation(c.organization, c.role), limits::INVITATION_MS)?;
+    let purpose = LinkPurpose::Invitation(c.organization, c.role);
+    send(state, cx, (c.id, purpose), &c.email, limits::INVITATION_MS, MessageKind::Link(c.id, purpose))?;
     if c.as_operator.is_some() {
         state.accounts.links.update(&mut cx.journal, c.id, |link| *link.as_operator = Some(()));
     }
     Ok(c.id)
 }
 
-fn send(
+pub(super) fn send(
     state: &mut State,
     cx: &mut Context,
-    id: LinkId,
+    (id, purpose): (LinkId, LinkPurpose),
     email: &str,
-    purpose: LinkPurpose,
     ttl_ms: u64,
+    message: MessageKind,
 ) -> Result<(), Rejection> {
     if state.accounts.links.contains(&id) {
         return Err(Conflict::LinkIdTaken.into());
@@ -70,7 +75,7 @@ fn send(
         as_operator: Added(None),
     };
     state.accounts.links.insert(&mut cx.journal, id, Arc::new(link));
-    messages::enqueue(state, cx, &email, MessageKind::Link(id, purpose));
+    messages::enqueue(state, cx, &email, message);
     Ok(())
 }
 
@@ -119,16 +124,15 @@ pub(crate) fn follow(state: &mut State, cx: &mut Context, c: &FollowLink) -> Res
         }
         (LinkPurpose::Address(user), _) if users::change_address(state, cx, user, &link.email)? => user,
         (LinkPurpose::Address(_), _) => return Ok(LinkOutcome::Unfinished(link.id)),
+        (LinkPurpose::SignIn, _) => return Err(Rejection::NotFound(Resource::Link)),
     };
-    remove_with_same_purpose(state, cx, &link);
+    remove_all(state, cx, &link.email, link.purpose);
     Ok(LinkOutcome::Followed(user))
 }
 
-/// Removes the followed link and all others with the same address and purpose.
-fn remove_with_same_purpose(state: &mut State, cx: &mut Context, followed: &Link) {
-    let to_address = state.links_to_address(&followed.email);
+pub(super) fn remove_all(state: &mut State, cx: &mut Context, email: &str, purpose: LinkPurpose) {
     let same_purpose: Vec<LinkId> =
-        to_address.filter(|link| link.purpose == followed.purpose).map(|link| link.id).collect();
+        state.links_to_address(email).filter(|link| link.purpose == purpose).map(|link| link.id).collect();
     for id in same_purpose {
         remove(state, cx, id);
     }
@@ -200,7 +204,7 @@ impl State {
 pub fn invited_as(link: &Link) -> Option<(OrganizationId, Role)> {
     match link.purpose {
         LinkPurpose::Invitation(organization, role) => Some((organization, role)),
-        LinkPurpose::Account | LinkPurpose::Address(_) => None,
+        LinkPurpose::Account | LinkPurpose::Address(_) | LinkPurpose::SignIn => None,
     }
 }
 

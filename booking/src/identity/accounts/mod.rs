@@ -12,6 +12,7 @@ use crate::ids::{LinkId, OrganizationId, SessionId, UserId};
 use crate::store::table::owner;
 use crate::{Added, limits};
 
+pub mod known_devices;
 pub(crate) mod links;
 pub(crate) mod passkeys;
 pub(crate) mod rewinding;
@@ -69,6 +70,8 @@ pub struct Session {
     pub began_at_ms: u64,
     /// The absolute expiry time; activity does not extend it.
     pub ends_at_ms: u64,
+    /// Present on a known device, which has proved this address without an account.
+    pub email: Added<Box<str>, 12>,
 }
 
 /// What following a link does. Append-only.
@@ -80,6 +83,8 @@ pub enum LinkPurpose {
     Invitation(OrganizationId, Role),
     /// Changes this user's e-mail address to the address that the link was sent to.
     Address(UserId),
+    /// Makes a device known.
+    SignIn,
 }
 
 /// A single-use link that was sent to an e-mail address.

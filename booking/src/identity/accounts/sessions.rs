@@ -9,10 +9,10 @@ use crate::command::{BeginSession, EndSessions};
 use crate::identity::accounts::{Proof, Session, passkeys, second_factor};
 use crate::identity::openid::grants;
 use crate::ids::{SessionId, UserId};
-use crate::limits;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table};
+use crate::{Added, limits};
 
 pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Result<SessionId, Rejection> {
     let user = state.accounts.users.get(&c.user).ok_or(Rejection::NotFound(Resource::User))?;
@@ -28,20 +28,26 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, c: &BeginSession) -> Re
         let updated_factor = second_factor::check(state, c.user, c.proof)?;
         second_factor::consume(state, cx, c.user, updated_factor);
     }
-    while state.sessions_of(c.user).count() >= limits::SESSIONS_PER_USER_MAX {
-        let Some(oldest) = state.sessions_of(c.user).next().map(|session| session.id) else { break };
+    let session = Session::new(c.id, c.user, &c.device, cx.now_ms, limits::SESSION_MS);
+    Ok(insert(state, cx, session))
+}
+
+impl Session {
+    pub(super) fn new(id: SessionId, user: UserId, device: &str, now_ms: u64, lasts_ms: u64) -> Self {
+        let device = device.chars().take(limits::NAME_CHARS_MAX).collect();
+        Self { id, user, device, began_at_ms: now_ms, ends_at_ms: now_ms + lasts_ms, email: Added(None) }
+    }
+}
+
+pub(super) fn insert(state: &mut State, cx: &mut Context, session: Session) -> SessionId {
+    let Session { id, user, .. } = session;
+    while state.sessions_of(user).count() >= limits::SESSIONS_PER_USER_MAX {
+        let Some(oldest) = state.sessions_of(user).next().map(|session| session.id) else { break };
         remove(state, cx, oldest);
     }
-    let session = Session {
-        id: c.id,
-        user: c.user,
-        device: c.device.chars().take(limits::NAME_CHARS_MAX).collect(),
-        began_at_ms: cx.now_ms,
-        ends_at_ms: cx.now_ms + limits::SESSION_MS,
-    };
-    state.accounts.sessions.insert(&mut cx.journal, c.id, Arc::new(session));
-    cx.changes.push(Change::SessionChanged(c.id));
-    Ok(c.id)
+    state.accounts.sessions.insert(&mut cx.journal, id, Arc::new(session));
+    cx.changes.push(Change::SessionChanged(id));
+    id
 }
 
 /// Ends one session or all of them. A session that is unknown or belongs to another user is rejected as not found.

@@ -7,7 +7,7 @@ use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, DeleteUser, FollowLink, SetPassword, UpdateUser, text};
 use crate::customers::{bookings, erasure};
-use crate::identity::accounts::{LinkPurpose, User, links, sessions};
+use crate::identity::accounts::{LinkPurpose, User, known_devices, links, sessions};
 use crate::ids::{LinkId, MessageId, OrganizationId, UserId};
 use crate::limits;
 use crate::messages::{self, MessageKind, sale_alerts};
@@ -149,15 +149,16 @@ pub(crate) fn delete(
     }
     let of_customers = state.organizations().flat_map(|owner| erasure::archive_keys(state, owner.id, &user.email));
     state.require_in_memory(user.archive_keys().chain(of_customers))?;
-    editing::erase_user(state, cx, actor, &user);
-    if state.orders_of_user(&user).next().is_some() {
+    if !editing::erase_user(state, cx, actor, &user) {
         return Ok(Some(c.user));
     }
     let organizations: Vec<_> = state.organizations().map(|organization| organization.id).collect();
-    if !organizations.into_iter().all(|id| erasure::erase_address(state, cx, actor, id, &user.email)) {
+    let shared: Vec<_> = organizations.iter().copied().filter(|id| state.is_shared_address(*id, &user.email)).collect();
+    if !organizations.into_iter().all(|id| erasure::erase_address(state, cx, actor, id, (&user.email, &user.name))) {
         return Ok(Some(c.user));
     }
     sessions::end_all(state, cx, c.user, None);
+    known_devices::forget(state, cx, &user.email);
     let links = state.accounts.links.iter().map(|(_, link)| link);
     let own_links = links.filter(|link| user.has_email(&link.email) || link.purpose == LinkPurpose::Address(c.user));
     let own_links: Vec<LinkId> = own_links.map(|link| link.id).collect();
@@ -166,7 +167,7 @@ pub(crate) fn delete(
     }
     let message_ids: Vec<_> = state
         .messages_from(MessageId(0))
-        .filter(|message| user.has_email(&message.to))
+        .filter(|message| user.has_email(&message.to) && message.organization.is_none_or(|id| !shared.contains(&id)))
         .map(|message| message.id)
         .collect();
     for id in message_ids {

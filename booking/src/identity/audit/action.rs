@@ -273,4 +273,5 @@ actions! {
     MembershipChanged = "membership_changed",
     MembershipEnded = "membership_ended",
     MembersImported = "members_imported",
+    LinksReplaced = "links_replaced",
 }

@@ -335,6 +335,7 @@ pub(crate) fn link_followed(state: &State, c: &FollowLink) -> Option<Draft> {
     let existing = state.user_by_address(&link.email).map(|user| user.id);
     Some(match link.purpose {
         LinkPurpose::Account => account_entry(state, existing?, Action::PasswordSet).by(existing?),
+        LinkPurpose::SignIn => return None,
         LinkPurpose::Address(user) => account_entry(state, user, Action::AccountChanged).by(user),
         LinkPurpose::Invitation(organization, role) => {
             let user = existing.unwrap_or(c.user);

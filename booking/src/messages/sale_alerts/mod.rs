@@ -112,6 +112,26 @@ pub(crate) fn remove_for_address(
     }
 }
 
+/// Gives the alerts of an e-mail address another one: all of them, or only those of one organization.
+pub(crate) fn move_address(
+    state: &mut State,
+    cx: &mut Context,
+    organization: Option<OrganizationId>,
+    [old, new]: [&str; 2],
+) {
+    let (Some(from), Some(to)) = (text::address_key(old), text::address_key(new)) else { return };
+    for showtime in state.alerts.showtimes().collect::<Vec<_>>() {
+        let is_selected =
+            organization.is_none() || state.showtime(showtime).map(|one| one.organization) == organization;
+        let id = AlertId { showtime, address: from };
+        let Some(alert) = state.alerts.get(id).filter(|_| is_selected) else { continue };
+        let moved = Alert { to: new.into(), ..Alert::clone(alert) };
+        state.alerts.remove(&mut cx.journal, id);
+        state.alerts.insert(&mut cx.journal, AlertId { showtime, address: to }, Arc::new(moved));
+        reschedule(state, showtime);
+    }
+}
+
 /// When the next alerts are due. `None` while the outbox is backed up, so that no alert e-mail expires unsent.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
     let waiting = state.waiting_message_count();

@@ -185,6 +185,7 @@ fn create_order(
         adds_to: Added(None),
         campaign: Added(None),
         pickup: Added(None),
+        link: Added(None),
     };
     let codes = codes(&order, by_showtime);
     let imported = Imported { organization: c.organization, codes, notified: false };

@@ -148,6 +148,7 @@ pub(crate) fn activate(state: &mut State, cx: &mut Context, c: &ActivateMembersh
     }
     placing::check_buyer(&c.member)?;
     placing::check_remote(&c.member, &crate::command::PayRest::Nothing)?;
+    linking::check_room(state, membership.organization, &c.member)?;
     let customer = linking::link(state, cx, membership.organization, &c.member, EnteredBy::Guest);
     membership.start(state, customer.ok_or(Violation::MemberWithoutContact)?, cx.now_ms);
     membership.language.clone_from(&c.member.language);

@@ -66,10 +66,14 @@ pub(crate) fn send_link(state: &mut State, cx: &mut Context, c: &SendMemberLink)
         state.memberships_of_customer(*id).any(|one| one.state == MembershipState::Active)
             || state.season_tickets_of_customer(*id).next().is_some()
     };
-    let Some(customer) = state.customer_by_email(c.organization, &c.email).map(|found| found.id).filter(is_entitled)
-    else {
-        return Ok(());
-    };
+    let customers = state.customers_by_email(c.organization, &c.email).map(|found| found.id);
+    for customer in customers.filter(is_entitled).collect::<Vec<_>>() {
+        send_link_to(state, cx, c, customer);
+    }
+    Ok(())
+}
+
+fn send_link_to(state: &mut State, cx: &mut Context, c: &SendMemberLink, customer: CustomerId) {
     let since_ms = cx.now_ms.saturating_sub(limits::ORDER_LOOKUP_WINDOW_MS);
     let recent = state.messages_before(None).take(limits::MEMBER_LINKS_SCANNED_MAX);
     let recent = recent.take_while(|message| message.created_at_ms > since_ms).filter_map(|message| member_of(message));
@@ -80,7 +84,13 @@ pub(crate) fn send_link(state: &mut State, cx: &mut Context, c: &SendMemberLink)
         let message = MemberMessage { organization: c.organization, customer, membership: None, news, language };
         messages::enqueue(state, cx, &c.email, MessageKind::Member(message.into()));
     }
-    Ok(())
+}
+
+/// Sends the card of each scheme that a customer is in, which has their link.
+pub(crate) fn send_cards(state: &mut State, cx: &mut Context, customer: CustomerId) {
+    for membership in state.running_memberships(customer, cx.now_ms).cloned().collect::<Vec<_>>() {
+        notify(state, cx, &membership, "", MemberNews::Card);
+    }
 }
 
 /// Scans the outbox, which [`limits::MESSAGES_MAX`] bounds.

@@ -24,6 +24,8 @@ pub struct ImportedMember {
     /// It may lie in the past.
     pub ends_at_ms: u64,
     pub language: Option<Box<str>>,
+    /// As in [`ImportedCustomer`].
+    pub is_by_name: Added<(), 12>,
 }
 
 fn check_end(starts_at_ms: u64, ends_at_ms: u64) -> Result<(), Rejection> {
@@ -111,7 +113,8 @@ fn import_row(
     check_end(cx.now_ms.min(row.ends_at_ms.saturating_sub(1)), row.ends_at_ms)?;
     let id = MembershipId(derive_id(cx.now_ms, cx.at, nth));
     let mut membership = unstarted(id, scheme, MembershipOrigin::Import, row.language.as_deref())?;
-    let known = importing::known_customer(state, scheme.organization, &row.details).map(|customer| customer.id);
+    let person = ImportedCustomer::of_row(&row.details, row.is_by_name);
+    let known = importing::known_customer(state, scheme.organization, &person).map(|customer| customer.id);
     let mut numbered = state.memberships_numbered(scheme.organization, &row.number).peekable();
     let is_number_new = !row.number.is_empty() && numbered.peek().is_none();
     if numbered.any(|other| other.customer.and_then(|id| state.customer(id)).map(|found| found.id) != known) {
@@ -120,15 +123,14 @@ fn import_row(
     drop(numbered);
     let last = known.and_then(|id| state.last_membership(id, scheme.id)).cloned();
     if let Some((customer, last)) = known.zip(last.as_ref()) {
-        // Two people who share an address are one customer, who cannot have two cards.
+        // A customer cannot have two cards.
         if is_number_new {
             return Err(Conflict::OtherMemberNumber { number: last.number.clone() }.into());
         } else if row.ends_at_ms <= last.ends_at_ms {
             return Ok(RowOutcome::Unchanged(customer));
         }
     }
-    let customer = ImportedCustomer { details: row.details.clone(), consents: Vec::new(), is_partial: Added(None) };
-    let (customer, _) = importing::complete(state, cx, scheme.organization, &customer)?;
+    let (customer, outcome) = importing::complete(state, cx, scheme.organization, &person)?;
     // The record that brought the address gets the membership, and so takes it along if a merge is undone.
     let record = row.details.emails.first().and_then(|email| Some(state.record_of_address(customer, email)?.id));
     membership.start(state, record.unwrap_or(customer), cx.now_ms);
@@ -143,7 +145,7 @@ fn import_row(
         membership.next_step = Some(NextStep::Release);
     }
     membership.store(state, cx);
-    Ok(if last.is_some() { RowOutcome::Completed(customer) } else { RowOutcome::Created(customer) })
+    Ok(if last.is_some() { RowOutcome::Completed(customer) } else { outcome.created(customer) })
 }
 
 pub(crate) fn import(state: &mut State, cx: &mut Context, c: &ImportMembers) -> Result<Box<[RowOutcome]>, Rejection> {

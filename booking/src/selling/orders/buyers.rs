@@ -13,7 +13,7 @@ use crate::ids::{OrderId, OrganizationId, ShowtimeId, UserId, VoucherId};
 use crate::operations::archive::ArchiveKey;
 use crate::operations::archive::reading::merged;
 use crate::rules_version;
-use crate::selling::orders::{Order, OrderState};
+use crate::selling::orders::{Order, OrderState, Ticket};
 use crate::selling::promo_codes::redemption;
 use crate::state::State;
 use crate::store::chunks::ChunkMap;
@@ -47,6 +47,8 @@ impl User {
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct BuyerIndex {
     orders: ChunkMap<(u128, OrderId), ()>,
+    /// By the address that a ticket was transferred to.
+    transferred: ChunkMap<(u128, OrderId), ()>,
     /// The orders that hold or have bought places, by showtime and buyer key.
     owning: ChunkMap<(ShowtimeId, u128, OrderId), ()>,
     /// Uses of a voucher in orders that own places, by the buyer's address.
@@ -66,6 +68,13 @@ fn owning(order: Option<&Order>, keys: BuyerKeys) -> impl Iterator<Item = ((Show
     parts.flat_map(move |(showtime, id)| keys.into_iter().flatten().map(move |key| ((showtime, key, id), ())))
 }
 
+fn transferred(order: Option<&Order>) -> impl Iterator<Item = ((u128, OrderId), ())> + Clone {
+    order.into_iter().flat_map(|order| {
+        let holders = order.tickets.iter().filter_map(|ticket| text::address_key(&ticket.holder.as_ref()?.email));
+        holders.map(|key| ((key, order.id), ()))
+    })
+}
+
 fn gift_order_entries(order: Option<&Order>) -> impl Iterator<Item = ((OrganizationId, u64, OrderId), ())> + Clone {
     let named = order.filter(|order| order.is_undated() && !order.buyer.email.is_empty());
     named.map(|order| ((order.organization, order.placed_at_ms, order.id), ())).into_iter()
@@ -79,6 +88,7 @@ impl BuyerIndex {
     pub(super) fn update(&mut self, before: Option<&Order>, after: Option<&Order>) {
         let (was, now) = (keys(before), keys(after));
         self.orders.replace_entries(orders(before, was), orders(after, now));
+        self.transferred.replace_entries(transferred(before), transferred(after));
         self.gift_orders.replace_entries(gift_order_entries(before), gift_order_entries(after));
         let unpaid = |order: Option<&Order>| {
             let order = order.filter(|order| order.exchange_order.is_some() && order.state == OrderState::Pending);
@@ -129,6 +139,16 @@ impl State {
     pub fn orders_in_memory_of_address<'a>(&'a self, email: &'a str) -> impl Iterator<Item = &'a Arc<Order>> {
         let orders = text::address_key(email).into_iter().flat_map(|key| self.orders_in_memory_by_key(key).rev());
         orders.filter(move |order| text::is_same_address(&order.buyer.email, email))
+    }
+
+    /// The tickets in memory that were transferred to this address, valid or not.
+    pub fn tickets_transferred_to<'a>(&'a self, email: &'a str) -> impl Iterator<Item = (&'a Arc<Order>, &'a Ticket)> {
+        let index = &self.orders.all.index().buyers.transferred;
+        let keys = text::address_key(email).into_iter();
+        let ids = keys.flat_map(|key| index.range((key, OrderId(0))..=(key, OrderId(u128::MAX))));
+        let orders = ids.filter_map(|((_, id), ())| self.orders.all.get(id));
+        let tickets = orders.flat_map(|order| order.tickets.iter().map(move |ticket| (order, ticket)));
+        tickets.filter(move |(_, ticket)| ticket.holder.as_ref().is_some_and(|holder| holder.has_email(email)))
     }
 
     /// The newest order with this address that is wanted. The archive is read only if memory has none.

@@ -163,6 +163,7 @@ impl OrderDraft<'_> {
             adds_to: Added(None),
             pickup: Added(None),
             campaign: Added(None),
+            link: Added(None),
         }
     }
 }

@@ -5,14 +5,14 @@ use std::sync::Arc;
 
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{Actor, UpdateOrder, text};
-use crate::customers::linking;
+use crate::customers::{CustomerDetails, linking};
 use crate::finance::bank_transfers::credits;
 use crate::finance::refunds::find;
 use crate::identity::accounts::User;
 use crate::ids::{CustomerId, OrderId};
 use crate::messages::{self, contacts};
 use crate::selling::door::Holder;
-use crate::selling::orders::{Buyer, Order, OrderStep, add_step, answers, change, placing};
+use crate::selling::orders::{Buyer, Order, OrderStep, add_step, answers, change, link, placing};
 use crate::state::{Context, State};
 use crate::{limits, rules_version};
 
@@ -93,22 +93,38 @@ pub(crate) fn reassign(
 
 /// Copies the buyer, customer, account, note and answers from `after` to the stored order.
 fn rewrite(state: &mut State, cx: &mut Context, after: Order, add_steps: impl FnOnce(&mut Order, u64)) {
-    cx.customers_left.extend(state.order(after.id).and_then(|before| *before.customer));
+    let Some(before) = state.order(after.id).cloned() else { return };
+    cx.customers_left.extend(*before.customer);
     change(state, cx, after.id, |order, now_ms| {
         order.customer = after.customer;
         (order.buyer, order.account, order.note, order.questions) =
             (after.buyer, after.account, after.note, after.questions);
         add_steps(order, now_ms);
     });
+    link::follow_address(state, cx, &before);
 }
 
-/// Erases the personal data in a user's newest orders, at most `ORDERS_REWRITTEN_MAX` of them. Called when the user
-/// deletes their account.
-pub(crate) fn erase_user(state: &mut State, cx: &mut Context, actor: Actor, user: &User) {
-    let batch: Vec<Arc<Order>> = state.orders_of_user(user).take(limits::ORDERS_REWRITTEN_MAX).cloned().collect();
-    for before in batch {
-        erase_personal_data(state, cx, actor, &before, true, EraseHolders::Keep);
+/// Whether an order with a user's address is that of somebody else in their household.
+fn is_housemates(state: &State, order: &Order, user: &User) -> bool {
+    let customer = order.customer.and_then(|id| state.customer(id));
+    customer.is_some_and(|customer| customer.details.has_email(&user.email) && !customer.details.has_name(&user.name))
+        && state.is_shared_address(order.organization, &user.email)
+}
+
+/// Erases the personal data in a user's newest orders, at most `ORDERS_REWRITTEN_MAX` of them, and returns whether that
+/// was all. Called when the user deletes their account.
+pub(crate) fn erase_user(state: &mut State, cx: &mut Context, actor: Actor, user: &User) -> bool {
+    let all = state.orders_of_user(user).map(|order| (order.clone(), is_housemates(state, order, user)));
+    let left = all.filter(|(order, is_kept)| !is_kept || order.account == Some(user.id));
+    let batch: Vec<_> = left.take(limits::ORDERS_REWRITTEN_MAX + 1).collect();
+    for (before, is_kept) in batch.iter().take(limits::ORDERS_REWRITTEN_MAX) {
+        if *is_kept {
+            rewrite(state, cx, Order { account: None, ..Order::clone(before) }, |_, _| {});
+        } else {
+            erase_personal_data(state, cx, actor, before, true, EraseHolders::Keep);
+        }
     }
+    batch.len() <= limits::ORDERS_REWRITTEN_MAX
 }
 
 pub(crate) fn anonymous_buyer(buyer: &Buyer) -> Buyer {
@@ -136,6 +152,8 @@ pub(crate) enum EraseHolders<'a> {
     Keep,
     /// Only holders with this e-mail address.
     WithAddress(&'a str),
+    /// Only this customer, at one of the addresses that they share.
+    Person(&'a CustomerDetails, &'a str),
     All,
 }
 
@@ -162,6 +180,7 @@ pub(crate) fn erase_personal_data(
         let is_selected = match holders {
             EraseHolders::Keep => false,
             EraseHolders::WithAddress(email) => holder.has_email(email),
+            EraseHolders::Person(person, email) => holder.has_email(email) && person.has_name(&holder.name),
             EraseHolders::All => true,
         };
         if is_selected {

@@ -12,6 +12,7 @@
 //! - `tickets`: issuing tickets
 //! - `booking_reference`: the short names of orders and tickets that people see
 //! - `editing`: later edits, and erasing personal data
+//! - `link`: ending the link in the e-mails about an order
 //! - `buyers`: finding and counting the orders of one buyer
 //! - `answers`: buyers' answers to the questions of events
 //! - `reseating`: moving tickets to other places
@@ -50,6 +51,7 @@ pub(crate) mod draft;
 pub(crate) mod editing;
 mod index;
 pub mod lines;
+pub mod link;
 mod mutations;
 pub(crate) mod new_lines;
 pub(crate) mod ownership;
@@ -82,6 +84,9 @@ pub struct Buyer {
     pub phone: Option<Box<str>>,
     /// BCP 47 language tag.
     pub language: Option<Box<str>>,
+    /// Present if the buyer is not somebody of another name who has this address, but a further person in their
+    /// household.
+    pub is_by_name: Added<(), 12>,
 }
 
 /// How an order is paid. Append-only.
@@ -273,6 +278,8 @@ pub struct Order {
     pub adds_to: Added<OrderId, 11>,
     pub pickup: Added<pickup::Pickup, 11>,
     pub campaign: Added<Box<Campaign>, 11>,
+    /// The e-mails about an order without this have the token of its hold.
+    pub link: Added<link::OrderLink, 12>,
 }
 
 impl Order {
@@ -301,7 +308,7 @@ impl Order {
     }
 
     /// The showtimes of the places and of the extras. One may repeat.
-    pub(crate) fn each_showtime(&self) -> impl Iterator<Item = ShowtimeId> + Clone {
+    pub fn each_showtime(&self) -> impl Iterator<Item = ShowtimeId> + Clone {
         let of_extras = self.extras().flat_map(|(_, _, extra)| [extra.sold_for, extra.showtime]);
         self.parts.iter().map(|part| part.showtime).chain(of_extras)
     }

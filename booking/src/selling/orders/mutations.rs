@@ -11,6 +11,7 @@ use crate::ids::{CustomerId, OrderId};
 use crate::messages::contacts::{self, ContactId};
 use crate::selling::imports;
 use crate::selling::memberships::buying;
+use crate::selling::orders::link::OrderLink;
 use crate::selling::orders::{Order, OrderStep, Payment, booking_reference};
 use crate::selling::packages::season_tickets;
 use crate::state::{Context, State};
@@ -24,6 +25,9 @@ pub(crate) fn insert(state: &mut State, cx: &mut Context, mut order: Order) -> A
         let by_staff = order.payment.is_at_desk() || matches!(order.payment, Payment::Imported(_));
         let by = if by_staff { EnteredBy::Staff } else { EnteredBy::Guest };
         *order.customer = linking::link(state, cx, order.organization, &order.buyer, by);
+    }
+    if order.link.is_none() && order.exchange_order.is_none() && state.follows(rules_version::ONE_LINK) {
+        *order.link = Some(OrderLink::FIRST);
     }
     let order = Arc::new(order);
     state.orders.all.insert(&mut cx.journal, order.id, order.clone());

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use itertools::Itertools as _;
 use smallvec::SmallVec;
 
 use crate::catalogue::ShowtimeState;
@@ -79,6 +80,10 @@ pub(crate) fn place(
         return Err(Violation::MixedCurrencies.into());
     }
 
+    if customer.is_none() {
+        linking::check_room(state, organization, &c.buyer)?;
+    }
+
     // A refusal is stored with its request, so the checks keep their places between the steps of the quote.
     let mut quote = Quote::of_holds(state, seller, &order_holds, c.voucher.as_deref())?;
     let uses = redemption::uses(&quote.parts);
@@ -130,9 +135,14 @@ fn check_not_bought_back(
     let is_checked = c.organization.is_none()
         && state.follows(rules_version::REAL_RESALES)
         && parts.iter().any(|part| state.has_open_returns(part.showtime));
-    let customer = is_checked.then(|| linking::known(state, organization, &c.buyer)).flatten();
+    if !is_checked {
+        return Ok(());
+    }
+    // Everybody who shares an address can spend its credit.
+    let sharing = state.customers_by_email(organization, &c.buyer.email).map(|customer| customer.id);
     let spends_credit = matches!(&c.pay, Pay::Remote { gifts, .. } if !gifts.is_empty());
-    customer.map_or(Ok(()), |customer| resale::check_not_bought_back(state, customer, parts, spends_credit))
+    let mut customers = linking::known(state, organization, &c.buyer).into_iter().chain(sharing).dedup();
+    customers.try_for_each(|customer| resale::check_not_bought_back(state, customer, parts, spends_credit))
 }
 
 /// The order that a new one adds extras to.

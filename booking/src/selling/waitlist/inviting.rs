@@ -198,6 +198,7 @@ impl<'a> InvitationPass<'a> {
             state: EntryState::Offered(hold.id),
             rank: 0,
             set_aside_until_ms: 0,
+            link_generation: crate::Added(None),
             remind_at_ms: Some(self.until_ms - (self.until_ms - cx.now_ms) / 4),
             joined_at_ms: cx.now_ms,
             since_ms: cx.now_ms,

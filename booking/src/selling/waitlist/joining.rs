@@ -35,6 +35,19 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, id: EntryId, change: i
     cx.changes.push(Change::EntryChanged(id));
 }
 
+/// Ends the link in an entry's e-mails, and sends the new one if the entry is open.
+pub(crate) fn replace_link(state: &mut State, cx: &mut Context, id: EntryId) {
+    change(state, cx, id, |entry| *entry.link_generation = Some(entry.link_generation.unwrap_or(0).saturating_add(1)));
+    let Some(entry) = state.entry(id).cloned() else { return };
+    let kind = match entry.state {
+        EntryState::Unconfirmed => WaitlistMessageKind::Confirm,
+        EntryState::Waiting => WaitlistMessageKind::Joined,
+        EntryState::Offered(_) => WaitlistMessageKind::Offered,
+        EntryState::Claimed(_) | EntryState::Left | EntryState::Expired => return,
+    };
+    messages::enqueue_to(state, cx, &entry.buyer.email, MessageKind::Waitlist(id, kind));
+}
+
 /// Moves an entry to a new state and clears its reminder.
 pub(crate) fn set_state(state: &mut State, cx: &mut Context, id: EntryId, new_state: EntryState) {
     let now_ms = cx.now_ms;
@@ -86,6 +99,7 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Res
         remind_at_ms: None,
         joined_at_ms: cx.now_ms,
         since_ms: cx.now_ms,
+        link_generation: crate::Added(None),
     };
     state.waitlists.entries.insert(&mut cx.journal, c.id, Arc::new(entry));
     cx.changes.push(Change::EntryChanged(c.id));

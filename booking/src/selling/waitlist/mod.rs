@@ -107,6 +107,8 @@ pub struct Entry {
     pub joined_at_ms: u64,
     /// When the entry reached its current state.
     pub since_ms: u64,
+    /// How often the link in its e-mails has been replaced.
+    pub link_generation: crate::Added<u16, 12>,
 }
 
 impl Entry {

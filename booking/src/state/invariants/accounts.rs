@@ -22,7 +22,9 @@ pub(super) fn check(state: &State) -> Vec<String> {
             broken.push(format!("{id} has {sessions} sessions"));
         }
     }
-    for (id, _) in Session::scan(state).filter(|(_, session)| state.user(session.user).is_none()) {
+    for (id, _) in
+        Session::scan(state).filter(|(_, session)| state.user(session.user).is_none() && session.email.is_none())
+    {
         broken.push(format!("{id} is nobody's"));
     }
     broken

@@ -1,5 +1,5 @@
-//! Invariants of customers: an address leads to one of them, links stay within an organization, and no record is kept
-//! without a reason.
+//! Invariants of customers: an address leads to one household and a number to one customer, links stay within an
+//! organization, and no record is kept without a reason.
 
 use crate::customers::Customer;
 use crate::selling::orders::Order;
@@ -13,9 +13,19 @@ fn fault(state: &State, record: &Customer) -> Option<&'static str> {
     else {
         return Some("is merged into nobody");
     };
-    let owner = |email: &str| state.customer_by_email(record.organization, email).map(|owner| owner.id);
-    if record.details.emails.iter().any(|email| owner(email) != Some(customer.id)) {
+    let household: Vec<_> = state.housemates(customer).map(|other| other.id).chain([customer.id]).collect();
+    let mut owners =
+        record.details.emails.iter().flat_map(|email| state.customers_by_email(record.organization, email));
+    if !record.details.emails.iter().all(|email| customer.details.has_email(email))
+        || owners.any(|owner| !household.contains(&owner.id))
+    {
         return Some("has an e-mail address that leads to somebody else");
+    } else if customer.household().is_some_and(|named| household.len() < 2 || !household.contains(&named)) {
+        return Some("is in a household that has ended");
+    }
+    let number = record.details.profile.number.as_deref();
+    if number.is_some_and(|number| state.customer_by_number(record.organization, number) != Some(customer)) {
+        return Some("has a number that leads to somebody else");
     }
     let is_kept = customer.maintenance.maintained_at_ms.is_some()
         || state.customer_has_orders(customer.id)

@@ -85,6 +85,7 @@ const GROUP_OF: Record<Schemas['Deed']['action'], Group> = {
   membership_granted: 'orders',
   membership_changed: 'orders',
   membership_ended: 'orders',
+  links_replaced: 'orders',
   members_imported: 'orders',
   task_retried: 'money',
   task_resolved: 'money',

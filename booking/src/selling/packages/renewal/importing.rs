@@ -29,6 +29,8 @@ pub struct ImportedSubscriber {
     /// `None` counts as today.
     pub since_ms: Option<u64>,
     pub language: Option<Box<str>>,
+    /// As in [`ImportedCustomer`].
+    pub is_by_name: Added<(), 12>,
 }
 
 fn type_id(seating: &Seating<'_>, row: &ImportedSubscriber) -> Result<Box<str>, Rejection> {
@@ -50,7 +52,8 @@ fn import_row(
     text::at_most("language", row.language.as_deref().unwrap_or_default(), limits::LABEL_CHARS_MAX)?;
     let mut seating = Seating::new(state, package, cx.now_ms)?;
     seating.seats.plan().category_of(row.place).ok_or(Rejection::NotFound(Resource::Place))?;
-    let known = importing::known_customer(state, package.organization, &row.details).map(|customer| customer.id);
+    let person = ImportedCustomer::of_row(&row.details, row.is_by_name);
+    let known = importing::known_customer(state, package.organization, &person).map(|customer| customer.id);
     let theirs =
         || known.into_iter().flat_map(|id| state.rights_of_customer(id)).filter(|one| one.package == package.id);
     let is_same = |seat: &&SeasonSeat| seat.is_at(seating.seats.plan(), row.place);
@@ -70,8 +73,7 @@ fn import_row(
     }
     let seated = seating.seat_partly(&members)?;
 
-    let customer = ImportedCustomer { details: row.details.clone(), consents: Vec::new(), is_partial: Added(None) };
-    let (customer, _) = importing::complete(state, cx, package.organization, &customer)?;
+    let (customer, outcome) = importing::complete(state, cx, package.organization, &person)?;
     let since_ms = row.since_ms.map_or(cx.now_ms, |since_ms| since_ms.min(cx.now_ms));
     let id = RightId(digest::hash((package.id, customer, state.next_serial())));
     let new = || SeatRight::new(id, (package.organization, package.id), Origin::Import, since_ms);
@@ -83,7 +85,7 @@ fn import_row(
     (right.customer, right.since_ms) = (right.customer.or(record).or(Some(customer)), right.since_ms.min(since_ms));
     (right.seats, right.language) = (seated.seats.clone(), right.language.or_else(|| row.language.clone()));
     rollover::secure(state, cx, right, Some(seated));
-    Ok(RowOutcome::Created(customer))
+    Ok(outcome.created(customer))
 }
 
 pub(crate) fn import(

@@ -123,7 +123,7 @@ pub(super) fn order_on_invoice(
         id: order,
         organization: Some(organization),
         holds: vec![hold.id],
-        buyer: Buyer { name: name.clone(), email, phone, language },
+        buyer: Buyer { name: name.clone(), email, phone, language, ..Buyer::default() },
         pay: if is_free { Pay::Comp } else { Pay::Desk(DeskPaymentInput { tenders, cash_step: 1 }.into()) },
         voucher: None,
         answers: Vec::new(),

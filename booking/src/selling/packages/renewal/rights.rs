@@ -13,7 +13,6 @@ use crate::ids::{
     BlockId, CustomerId, HoldId, MessageId, OrderId, OrganizationId, PackageId, RightId, SeasonTicketId, ShowtimeId,
     VenueId,
 };
-use crate::limits;
 use crate::messages::{self, MessageKind};
 use crate::selling::holds::{self, Hold, HoldState};
 use crate::selling::orders::Order;
@@ -23,6 +22,7 @@ use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::digest;
 use crate::store::table::Index;
+use crate::{Added, limits, rules_version};
 
 /// Why a party cannot have its seats. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -125,6 +125,8 @@ pub struct SeatRight {
     pub hold: Option<HoldId>,
     /// Log index of the last change.
     pub version: u64,
+    /// How often its code has been replaced.
+    pub code_generation: Added<u16, 12>,
 }
 
 /// What a message about a right says. Append-only.
@@ -214,6 +216,7 @@ impl SeatRight {
             due_ms: None,
             hold: None,
             version: 0,
+            code_generation: Added(None),
         }
     }
 
@@ -308,7 +311,7 @@ impl SeatRight {
 }
 
 /// `organization` is `None` for a caller with the right's link, who sees nothing before the invitation.
-pub(super) fn find(state: &State, id: RightId, organization: Option<OrganizationId>) -> Result<SeatRight, Rejection> {
+pub(crate) fn find(state: &State, id: RightId, organization: Option<OrganizationId>) -> Result<SeatRight, Rejection> {
     let is_visible = |right: &&Arc<SeatRight>| match organization {
         Some(own) => own == right.organization,
         None => state.is_invited(right),
@@ -344,6 +347,24 @@ pub(crate) fn follow_customer(state: &mut State, cx: &mut Context, id: SeasonTic
     for right in rights.filter(|right| right.customer != record.customer).cloned().collect::<Vec<_>>() {
         state.renewals.rights.update(&mut cx.journal, right.id, |right| right.customer = record.customer);
         cx.customers_left.extend(right.customer);
+        let address = |id: Option<CustomerId>| state.customer(id?)?.details.emails.first();
+        let has_moved = address(right.customer).is_some_and(|old| Some(old) != address(record.customer));
+        if has_moved && state.follows(rules_version::ONE_LINK) {
+            replace_code(state, cx, right.id);
+        }
+    }
+}
+
+/// Ends a right's code, and sends the new one to a subscriber who can still answer.
+pub(crate) fn replace_code(state: &mut State, cx: &mut Context, id: RightId) {
+    state.renewals.rights.update(&mut cx.journal, id, |right| {
+        *right.code_generation = Some(right.code_generation.unwrap_or(0).saturating_add(1));
+    });
+    let Some(right) = state.seat_right(id).cloned() else { return };
+    if right.state == RightState::Open {
+        right.notify(state, cx, if right.origin == Origin::Waitlist { News::Offered } else { News::Invited });
+    } else if right.state == RightState::Paused && state.choices(&right, false, cx.now_ms).undo {
+        right.notify(state, cx, News::Paused);
     }
 }
 

@@ -1,0 +1,54 @@
+//! The people who share an address, and asking which of them is meant.
+
+use booking::State;
+use booking::customers::Customer;
+use booking::ids::{CustomerId, OrganizationId};
+use booking::selling::orders::Buyer;
+use serde::Serialize;
+use serde_json::json;
+use utoipa::ToSchema;
+
+use crate::http::caller::Caller;
+use crate::http::problem::{Kind, Problem};
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = NamedCustomer)]
+pub(crate) struct NamedJson {
+    #[schema(value_type = String)]
+    id: CustomerId,
+    name: String,
+}
+
+impl NamedJson {
+    pub(super) fn new(customer: &Customer) -> Self {
+        Self { id: customer.id, name: customer.details.name.to_string() }
+    }
+
+    /// For the owner of an address, who sees nothing that a merge has brought.
+    pub(crate) fn for_address(state: &State, id: CustomerId, email: &str) -> Option<Self> {
+        Some(Self { id, name: state.own_details(id, email)?.name.into() })
+    }
+}
+
+/// Refuses a buyer whose address is known only under other names.
+pub(crate) fn ask_who(
+    state: &State,
+    caller: &Caller,
+    organization: OrganizationId,
+    buyer: &Buyer,
+) -> Result<(), Problem> {
+    let (email, all) = (&*buyer.email, state.customers_by_email(organization, &buyer.email));
+    if !state.name_differs(organization, email, &buyer.name) {
+        return Ok(());
+    }
+    let problem =
+        Kind::Conflict.detail("this address is known under another name: say who is meant").with_reason("name-differs");
+    let customers: Vec<_> = if caller.can_sell(organization) {
+        all.map(|customer| NamedJson::new(customer)).collect()
+    } else if caller.proved().is_some_and(|proved| proved.user.has_email(email)) {
+        all.filter_map(|customer| NamedJson::for_address(state, customer.id, email)).collect()
+    } else {
+        return Err(problem);
+    };
+    Err(problem.with("customers", json!(customers)))
+}
