@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read as _};
 
+use api::internals::customers::personal_data::{NOT_PERSONAL, personal_kinds};
 use api::internals::export::contents::{EXCLUDED, exported_kinds};
 use axum::body::{Body, to_bytes};
 use axum::http::Request;
@@ -55,12 +56,18 @@ fn rows(files: &Files, name: &str) -> Vec<BTreeMap<String, String>> {
 
 #[test]
 fn each_kind_of_record_is_exported_or_excluded_with_a_reason() {
-    assert!(EXCLUDED.iter().all(|(why, _)| why.contains("because")));
-    let mut listed: Vec<_> = exported_kinds().chain(EXCLUDED.iter().flat_map(|(_, kinds)| *kinds).copied()).collect();
-    let mut all = RecordKey::KINDS.to_vec();
-    listed.sort_unstable();
-    all.sort_unstable();
-    assert_eq!(listed, all, "each kind belongs in one of the tables in api/src/export/contents.rs");
+    let tables = [
+        ("api/src/export/contents.rs", exported_kinds().collect::<Vec<_>>(), EXCLUDED),
+        ("api/src/customers/personal_data.rs", personal_kinds().collect(), NOT_PERSONAL),
+    ];
+    for (file, mut listed, excluded) in tables {
+        assert!(excluded.iter().all(|(why, _)| why.contains("because")));
+        listed.extend(excluded.iter().flat_map(|(_, kinds)| *kinds));
+        let mut all = RecordKey::KINDS.to_vec();
+        listed.sort_unstable();
+        all.sort_unstable();
+        assert_eq!(listed, all, "each kind belongs in one of the tables in {file}");
+    }
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
 //! Consent to marketing, for each channel, with its wording, source and time. Only the customer or staff can lift a
-//! refusal: a merge, an import or a stranger at the checkout cannot. A refusal binds the address or phone number, and so
-//! also the others who have it.
+//! refusal: a merge, an import or a stranger at the checkout cannot. A refusal binds the address or phone number, and
+//! so also the others who have it.
 
 use serde::{Deserialize, Serialize};
 

@@ -76,12 +76,15 @@ fn end_reservations(state: &mut State, cx: &mut Context, id: CustomerId) {
     }
 }
 
-/// Erases what has the customer's name and an address of the household, since the address itself is not erased.
-fn erase_by_name(state: &mut State, cx: &mut Context, actor: Actor, customer: &Customer) -> Result<(), Rejection> {
+/// The addresses of a customer that others in the household have or had, and that are therefore not erased.
+fn shared_addresses<'c>(state: &State, customer: &'c Customer) -> Vec<&'c str> {
     let own = customer.details.emails.iter().map(|email| &**email).chain(former_emails::all(customer));
-    let shared: Vec<_> = own.filter(|email| state.is_or_was_housemates(customer, email)).collect();
-    state.require_in_memory(shared.iter().filter_map(|email| text::address_key(email)).map(ArchiveKey::Holder))?;
-    for email in shared {
+    own.filter(|email| state.is_or_was_housemates(customer, email)).collect()
+}
+
+/// Erases the tickets and waitlist entries that have the customer's name and a shared address.
+fn erase_by_name(state: &mut State, cx: &mut Context, actor: Actor, customer: &Customer) -> Result<(), Rejection> {
+    for email in shared_addresses(state, customer) {
         for id in state.tickets_transferred_to(email).map(|(order, _)| order.id).collect::<Vec<_>>() {
             let Some(order) = state.order(id).cloned() else { continue };
             erase_personal_data(state, cx, actor, &order, false, EraseHolders::Person(&customer.details, email));
@@ -95,7 +98,9 @@ fn erase_by_name(state: &mut State, cx: &mut Context, actor: Actor, customer: &C
 
 pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &EraseCustomer) -> Result<Erased, Rejection> {
     let customer = find(state, c.organization, c.id)?.clone();
-    state.require_in_memory(state.archive_keys_of_customer(c.id))?;
+    let transferred =
+        shared_addresses(state, &customer).into_iter().filter_map(text::address_key).map(ArchiveKey::Holder);
+    state.require_in_memory(state.archive_keys_of_customer(c.id).into_iter().chain(transferred))?;
     erase_by_name(state, cx, actor, &customer)?;
     end_reservations(state, cx, c.id);
     Ok(erase_orders(state, cx, actor, c.id))

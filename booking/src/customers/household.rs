@@ -47,10 +47,8 @@ impl State {
         self.housemates(customer).any(|other| other.details.has_email(email) || former_emails::has(other, email))
     }
 
-    fn other_with_address_of(&self, customer: &Customer) -> Option<&Arc<Customer>> {
-        let mut all =
-            customer.details.emails.iter().flat_map(|email| self.customers_by_email(customer.organization, email));
-        all.find(|other| other.id != customer.id)
+    fn shares_an_address(&self, customer: &Customer) -> bool {
+        customer.details.emails.iter().any(|email| self.is_shared_address(customer.organization, email))
     }
 }
 
@@ -120,18 +118,14 @@ pub(super) fn store(state: &mut State, cx: &mut Context, id: CustomerId, details
 
 /// Runs when the merge of `other` into `kept` has been undone. `has_brought` is whether `kept` got its household by it.
 pub(super) fn separate(state: &mut State, cx: &mut Context, [kept, other]: [CustomerId; 2], has_brought: bool) {
-    if state.customer_record(other).is_some_and(|record| record.household().is_some()) {
+    let was_in_one = |record: &Arc<Customer>| record.household().is_some() || state.shares_an_address(record);
+    if state.customer_record(other).is_some_and(was_in_one) {
         // The household may have changed since, and `kept` has followed it.
         name(state, cx, other, None);
         set(state, cx, other, Some(kept));
     }
-    if has_brought {
+    if has_brought && state.customer_record(kept).is_some_and(|record| !state.shares_an_address(record)) {
         set(state, cx, kept, None);
-    }
-    for id in [kept, other] {
-        if let Some(with) = state.customer_record(id).and_then(|own| Some(state.other_with_address_of(own)?.id)) {
-            set(state, cx, id, Some(with));
-        }
     }
 }
 

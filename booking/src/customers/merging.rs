@@ -72,6 +72,20 @@ pub(super) fn find_merge<'a>(state: &'a State, kept: &Customer, other: CustomerI
     merge.filter(|merge| merge.into == kept.id).ok_or(Rejection::NotFound(Resource::Customer))
 }
 
+/// An address that has left with one record may also be that of another, which then counts as having brought it.
+fn keep_shared_emails(state: &mut State, cx: &mut Context, kept: CustomerId) {
+    for record in state.merged_into(kept).cloned().collect::<Vec<_>>() {
+        let mut lost = CustomerDetails { emails: record.details.emails.clone(), ..CustomerDetails::default() };
+        lost.retain_emails(|email| state.customer_record(kept).is_some_and(|kept| !kept.details.has_email(email)));
+        if !lost.emails.is_empty() {
+            update(state, cx, kept, |kept| drop(kept.details.absorb(&lost)));
+            update(state, cx, record.id, |record| {
+                drop(record.maintenance.merged.as_mut().map(|merge| merge.added.absorb(&lost)))
+            });
+        }
+    }
+}
+
 pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: CustomerId) -> Result<(), Rejection> {
     let merge = find_merge(state, kept, other)?.clone();
     // Nobody can tell which of the two has refused while they were one.
@@ -91,6 +105,7 @@ pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: 
             consent::push(record, refusal);
         }
     });
+    keep_shared_emails(state, cx, kept.id);
     former_emails::give_back(state, cx, kept.id, other, merge.index);
     household::separate(state, cx, [kept.id, other], merge.added.profile.household.is_some());
     if merge.has_updated_bookings.is_some() {

@@ -99,7 +99,8 @@ pub(crate) const EXCUSED: [(&str, &str); 8] = [
     (
         "it concerns only an account",
         "AskLink FollowLink BeginSession EndSessions SetPassword UpdateUser DeleteUser Authorize RedeemCode \
-         RefreshGrant EndGrant TrySecondFactor SetSecondFactor RemoveSecondFactor AddPasskey RemovePasskey",
+         RefreshGrant EndGrant TrySecondFactor SetSecondFactor RemoveSecondFactor AddPasskey RemovePasskey \
+         AskSignInLink FollowSignInLink",
     ),
 ];
 
@@ -125,4 +126,5 @@ pub(crate) const NOT_BY_CUSTOMERS: &str = "\
     ArchiveRecords ArchiveOrders RecallOrders WriteOffChargeback UndoMerge RepeatLost GiveUpSegment \
     EditCustomerAndBookings ReportExport CreatePackage UpdatePackage DeletePackage SetSeasonTicket \
     ChangeRenewal ImportSubscribers MoveRights SetExtra SetFund CollectExtras SetScheme GrantMembership \
-    ChangeMembership ImportMembers SetRung SetPickup";
+    ChangeMembership ImportMembers SetRung SetPickup \
+    ReplaceLinks";

@@ -51,6 +51,24 @@ fn recall_for(fixture: &mut Fixture, command: Command, idempotency: Option<Idemp
 }
 
 #[test]
+fn erasing_one_of_a_household_recalls_and_erases_only_their_archived_orders() {
+    let (mut fixture, _) = sold(30);
+    archive(&mut fixture, &[ADA, BEN]);
+    let [ada, ben] =
+        ["ada@x.org", "ben@x.org"].map(|email| fixture.state.customer_by_email(SHOP, email).unwrap().clone());
+    let mut details = ben.details.clone();
+    (details.emails, *details.profile.household) = (ada.details.emails.clone(), Some(ada.id));
+    let change = booking::command::CustomerChange::Edit { expected: ben.version, details };
+    fixture.must(booking::command::ChangeCustomer { organization: SHOP, id: ben.id, change }.into_command());
+    let erase = || booking::command::EraseCustomer { organization: SHOP, id: ada.id }.into_command();
+    let recall = recall_for(&mut fixture, erase(), None);
+    fixture.must(recall);
+    fixture.must(erase());
+    assert_eq!([ADA, BEN].map(|id| *fixture.state.order(id).unwrap().customer), [None, Some(ben.id)]);
+    assert_invariants(&fixture);
+}
+
+#[test]
 fn orders_postings_and_seats_leave_memory_two_weeks_after_the_show() {
     assert_eq!(due(&sold(13).0), []);
     let (mut fixture, _) = sold(14);

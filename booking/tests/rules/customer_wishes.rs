@@ -30,11 +30,13 @@ fn import(shop: &mut Shop, details: CustomerDetails, is_granted: Option<bool>) -
         Channel::ALL.map(|channel| ConsentAnswer { channel, source: Source::Import, ..answer(is_granted) })
     };
     let consents = is_granted.into_iter().flat_map(answers).collect();
-    let rows = vec![ImportedCustomer { details, consents, is_partial: Added(None) }];
+    let rows = vec![ImportedCustomer { details, consents, is_partial: Added(None), is_by_name: Added(None) }];
     let reply = shop.0.must(ImportCustomers { organization: SHOP, rows }.into_command()).reply;
     let Ok(Reply::ImportedCustomers(outcomes)) = reply else { panic!("{reply:?}") };
     match outcomes[0] {
-        RowOutcome::Created(id) | RowOutcome::Completed(id) | RowOutcome::Unchanged(id) => Some(id),
+        RowOutcome::Created(id) | RowOutcome::Housemate(id) | RowOutcome::Completed(id) | RowOutcome::Unchanged(id) => {
+            Some(id)
+        }
         RowOutcome::Refused(_) => None,
     }
 }

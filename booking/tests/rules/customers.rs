@@ -77,7 +77,12 @@ impl Shop {
     pub(crate) fn import(&mut self, email: &str) -> Result<(), Rejection> {
         let details =
             CustomerDetails { name: "Imported".into(), emails: [email.into()].into(), ..CustomerDetails::default() };
-        let rows = vec![ImportedCustomer { details, consents: vec![answer(true)], is_partial: booking::Added(None) }];
+        let rows = vec![ImportedCustomer {
+            details,
+            consents: vec![answer(true)],
+            is_partial: booking::Added(None),
+            is_by_name: booking::Added(None),
+        }];
         self.apply(Command::ImportCustomers(ImportCustomers { organization: SHOP, rows }))
     }
 

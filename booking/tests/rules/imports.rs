@@ -39,7 +39,7 @@ fn standing(code: u128, price: i64) -> ImportTicket {
 }
 
 pub(crate) fn old_order(number: &str, tickets: &[ImportTicket]) -> ImportOrder {
-    let buyer = Buyer { name: "Ada".into(), email: "ada@x.org".into(), phone: None, language: None };
+    let buyer = Buyer { name: "Ada".into(), email: "ada@x.org".into(), ..Buyer::default() };
     ImportOrder { number: number.into(), buyer, tickets: tickets.to_vec() }
 }
 

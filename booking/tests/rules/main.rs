@@ -22,6 +22,7 @@ mod extra_dates;
 mod fixture;
 mod golden;
 mod hold_changes;
+mod households;
 mod images;
 mod imports;
 mod issuer;

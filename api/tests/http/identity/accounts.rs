@@ -106,8 +106,8 @@ async fn user_registers_signs_in_and_out() {
     for (browser, signed_in) in [(&phone, false), (&ada, true)] {
         let status = browser.request(&node, "GET", "/api/v1/sessions/status", &Value::Null).await;
         assert_eq!(
-            (status.expect(200), status.header("cache-control")),
-            (json!({ "signed_in": signed_in }), "no-store")
+            (status.expect(200)["signed_in"].take(), status.header("cache-control")),
+            (json!(signed_in), "no-store")
         );
     }
     // A forged cookie grants no access, and does not break public routes.

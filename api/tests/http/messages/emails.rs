@@ -168,8 +168,8 @@ async fn staff_list_and_resend_messages_of_their_own_orders_only() {
     node.staff("POST", &path, &Value::Null).await.expect(202);
     let list = node.staff("GET", &path, &Value::Null).await.expect(200);
     let seen: Vec<_> = list["items"].as_array().unwrap().iter().map(|l| (&l["about"], &l["to"], &l["state"])).collect();
-    let [tickets, waiting, sent] = ["tickets", "waiting", "sent"].map(|word| json!(word));
-    assert_eq!(seen, [(&tickets, &json!("ada@example.org"), &sent), (&tickets, &json!("new@example.org"), &waiting)]);
+    let (old, new) = ("ada@example.org", "new@example.org");
+    assert_eq!(json!(seen), json!([["tickets", old, "sent"], ["orders", new, "waiting"], ["tickets", new, "waiting"]]));
     let other = node.staff("POST", "/api/v1/organizations", &json!({"name": "Other"})).await.expect(201);
     let key = other["key"].as_str().unwrap();
     for method in ["GET", "POST"] {

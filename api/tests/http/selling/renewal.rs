@@ -129,6 +129,33 @@ async fn an_import_names_each_bad_row_and_its_preview_changes_nothing() {
 }
 
 #[tokio::test]
+async fn a_new_address_or_staff_end_a_code_and_the_subscriber_gets_the_new_one() {
+    let house = House::start().await;
+    let (node, (_, season_ticket)) = (&house.node, house.season.sell(&house.node, &["1-1"]).await);
+    let of_order = super::waitlist::newest_email(node, "ada@example.org").1;
+    house.send("POST", "rollover", &json!({"from": house.season.package})).await.expect(200);
+    house.open().await;
+    let old = house.right("Ada").await;
+    let path = format!("customers/{}", old["customer"].as_str().unwrap());
+    call(node, "PATCH", &path, &json!({"emails": ["new@example.org"]})).await.expect(200);
+    house.with_code(&old, "GET", "seat-rights", NONE).await.expect(401);
+    let path = format!("/api/v1/season-tickets/{}", id(&season_ticket));
+    assert_eq!(node.with_token(&of_order, "GET", &path, NONE).await.expect(200).get("renewal"), None);
+
+    let new = house.right("Ada").await;
+    let mails = notices(node, "Your seats for Autumn").await;
+    assert!(
+        matches!(&mails[..], [(to, text)] if to == "new@example.org" && text.contains(new["code"].as_str().unwrap()))
+    );
+    let phone = super::one_link::sign_in_by_link(node, "new@example.org").await;
+    let records = phone.request(node, "GET", "/api/v1/account/customer-records", NONE).await.expect(200);
+    assert_eq!(records["records"][0]["seat_rights"][0]["code"], new["code"]);
+    house.with_code(&new, "GET", "seat-rights", NONE).await.expect(200);
+    call(node, "POST", &format!("seat-rights/{}/code", id(&new)), NONE).await.expect(204);
+    house.with_code(&new, "GET", "seat-rights", NONE).await.expect(401);
+}
+
+#[tokio::test]
 async fn a_subscriber_is_rolled_over_invited_and_keeps_the_seats_with_only_a_code() {
     let house = House::start().await;
     let (node, (old, _)) = (&house.node, house.season.sell(&house.node, &["1-1", "1-2"]).await);

@@ -6,8 +6,10 @@ use booking::catalogue::ShowtimeState;
 use booking::command::LostSaleDecision::Restore;
 use booking::command::rejection::Conflict;
 use booking::command::{
-    ChangeCustomer, CustomerChange, EraseBuyer, MarkRestored, OpenSales, RefundShowtime, RevokeApiKey,
+    ChangeCustomer, CreateCustomer, CustomerChange, EraseBuyer, LinksOf, MarkRestored, OpenSales, RefundShowtime,
+    ReplaceLinks, RevokeApiKey,
 };
+use booking::customers::CustomerDetails;
 use booking::customers::consent::{Channel, ConsentAnswer, Source};
 use booking::finance::books::tenders::Method::{Cash, Invoice};
 use booking::finance::lost_sales::Obstacle;
@@ -117,6 +119,34 @@ fn an_erasure_and_a_revoked_key_are_repeated_once_and_the_rest_is_counted() {
     assert!(state.api_key(KEY).is_none());
     let expected = [(LossTopic::Erasures, (1, 0)), (LossTopic::Access, (1, 0)), (LossTopic::Performances, (0, 1))];
     assert_eq!(new.losses(), expected.into());
+}
+
+#[test]
+fn a_link_that_staff_have_replaced_stays_ended() {
+    let mut old = BoxOffice::new();
+    let order = old.sell(1, all_by(Cash)).unwrap();
+    let replace = ReplaceLinks { organization: SHOP, of: LinksOf::Order(order.id) };
+    let new = old.losing(|old| drop(old.apply(replace.into_command()).unwrap()));
+    assert!(!new.latest(order.id).has_first_link());
+    assert_eq!(new.latest(order.id).link, old.latest(order.id).link);
+}
+
+#[test]
+fn a_lost_erasure_of_an_address_spares_a_household_that_the_backup_still_has() {
+    let mut old = BoxOffice::new();
+    let order = old.sell(1, all_by(Cash)).unwrap();
+    let mut details = CustomerDetails { name: "Ben".into(), emails: [ADA.into()].into(), ..CustomerDetails::default() };
+    *details.profile.household = *order.customer;
+    old.apply(CreateCustomer { organization: SHOP, details }.into_command()).unwrap();
+    let ben = old.fixture.state.customers_by_email(SHOP, ADA).last().unwrap().clone();
+    let new = old.losing(|old| {
+        let details = CustomerDetails { name: "Ben".into(), ..CustomerDetails::default() };
+        let change = CustomerChange::Edit { expected: ben.version, details };
+        old.apply(ChangeCustomer { organization: SHOP, id: ben.id, change }.into_command()).unwrap();
+        old.apply(EraseBuyer { organization: SHOP, email: ADA.into(), after: OrderId(0) }.into_command()).unwrap();
+    });
+    assert!(new.fixture.state.customer(ben.id).is_some());
+    assert_eq!(new.losses()[&LossTopic::Erasures], (0, 1), "staff are told to erase again");
 }
 
 #[test]

@@ -52,7 +52,15 @@ impl House {
         let details = CustomerDetails { name: buyer.name, emails: [buyer.email].into(), ..CustomerDetails::default() };
         let row = |seat: &u32| {
             let (place, ticket_type) = (TicketPlace::Seat(*seat), TYPES[ADULT].into());
-            ImportedSubscriber { details: details.clone(), place, repeat: 0, ticket_type, since_ms, language: None }
+            ImportedSubscriber {
+                details: details.clone(),
+                place,
+                repeat: 0,
+                ticket_type,
+                since_ms,
+                language: None,
+                is_by_name: Added(None),
+            }
         };
         let rows = wanted.seats.iter().map(row).collect();
         self.apply(CLERK, ImportSubscribers { organization: SHOP, package: PACKAGE, plan: PLAN, rows, is_last: true })?;

@@ -513,7 +513,13 @@ fn members_are_imported_silently_and_only_once() {
     let mut office = BoxOffice::with_friends();
     let row = |name, number: &str, days: u64| {
         let ends_at_ms = (MIDNIGHT_MS - 50 * DAY_MS + days * DAY_MS).next_multiple_of(DAY_MS);
-        ImportedMember { details: details(name), number: number.into(), ends_at_ms, language: None }
+        ImportedMember {
+            details: details(name),
+            number: number.into(),
+            ends_at_ms,
+            language: None,
+            is_by_name: Added(None),
+        }
     };
     let rows = vec![
         row("ada", "F-1", 60),
@@ -526,7 +532,7 @@ fn members_are_imported_silently_and_only_once() {
         let import = ImportMembers { organization: SHOP, scheme: FRIENDS, rows: rows.clone() };
         let Ok(Reply::ImportedCustomers(outcomes)) = office.apply(import.into_command()) else { panic!() };
         let letter = |outcome: &RowOutcome| match outcome {
-            RowOutcome::Created(_) | RowOutcome::Completed(_) => '+',
+            RowOutcome::Created(_) | RowOutcome::Housemate(_) | RowOutcome::Completed(_) => '+',
             RowOutcome::Unchanged(_) => '=',
             RowOutcome::Refused(_) => '!',
         };

@@ -66,7 +66,15 @@ fn details(name: &str) -> CustomerDetails {
 
 fn row(name: &str, seat: u32, since_ms: u64) -> ImportedSubscriber {
     let (place, (repeat, ticket_type, language)) = (TicketPlace::Seat(seat), Default::default());
-    ImportedSubscriber { details: details(name), place, repeat, ticket_type, since_ms: Some(since_ms), language }
+    ImportedSubscriber {
+        details: details(name),
+        place,
+        repeat,
+        ticket_type,
+        since_ms: Some(since_ms),
+        language,
+        is_by_name: booking::Added(None),
+    }
 }
 
 fn wish(seats: &[u32]) -> Wish {

@@ -48,7 +48,7 @@ fn old_tokens_are_valid_until_the_former_secret_expires() {
     let hold_token = tokens.parse_hold_token(&hold).unwrap();
     let ticket_token = tokens.parse_ticket_token(&ticket).unwrap();
     let (session, link, code) = (first.session(SessionId(7)), first.link(LinkId(7)), first.code(GrantId(7)));
-    let entry = first.entry(EntryId(7), true);
+    let entry = first.mailed_entry(EntryId(7), None);
     let (refresh, challenge) = (first.refresh(GrantId(7), 3), first.challenge(9, 8, None));
     let validity = || {
         [
@@ -58,7 +58,7 @@ fn old_tokens_are_valid_until_the_former_secret_expires() {
             tokens.has_ticket_token(&[ticket_token], TicketId(7), 1),
             tokens.verify_session(&session) == Some(SessionId(7)),
             tokens.verify_link(&link) == Some(LinkId(7)),
-            tokens.verify_entry(&entry) == Some((EntryId(7), true)),
+            tokens.verify_entry(&entry, |_| None) == Some((EntryId(7), true)),
             tokens.verify_code(&code) == Some(GrantId(7)),
             tokens.verify_refresh(&refresh) == Some((GrantId(7), 3)),
             tokens.verify_challenge(&challenge, None) == Some(9),
