@@ -134,6 +134,7 @@ export const customers = (demo) => ({
     await page.getByText('Einwilligung is filled in, and you haven’t chosen what it means. 1 line: 3').waitFor();
     await look(page, 'customer-import-withheld');
     await page.getByRole('combobox', { name: /^Einwilligung/ }).selectOption('');
+    await page.getByLabel('Keep people who share an e-mail address as a household').uncheck();
     await page.getByLabel('The wording').fill('Send me the newsletter');
     assert.equal(await page.getByLabel('Keine Post').inputValue(), 'refusal_post');
     await button(page, 'Check 6 lines').click();

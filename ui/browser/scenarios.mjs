@@ -46,6 +46,7 @@ const FILES = {
   'desk-exchanges.mjs': 'deskExchanges',
   'customers.mjs': 'customers',
   'callers.mjs': 'callers',
+  'households.mjs': 'households',
   'export.mjs': 'exportEverything',
   'customer-credit.mjs': 'customerCredit',
   'today.mjs': 'today',

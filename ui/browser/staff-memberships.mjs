@@ -267,17 +267,19 @@ export const staffMemberships = (demo) => ({
       `Bo Li;bo@example.org;102;${soon}`,
       'Cy Dahl;cy@example.org;101;31/12/2098',
       'Di Eck;di@example.org;104;soon',
+      'Will King;ada@example.org;105;31.12.2098',
     ];
     await open(`memberships/${id}?view=import`);
     const file = { name: 'friends.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) };
     await page.locator('[type=file]').setInputFiles(file);
-    await button(page, 'Check 4 lines').click();
-    await shows(page.locator('[data-count]'), '2', '0', '0', '2');
+    await button(page, 'Check 5 lines').click();
+    await shows(page.locator('[data-count]'), '3', '0', '0', '2');
+    await page.getByText('Line 6: Shares an e-mail address with somebody else').waitFor();
     await page.getByText('Another member has this number.').waitFor();
     await look(page, 'members-import');
-    await button(page, 'Import 2 members').click();
+    await button(page, 'Import 3 members').click();
     await page.getByRole('link', { name: 'Show the members' }).click();
-    await shows(page.locator('[data-customer] [data-member]'), 'Friends', 'Friends');
+    await shows(page.locator('[data-customer] [data-member]'), 'Friends', 'Friends', 'Friends');
     await page
       .locator('[data-last-day]', { hasText: /Last day: .*\d{4}/ })
       .first()

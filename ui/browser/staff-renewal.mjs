@@ -72,6 +72,12 @@ export const staffRenewal = (demo) => ({
 
     await button(page, 'List').click();
     await button(page, 'Robin Ash').click();
+    const code = dialog.locator('dt:text-is("Renewal code") + dd');
+    const oldCode = await code.textContent();
+    await button(dialog, 'Replace link…').click();
+    await button(dialog, 'Replace link').click();
+    await page.getByText('The old link no longer works.').waitFor();
+    assert.notEqual(await code.textContent(), oldCode);
     await look(page, 'renewal-subscriber');
     await nav(dialog, 'Renew and take payment');
     await shows(page.locator('[data-total]'), '€72.00');

@@ -25,6 +25,7 @@
   import AdditionsDue from './lines/AdditionsDue.svelte';
   import DonateInstead from './lines/DonateInstead.svelte';
   import { word as linesWord } from 'texts:admin-lines';
+  import ReplaceLink from './links/ReplaceLink.svelte';
   import Admitted from './orders/Admitted.svelte';
   import { chargebackOwed, giftToSetOff } from './orders/balance';
   import Balance from './orders/Balance.svelte';
@@ -318,6 +319,7 @@
       <section class="slip">
         {#if order.tickets.length || (order.adds_to && order.history.some(({ step }) => step === 'paid'))}{#key order}<OrderInvoices {order} bind:issuing onissued={load} />{/key}{/if}
         {#key order}<Letters order={order.id} valid={valid.length > 0 && !!order.buyer.email} />{/key}
+        {#if may('sell')}<div class="row"><ReplaceLink of="order" id={order.id} email={order.buyer.email} ondone={load} /></div>{/if}
       </section>
     </aside>
   </div>

@@ -4,6 +4,7 @@
   import type { Schemas } from '../../api/client';
   import type { Answer, Channel } from './caller';
   import { localDay } from './customer';
+  import RefusedBy from './RefusedBy.svelte';
   import { word } from 'texts:admin-customers';
 
   type Props = {
@@ -47,6 +48,7 @@
         </button>
       {/if}
     </div>
+    <RefusedBy consent={earlier} />
   {/if}
   {#if !earlier || isChanging || answer}
     <fieldset bind:this={question}>

@@ -8,6 +8,7 @@
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { pathOf, type Profile } from './customer';
+  import RefusedBy from './RefusedBy.svelte';
   import { word } from 'texts:admin-customers';
 
   let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
@@ -49,7 +50,9 @@
           {word('cus.change')}
         </button>
       </div>
-      {#if consent}
+      {#if consent?.refused_by}
+        <RefusedBy {consent} />
+      {:else if consent}
         <div class="small dim">
           {word(`cus.source.${consent.source}`)}, {date(consent.at, zone, { dateStyle: 'medium', timeStyle: 'short' })}
           {#if consent.wording}<br /><q>{consent.wording}</q>{/if}
@@ -77,6 +80,7 @@
         )}
       </label>
     {/each}
+    <RefusedBy consent={customer.consents.find(({ channel }) => channel === asked)} />
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </Confirm>
 {/if}

@@ -5,6 +5,7 @@
   import { Work } from '../../parts/work.svelte';
   import { rename } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
+  import ReplaceLink from '../links/ReplaceLink.svelte';
   import { readSchemes, type Scheme } from '../memberships/read';
   import Refusal from '../Refusal.svelte';
   import CustomerRights from '../renewal/CustomerRights.svelte';
@@ -17,10 +18,11 @@
   import type { Bookings } from './bookings';
   import Choose from './Choose.svelte';
   import Consents from './Consents.svelte';
-  import { contactLine, type Customer, customerName, pathOf, type Profile } from './customer';
+  import { contactLine, type Customer, customerName, numberText, pathOf, type Profile } from './customer';
   import DuplicateActions from './DuplicateActions.svelte';
   import Edit from './Edit.svelte';
   import History from './History.svelte';
+  import Household from './Household.svelte';
   import Merge from './Merge.svelte';
   import PersonalData from './PersonalData.svelte';
   import Visits from './Visits.svelte';
@@ -75,7 +77,7 @@
       <span class="row">
         <Badges customer={{ memberships }} />
         {#each tags as tag (tag)}<span class="tag">{tag}</span>{/each}
-        {word('cus.visits.n', { n: totals.visits })}
+        {[numberText(customer), word('cus.visits.n', { n: totals.visits })].filter(Boolean).join(' · ')}
       </span>
     {/snippet}
     <button class="button" type="button" onclick={() => (asks = 'edit')}>{word('cus.edit')}</button>
@@ -120,12 +122,18 @@
       <section class="slip">
         <h2>{word('cus.contact')}</h2>
         <dl class="pairs">
+          {#if customer.salutation}
+            <dt>{word('cus.field.salutation')}</dt>
+            <dd>{customer.salutation}</dd>
+          {/if}
           {#each [['phone', phone], ['emails', emails.join('\n')], ['postal_address', postal_address], ['notes', notes]] as const as [field, text] (field)}
             <dt>{word(`cus.field.${field}`)}</dt>
             <dd>{text || '–'}</dd>
           {/each}
         </dl>
+        <div class="row"><ReplaceLink of="customer" id={customer.id} email={emails[0]} /></div>
       </section>
+      <Household {customer} onchange={load} />
       <Account {customer} />
       <Consents {customer} onchange={load} />
       {#if may('manage')}<PersonalData {customer} onerased={() => (isErased = true)} />{/if}

@@ -2,25 +2,33 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '../../api/client';
+  import { list } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import Field from '../kit/Field.svelte';
+  import { LABEL_CHARS_MAX } from '../limits';
+  import NewAddress from '../links/NewAddress.svelte';
   import Refusal from '../Refusal.svelte';
   import { type Bookings, countBookings } from './bookings';
-  import { type Details, pathOf, type Profile } from './customer';
-  import { changedFields, formOf, patchOf } from './form';
+  import { customerName, type Details, pathOf, type Profile } from './customer';
+  import { changedFields, type Form, formOf, patchOf, split } from './form';
+  import Offer from './Offer.svelte';
+  import { Sharing } from './sharing.svelte';
   import UpdateBookings from './UpdateBookings.svelte';
   import { word } from 'texts:admin-customers';
 
   /** `onstale` reads `customer` and `etag` again. */
   type Props = {
     customer?: Profile;
+    /** A new customer joins this one's household. */
+    livesWith?: Profile;
     etag?: string;
     onstale?: () => Promise<void>;
     onsaved: (saved: Profile, bookings: Bookings) => unknown;
     onno: () => void;
   };
-  let { customer, etag, onstale, onsaved, onno }: Props = $props();
+  let { customer, livesWith, etag, onstale, onsaved, onno }: Props = $props();
   const TEXTS = [
     ['postal_address', 500],
     ['access_needs', 5000],
@@ -28,9 +36,17 @@
   ] as const;
   const work = new Work();
   const before = untrack(() => formOf(customer));
-  const form = $state({ ...before });
+  const home = untrack(() => customer ?? livesWith);
+  const shared = untrack(
+    () => livesWith && { emails: livesWith.emails[0] ?? '', postal_address: livesWith.postal_address },
+  );
+  const form = $state({ ...before, ...shared });
+  const addressesOf = ({ emails, postal_address }: Form) => ({ emails: split(emails), postal_address });
+  const sharing = new Sharing(home, addressesOf(before), () => addressesOf(form));
+  const household = $derived(livesWith?.id ?? (sharing.joinsOwner ? sharing.owner?.id : undefined));
+  const followers = $derived(list(sharing.followers.map(({ member }) => customerName(member))));
   const latest = $derived(formOf(customer));
-  const patch = $derived(patchOf(before, form));
+  const patch = $derived({ ...patchOf(before, form), ...(household && { household }) });
   let updatesBookings = $state(true);
 
   const save = () =>
@@ -48,11 +64,26 @@
           })
         : client.POST('/api/v1/customers', { body });
       if ((await request).response.status === 412) await onstale?.();
-      await onsaved(await given(request), { count, areUpdated });
+      const saved = await given(request);
+      try {
+        await sharing.moveOthers(updatesBookings);
+      } catch (error) {
+        // This customer has been saved, so another attempt needs their new ETag.
+        await onstale?.();
+        throw error;
+      }
+      await onsaved(saved, { count, areUpdated });
     });
 </script>
 
-<Confirm title={word(customer ? 'cus.edit' : 'cus.add')} does={say('save')} busy={work.busy} onyes={save} {onno}>
+<Confirm
+  title={word(customer ? 'cus.edit' : livesWith ? 'cus.household.add' : 'cus.add')}
+  does={say('save')}
+  busy={work.busy}
+  onyes={save}
+  {onno}
+>
+  {#if livesWith}<p class="dim">{word('cus.household.more')}</p>{/if}
   <div class="fields">
     <label class="field">
       <span>{word('cus.field.name')}</span><input
@@ -71,6 +102,11 @@
       />
     </label>
   </div>
+  <div class="fields short">
+    {#each ['salutation', 'title', 'number'] as const as field (field)}
+      <Field label={word(`cus.field.${field}`)} maxlength={LABEL_CHARS_MAX} bind:value={form[field]} />
+    {/each}
+  </div>
   <label class="check"><input type="checkbox" bind:checked={form.institution} />{word('cus.field.institution')}</label>
   {#each ['emails', 'tags'] as const as field (field)}
     <label class="field">
@@ -78,16 +114,29 @@
       <input autocomplete="off" autocapitalize="off" spellcheck="false" bind:value={form[field]} />
       <span class="hint">{word(`cus.field.${field}.hint`)}</span>
     </label>
-    {#if customer && field === 'emails'}<UpdateBookings
-        customer={customer.id}
-        {patch}
-        bind:checked={updatesBookings}
-      />{/if}
+    {#if field === 'emails' && !livesWith}
+      <Offer
+        label={sharing.owner && word('cus.household.share', { name: customerName(sharing.owner) })}
+        more={word('cus.household.share.more')}
+        bind:checked={sharing.joinsOwner}
+      />
+    {/if}
+    {#if field === 'emails' && customer}
+      <NewAddress before={split(before.emails)[0]} now={split(form.emails)[0]} />
+      <UpdateBookings customer={customer.id} {patch} bind:checked={updatesBookings} />
+    {/if}
   {/each}
   {#each TEXTS as [field, maxlength] (field)}
     <label class="field">
       <span>{word(`cus.field.${field}`)}</span><textarea rows="2" {maxlength} bind:value={form[field]}></textarea>
     </label>
+    {#if field === 'postal_address'}
+      <Offer
+        label={followers && word('cus.household.move', { names: followers })}
+        more={word('cus.household.move.more')}
+        bind:checked={sharing.movesOthers}
+      />
+    {/if}
   {/each}
   {#if work.problem?.status === 412}
     <div class="note warn" role="alert">
@@ -103,3 +152,9 @@
     <p class="note bad" role="alert">{say('form.email.wrong')}</p>
   {:else if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>
+
+<style>
+  .short {
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 8rem), 1fr));
+  }
+</style>

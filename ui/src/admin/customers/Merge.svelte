@@ -14,7 +14,18 @@
 
   type Props = { pair: [Customer, Customer]; ondone: (kept: Profile) => unknown; onno: () => void };
   let { pair, ondone, onno }: Props = $props();
-  const FIELDS = ['name', 'emails', 'phone', 'postal_address', 'access_needs', 'tags', 'notes'] as const;
+  const FIELDS = [
+    'number',
+    'salutation',
+    'title',
+    'name',
+    'emails',
+    'phone',
+    'postal_address',
+    'access_needs',
+    'tags',
+    'notes',
+  ] as const;
   // The page behind the dialog reads its customer again after the merge, which must not start another preview.
   const [first, second] = untrack(() => pair);
   const credit = [...first.totals.credit, ...second.totals.credit];

@@ -4,6 +4,7 @@
   import { toldStaff } from '../../api/problem';
   import { say } from '../../i18n/words.svelte';
   import { tell } from 'texts:admin';
+  import type { Channel } from './caller';
   import { type RecordUpdate, recordUpdates } from './record-updates.svelte';
   import { word } from 'texts:admin-customers';
 
@@ -14,6 +15,7 @@
     await update.save();
     if (!update.hasFailed) onback?.();
   }
+  const namesOf = (channels: Channel[]) => list(channels.map((one) => word(`cus.channel.${one}`)));
   const reveal = (notice: HTMLElement) => notice.scrollIntoView({ block: 'nearest' });
   function dismiss(update: RecordUpdate): void {
     update.dismiss();
@@ -26,9 +28,9 @@
 />
 
 {#each recordUpdates() as update (update)}
-  {@const { customer, caller, hasFailed, keptRefusals, isEmailTaken, work } = update}
+  {@const { customer, caller, hasFailed, keptRefusals, overruled, isEmailTaken, work } = update}
   {@const name = caller.name || caller.email}
-  {#if hasFailed || (!work.busy && (keptRefusals.length || isEmailTaken))}
+  {#if hasFailed || (!work.busy && update.hasRemarks)}
     <div class="note warn row" role="alert" data-record-notice use:reveal>
       <div class="what">
         {#if hasFailed}
@@ -36,13 +38,9 @@
           {#if work.problem}<p class="small">{toldStaff(work.problem)}</p>{/if}
         {/if}
         {#if keptRefusals.length}
-          <p>
-            {word('cus.record.refused', {
-              name,
-              channels: list(keptRefusals.map((one) => word(`cus.channel.${one}`))),
-            })}
-          </p>
+          <p>{word('cus.record.refused', { name, channels: namesOf(keptRefusals) })}</p>
         {/if}
+        {#if overruled.length}<p>{word('cus.record.overruled', { name, channels: namesOf(overruled) })}</p>{/if}
         {#if isEmailTaken}<p>{word('cus.record.email_taken', { name, email: caller.email })}</p>{/if}
       </div>
       {#if hasFailed && customer}

@@ -5,7 +5,7 @@
   import { calendarDay } from '../books/format';
   import DataTable from '../kit/DataTable.svelte';
   import Badges from './Badges.svelte';
-  import { type Customer, customerName, startOf } from './customer';
+  import { type Customer, customerName, numberText, startOf } from './customer';
   import { word } from 'texts:admin-customers';
 
   let { customers, showsLastDays }: { customers: Customer[]; showsLastDays: boolean } = $props();
@@ -42,7 +42,7 @@
         {#if one.totals.unpaid.length}<span class="tag warn">{word('cus.segment.unpaid')}</span>{/if}
         {#if one.totals.owed.length}<span class="tag bad">{word('cus.segment.owed')}</span>{/if}
         <div class="small dim">
-          {[one.emails[0] ?? word('cus.no_email'), one.phone].filter(Boolean).join(' · ')}
+          {[numberText(one), one.emails[0] ?? word('cus.no_email'), one.phone].filter(Boolean).join(' · ')}
         </div>
       </td>
       <td class="whole">

@@ -3,6 +3,7 @@
   import { Query } from '../kit/query.svelte';
   import { changesContact, countBookings } from './bookings';
   import type { Details } from './customer';
+  import Offer from './Offer.svelte';
   import { word } from 'texts:admin-customers';
 
   type Props = { customer: string; patch: Partial<Details>; checked: boolean };
@@ -17,23 +18,8 @@
   const count = $derived(bookings.value ?? 0);
 </script>
 
-<div aria-live="polite" class:vh={!count}>
-  {#if count}
-    <label class="note check">
-      <input type="checkbox" bind:checked />
-      <span>
-        <strong>{word('cus.bookings.update', { n: count })}</strong><br />{word('cus.bookings.otherwise')}
-      </span>
-    </label>
-  {/if}
-</div>
-
-<style>
-  label {
-    align-items: start;
-    margin: 0;
-  }
-  input {
-    margin-block-start: 0.2rem;
-  }
-</style>
+<Offer
+  label={count ? word('cus.bookings.update', { n: count }) : undefined}
+  more={word('cus.bookings.otherwise')}
+  bind:checked
+/>

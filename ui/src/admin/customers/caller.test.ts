@@ -2,10 +2,12 @@ import { expect, test } from 'vitest';
 import {
   additionsTo,
   type Answer,
+  buyerOf,
   callerOf,
   channelsOf,
   liftsUnseenRefusal,
   recognised,
+  renamed,
   setContact,
   unknownCaller,
 } from './caller';
@@ -66,4 +68,30 @@ test('only the refusal that the clerk saw may be lifted', () => {
   expect(liftsUnseenRefusal({ ...yes, replaces: 'Monday' }, [refusal])).toBe(true);
   expect(liftsUnseenRefusal({ ...yes, replaces: 'Tuesday' }, [refusal])).toBe(false);
   expect(liftsUnseenRefusal({ ...yes, channel: 'sms' }, [refusal])).toBe(false);
+  expect(liftsUnseenRefusal(yes, [{ ...refusal, refused_by: 'cus_2' }])).toBe(false);
+});
+
+function picked(name: string) {
+  const caller = recognised(nobody, { ...record({ name, emails: ['home@example.org'] }), id: 'cus_1' });
+  return { ...caller, phone: '0123', answers: [yesToEmail, noToTexts] };
+}
+
+test.each(['Hans Schäfer', 'Käthe', ''])('“%s” over a picked customer’s name keeps only what was typed', (name) => {
+  expect(renamed(picked('Käthe Schäfer'), name)).toEqual({ ...nobody, name, phone: '0123' });
+});
+
+test.each([
+  ['Käthe Schäfer', 'Dr SCHAFER, Käthe'],
+  ['', 'Käthe Schäfer'],
+])('the customer “%s” stays picked as “%s”', (before, name) => {
+  expect(renamed(picked(before), name)).toMatchObject({ customer: 'cus_1', name, email: 'home@example.org' });
+});
+
+test('the desk asks again who is meant once the name or the address has changed', () => {
+  const hans = { ...nobody, name: 'Hans', email: 'home@example.org', isOtherPerson: true };
+  expect(buyerOf(hans)?.if_name_differs).toBe('other_person');
+  expect(buyerOf(renamed(hans, 'Lena'))?.if_name_differs).toBe('ask');
+  setContact(hans, 'email', 'work@example.org');
+  expect(buyerOf(hans)?.if_name_differs).toBe('ask');
+  expect(buyerOf(nobody)).toBeUndefined();
 });

@@ -1,6 +1,7 @@
 // The person whom a clerk sells to or reserves for, and what their customer record can gain from it.
 import type { Schemas } from '../../api/client';
 import { CHANNELS } from '../../marketing/channels';
+import { fold } from '../fold';
 import type { Details } from './customer';
 
 export type Channel = Schemas['MarketingChannel'];
@@ -18,6 +19,10 @@ export type Caller = Contact & {
   answers: Answer[];
   /** The details that were filled in from a record or a reservation, and not typed now. */
   known?: Contact;
+  /** The name in the record that the clerk picked. */
+  pickedName?: string;
+  /** The clerk has said that this is none of the people who have the typed e-mail address. */
+  isOtherPerson?: boolean;
 };
 
 export const unknownCaller = (language: string): Caller => ({ name: '', email: '', phone: '', language, answers: [] });
@@ -33,8 +38,27 @@ export function callerOf(
 type Known = Details & Pick<Schemas['Customer'], 'id' | 'language'>;
 
 /** `language` is for a customer who has not bought anything yet. */
-export const callerFor = (customer: Known | undefined, language: string): Caller =>
-  callerOf({ ...customer, email: customer?.emails[0], customer: customer?.id }, customer?.language ?? language);
+export const callerFor = (customer: Known | undefined, language: string): Caller => ({
+  ...callerOf({ ...customer, email: customer?.emails[0], customer: customer?.id }, customer?.language ?? language),
+  pickedName: customer?.name,
+});
+
+const wordsIn = (name = ''): string[] => fold(name).match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/** Words may be added to a picked customer's name. Any other name is a stranger's, who keeps only what was typed. */
+export function renamed(caller: Caller, name: string): Caller {
+  const isSamePerson = wordsIn(caller.pickedName).every((word) => wordsIn(name).includes(word));
+  if (isSamePerson) return { ...caller, name, isOtherPerson: false };
+  return { ...unknownCaller(caller.language), ...typedContact(caller), name };
+}
+
+/** The caller as an order names them, if they have given any details. */
+export function buyerOf(caller: Caller): Schemas['OrderBody']['buyer'] {
+  const [name, email, phone] = [caller.name.trim(), caller.email.trim(), caller.phone.trim()];
+  if (!name && !email && !phone) return undefined;
+  const if_name_differs = caller.isOtherPerson ? 'other_person' : 'ask';
+  return { name, email, phone: phone || undefined, language: caller.language, if_name_differs };
+}
 
 /** The caller has turned out to be this customer. A no that they have just given still counts. */
 export function recognised(caller: Caller, customer: Known | undefined): Caller {
@@ -55,6 +79,7 @@ export function setContact(caller: Caller, detail: keyof Contact, text: string):
     const channels: Channel[] = detail === 'email' ? ['email'] : ['phone', 'sms'];
     caller.answers = caller.answers.filter(({ channel, granted }) => !granted || !channels.includes(channel));
   }
+  if (detail === 'email') caller.isOtherPerson = false;
   caller[detail] = text;
 }
 
@@ -91,5 +116,6 @@ export function channelsOf(caller: Caller, record?: Details): Channel[] {
 export const liftsUnseenRefusal = (answer: Answer, consents: Schemas['MarketingConsent'][]): boolean =>
   answer.granted &&
   consents.some(
-    ({ channel, state, at }) => channel === answer.channel && state === 'refused' && at !== answer.replaces,
+    ({ channel, state, at, refused_by }) =>
+      channel === answer.channel && state === 'refused' && !refused_by && at !== answer.replaces,
   );

@@ -1,7 +1,7 @@
 // A customer's details as they are typed.
 import type { Details } from './customer';
 
-export type Form = Omit<Details, 'emails' | 'tags'> & { emails: string; tags: string };
+export type Form = Omit<Details, 'emails' | 'tags' | 'household'> & { emails: string; tags: string };
 
 export const split = (text: string): string[] =>
   text
@@ -10,6 +10,9 @@ export const split = (text: string): string[] =>
     .filter(Boolean);
 
 export const formOf = (details?: Details): Form => ({
+  number: details?.number ?? '',
+  salutation: details?.salutation ?? '',
+  title: details?.title ?? '',
   name: details?.name ?? '',
   institution: details?.institution ?? false,
   emails: details?.emails.join(', ') ?? '',

@@ -25,6 +25,8 @@ export class RecordUpdate {
   /** Stays set during another attempt, so that its button keeps the focus. */
   hasFailed = $state(false);
   keptRefusals: Channel[] = $state.raw([]);
+  /** The channels on which a yes was saved, but another customer's refusal counts. */
+  overruled: Channel[] = $state.raw([]);
   isEmailTaken = $state(false);
   #unsent;
 
@@ -35,12 +37,16 @@ export class RecordUpdate {
     this.#unsent = caller.answers.map((answer) => ({ answer, once: new Once() }));
   }
 
+  get hasRemarks(): boolean {
+    return this.keptRefusals.length > 0 || this.overruled.length > 0 || this.isEmailTaken;
+  }
+
   async save(): Promise<void> {
     const { customer, work } = this;
     if (work.busy) return;
     if (customer) await work.do(() => this.#send(customer));
     this.hasFailed = !customer || !!work.problem;
-    if (!this.hasFailed && !this.keptRefusals.length && !this.isEmailTaken) this.dismiss();
+    if (!this.hasFailed && !this.hasRemarks) this.dismiss();
   }
 
   dismiss(): void {
@@ -59,9 +65,11 @@ export class RecordUpdate {
       const request = { ...pathOf(record.id), body: { channel, granted, wording } };
       if (liftsUnseenRefusal(answer, record.consents)) this.keptRefusals = [...this.keptRefusals, channel];
       else {
-        await once.send((headers) =>
+        const { consents } = await once.send((headers) =>
           given(client.POST('/api/v1/customers/{customer}/consents', { ...request, headers })),
         );
+        const isOverruled = granted && consents.some((one) => one.channel === channel && one.refused_by);
+        if (isOverruled) this.overruled = [...this.overruled, channel];
       }
       this.#unsent = this.#unsent.filter((one) => one.answer !== answer);
     }

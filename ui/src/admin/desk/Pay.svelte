@@ -4,11 +4,13 @@
   import type { Problem } from '../../api/problem';
   import { dayShort, languageName, time } from '../../i18n/format';
   import { LANGUAGES, say } from '../../i18n/words.svelte';
-  import { hasDetails, recognised, setContact } from '../customers/caller';
+  import { hasDetails, recognised, renamed, setContact } from '../customers/caller';
   import CallerRecord from '../customers/CallerRecord.svelte';
   import Chosen from '../customers/Chosen.svelte';
+  import type { Customer } from '../customers/customer';
   import NameField from '../customers/NameField.svelte';
   import UseCredit from '../customers/UseCredit.svelte';
+  import WhoIsMeant from '../customers/WhoIsMeant.svelte';
   import { GROUP_PLACES_MAX } from '../limits';
   import Choose from '../lines/Choose.svelte';
   import { word as linesWord } from 'texts:admin-lines';
@@ -102,6 +104,15 @@
   $effect(() => {
     if (!offer) isAdding = false;
   });
+  function pick(customer: Customer): void {
+    setBuyer(sale, recognised(sale.buyer, customer));
+    scrollTo(0, 0);
+    void focus();
+  }
+  function sellToOther(): void {
+    sale.buyer.isOtherPerson = true;
+    void sale.sell();
+  }
   export async function askName(): Promise<void> {
     naming = true;
     await tick();
@@ -134,14 +145,15 @@
   {#if ready}<Waiver {sale} {tickets} />{/if}
   {#if ready && sale.isAllReserved && sale.waiver}<button class="button" type="button" onclick={onreserve}>{word('desk.reserve.save')}</button>{/if}
   {#if naming || (sale.needsName && (ready || !sale.hasSubscription)) || sale.buyer.customer || hasDetails(sale.buyer)}
-    <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={sale.buyer.name} onfocus={() => (naming = true)} onpick={(customer) => { setBuyer(sale, recognised(sale.buyer, customer)); scrollTo(0, 0); void focus(); }} />
+    <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={() => sale.buyer.name, (text) => setBuyer(sale, renamed(sale.buyer, text))} onfocus={() => (naming = true)} onpick={pick} />
     <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => sale.buyer.phone, (text) => setContact(sale.buyer, 'phone', text)} onfocus={() => (naming = true)} /></label>
     <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => sale.buyer.email, (text) => setContact(sale.buyer, 'email', text)} onfocus={() => (naming = true)} /></label>
     <label class="field"><span>{word('desk.language')}</span><select bind:value={sale.buyer.language}>{#each new Set([...Object.keys(LANGUAGES), sale.buyer.language]) as code (code)}<option value={code}>{languageName(code)}</option>{/each}</select></label>
     <CallerRecord caller={sale.buyer} onanswers={(answers) => (sale.buyer.answers = answers)} />
   {/if}
   {#if sale.lostNote}<p class="note warn" role="alert">{word('desk.note.lost', { note: sale.lostNote })}</p>{/if}
-  {#if sale.refused}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}
+  {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={pick} onother={sellToOther} />
+  {:else if sale.refused}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}
   <!-- Not `disabled`: the focus would be lost while the request is under way. -->
   <div class="next">
     {#if ready}

@@ -6,7 +6,7 @@ import { type Problem, problemOf, Refused } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import type { House } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
-import { type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '../customers/caller';
+import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
 import { Latest } from '../kit/latest';
 import { Once } from '../kit/once';
@@ -474,11 +474,9 @@ export class Sale {
     if (payment.missing || this.obstacle) return;
     [this.busy, this.refused] = [true, undefined];
     const { change } = payment;
-    const phone = this.buyer.phone.trim();
-    const buyer = { name: this.buyer.name.trim(), email: this.buyer.email.trim(), ...(phone ? { phone } : {}), language: this.buyer.language };
     const beyond = beyondLimit || items.some(({ overrides }) => overrides.includes('group'));
     const waiver = payment.way === 'free' ? { free_places: 0, fees: false, reason: this.terms.reason.trim() } : this.waiver;
-    const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), ...(buyer.name || buyer.email || phone ? { buyer } : {}), waiver };
+    const body = { holds: items.map(({ hold }) => hold.id), ...bodyOf(this.lines), customer: this.buyer.customer, payment: boxOfficePayment(payment), ...(beyond ? { beyond_limit: true } : {}), buyer: buyerOf(this.buyer), waiver };
     try {
       await this.#sold({ order: await this.#once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))), change });
     } catch (error) {

@@ -7,10 +7,11 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { callerFor, getsRecord, recognised, setContact } from '../customers/caller';
+  import { buyerOf, callerFor, getsRecord, recognised, renamed, setContact } from '../customers/caller';
   import type { Customer } from '../customers/customer';
   import Chosen from '../customers/Chosen.svelte';
   import NameField from '../customers/NameField.svelte';
+  import WhoIsMeant from '../customers/WhoIsMeant.svelte';
   import { Once } from '../kit/once';
   import { boxOfficePayment } from '../paying/box-office';
   import { Payment } from '../paying/payment.svelte';
@@ -53,24 +54,25 @@
   const isJoining = $derived(joinedIn(lines).length > 0);
   const obstacle = $derived(isJoining && !getsRecord(donor) ? 'member' : obstacleOf(lines, payment));
   const isEmpty = $derived(!lines.some((line) => line.kind === kind));
+  const isReady = $derived(!isEmpty && !wrong.length && !obstacle && !payment.missing);
   onMount(focusFirstField);
 
   function pick(one?: Customer): void {
     [donor, badges] = [recognised(donor, one), one?.memberships];
+    work.problem = undefined;
+  }
+  function sellToOther(): void {
+    donor.isOtherPerson = true;
+    if (isReady) void work.do(sell);
   }
   async function sell(): Promise<void> {
-    const buyer = {
-      name: donor.name.trim(),
-      email: donor.email.trim(),
-      phone: donor.phone.trim() || undefined,
-      language: donor.language,
-    };
     const body: Schemas['OrderBody'] = {
       holds: [],
       adds_to: addsTo,
       ...bodyOf(lines),
       payment: boxOfficePayment(payment),
-      ...(buyer.name || buyer.email || donor.customer ? { buyer, customer: donor.customer } : {}),
+      buyer: buyerOf(donor),
+      customer: donor.customer,
       ...(payment.way === 'free' ? { waiver: { free_places: 0, fees: false, reason: reason.trim() } } : {}),
     };
     ondone(await once.send((headers) => given(client.POST('/api/v1/orders', { headers, body }))));
@@ -82,7 +84,7 @@
   does={word(payment.way === 'free' ? 'sell.give' : kind === 'donation' ? 'sell.donation.do' : 'sell.do')}
   amount={money(payment.total)}
   busy={work.busy}
-  ready={!isEmpty && !wrong.length && !obstacle && !payment.missing}
+  ready={isReady}
   onyes={() => work.do(sell)}
   {onno}
 >
@@ -90,7 +92,12 @@
   {#if donor.customer && kind === 'membership'}
     <Chosen id={donor.customer} onremove={customer ? undefined : () => pick()} />
   {:else if !addsTo}
-    <NameField label={say('form.name')} required={isJoining} bind:value={donor.name} onpick={pick} />
+    <NameField
+      label={say('form.name')}
+      required={isJoining}
+      bind:value={() => donor.name, (text) => (donor = renamed(donor, text))}
+      onpick={pick}
+    />
     <label class="field">
       <span>{say('form.email')} <span class="dim">{say('optional')}</span></span>
       <input
@@ -123,7 +130,9 @@
     {#if obstacle}<p class="note warn" role="alert">{word(`sell.refused.${obstacle}`)}</p>{/if}
     <p class="small"><TillNote {till} currency={offer.currency} /></p>
   {/if}
-  {#if work.problem}<Refusal problem={work.problem} />{/if}
+  {#if work.problem?.reason === 'name-differs'}
+    <WhoIsMeant problem={work.problem} caller={donor} onpick={pick} onother={sellToOther} />
+  {:else if work.problem}<Refusal problem={work.problem} />{/if}
 </Confirm>
 
 <style>

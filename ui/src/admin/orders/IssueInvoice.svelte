@@ -5,6 +5,7 @@
   import { LANGUAGES, language, say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { type Customer, customerName, type Details, pathOf, readCustomer } from '../customers/customer';
   import CountryField from '../invoices/CountryField.svelte';
   import Preview from '../invoices/Preview.svelte';
   import { word as invoices } from 'texts:admin-invoices';
@@ -31,6 +32,16 @@
   const lacks = (detail: string) => !!preview?.missing.includes(detail);
   const needsSeller = $derived(problem?.reason === 'seller-missing');
 
+  const customer = new Query(() => order.customer ?? undefined, readCustomer, { onvalue: prefill });
+  /** The customer whose record has no postal address, once one is typed here. */
+  const unaddressed = $derived(buyer.address?.trim() && !customer.value?.postal_address ? customer.value : undefined);
+  let savesAddress = $state(untrack(() => !replaces));
+
+  function prefill(record: Customer): void {
+    buyer.address ||= record.postal_address;
+    if (!replaces && record.name && [record.name, ''].includes(buyer.name)) buyer.name = customerName(record);
+  }
+
   function read(typed: typeof body): Promise<Schemas['InvoicePreview']> {
     work.problem = undefined;
     // The name is required, but what else is missing should show before it is typed.
@@ -39,6 +50,11 @@
   }
 
   const issue = () => work.do(async () => {
+    // The address is saved first, because that can be repeated and issuing cannot.
+    if (unaddressed && savesAddress) {
+      const address = { postal_address: buyer.address } as Details;
+      await given(client.PATCH('/api/v1/customers/{customer}', { ...pathOf(unaddressed.id), body: address }));
+    }
     ondone(await once.send((headers) => given(client.POST('/api/v1/orders/{order}/invoices', { params: { path: { order: order.id } }, headers, body }))));
   });
 </script>
@@ -50,6 +66,7 @@
   <p>{corrected ? word('billing.correct.more', { number: corrected.number }) : word('billing.issue.more')} {order.buyer.email ? word('billing.mailed', { email: order.buyer.email }) : ''}</p>
   <label class="field"><span>{word('billing.name')}</span><input required maxlength="200" autocomplete="off" bind:value={buyer.name} /></label>
   <label class="field"><span>{word('billing.address')}</span><textarea rows="3" required={lacks('buyer.address')} maxlength="500" bind:value={buyer.address}></textarea></label>
+  {#if unaddressed}<label class="check"><input type="checkbox" bind:checked={savesAddress} />{word('billing.address.save', { name: customerName(unaddressed) })}</label>{/if}
   <div class="fields">
     <CountryField required={lacks('buyer.country')} bind:value={buyer.country} />
     <label class="field"><span>{word('billing.tax')} <span class="dim">{say('optional')}</span></span><input maxlength="64" autocomplete="off" bind:value={buyer.tax_id} /></label>

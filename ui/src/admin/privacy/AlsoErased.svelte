@@ -29,6 +29,9 @@
   {#each profile?.memberships ?? [] as { scheme, name } (scheme)}<p>
       <strong>{tell('privacy.membership', { name })}</strong>
     </p>{/each}
+  {#if profile?.household_members?.length}
+    <p>{tell('privacy.household', { names: list(profile.household_members.map(({ name }) => name)) })}</p>
+  {/if}
 {/await}
 {#if found.credit?.length}<p>
     <Filled text={tell('privacy.credit')} amount={list(found.credit.map((one) => money(one)))} />

@@ -8,6 +8,7 @@
   import { organization, role } from '../session.svelte';
   import AlsoErased from './AlsoErased.svelte';
   import OpenMoney from './OpenMoney.svelte';
+  import SharedAddress from './SharedAddress.svelte';
   import { tell, type Key as PrivacyKey } from 'texts:admin-privacy';
 
   let { id: _ }: { id: string } = $props();
@@ -19,7 +20,9 @@
   let ready = $state(false);
   let email = $state('');
   let found: (Schemas['Erasure'] & { email: string }) | undefined = $state.raw();
+  let sought = $state('');
   let asks = $state(false);
+  const isShared = $derived(finding.problem?.reason === 'shared-address');
   let kept: number | undefined = $state();
   let months = $state('');
   let saves = $state(false);
@@ -35,6 +38,7 @@
 
   const erase = (preview: boolean) => finding.do(async () => {
     const whose = preview ? email.trim() : (found?.email ?? '');
+    sought = whose;
     found = { ...(await given(client.POST('/api/v1/organizations/{organization}/erasures', { ...path, body: { email: whose, preview } }))), email: whose };
     asks = false;
     if (!preview) email = '';
@@ -58,12 +62,13 @@
   <section class="slip stack">
     <h2 class="rule">{tell('privacy.erase')}</h2>
     <p class="dim">{tell('privacy.erase.hint')}</p>
-    {#if finding.problem}<Refusal problem={finding.problem} />{/if}
+    {#if finding.problem && !isShared}<Refusal problem={finding.problem} />{/if}
     <form class="row" onsubmit={(e) => { e.preventDefault(); void erase(true); }}>
       <label class="field"><span>{tell('privacy.email')}</span><input type="email" required maxlength="200" autocomplete="off" bind:value={email} /></label>
       <button class="button" disabled={finding.busy}>{tell('privacy.find')}</button>
     </form>
-    <div role="status">
+    {#if isShared}<SharedAddress email={sought} />{/if}
+    <div role="status" hidden={isShared}>
       {#if found?.erased}
         <p>{tell('privacy.done', { email: found.email })}</p>
       {:else if found}

@@ -6,6 +6,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import ReplaceLink from '../links/ReplaceLink.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { word as subscriptions } from 'texts:admin-subscriptions';
@@ -144,6 +145,9 @@
         >
           {word('renew.link')}
         </button>{/if}
+      {#if may('sell') && code && standing !== 'draft'}
+        <ReplaceLink of="right" id={right.id} email={right.email} ondone={() => work.do(read)} />
+      {/if}
       {#if may('sell') && standing === 'open'}<button
           class="button quiet"
           type="button"

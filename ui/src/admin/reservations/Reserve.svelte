@@ -8,7 +8,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { type Caller, callerOf, recognised, setContact } from '../customers/caller';
+  import { type Caller, callerOf, recognised, renamed, setContact } from '../customers/caller';
   import CallerRecord from '../customers/CallerRecord.svelte';
   import Chosen from '../customers/Chosen.svelte';
   import type { Customer } from '../customers/customer';
@@ -80,7 +80,7 @@
   {#if warning}<p class="note warn">{warning}</p>{/if}
   {#if onmove}<p><button class="button" type="button" onclick={onmove}>{word('reserve.move')}</button></p>{/if}
   <div class="fields">
-    <NameField label={say('form.name')} required bind:value={who.name} onpick={pick} />
+    <NameField label={say('form.name')} required bind:value={() => who.name, (text) => (who = { ...renamed(who, text), note: who.note })} onpick={pick} />
     <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => who.phone, (text) => setContact(who, 'phone', text)} /></label>
     <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => who.email, (text) => setContact(who, 'email', text)} /><span class="hint">{word('reserve.email.hint')}</span></label>
     {#if who.email}<label class="field"><span>{say('language')}</span><select bind:value={who.language}>{#each Object.entries(LANGUAGES) as [code, name] (code)}<option value={code} lang={code}>{name}</option>{/each}</select></label>{/if}

@@ -37,7 +37,7 @@
   const send = () => work.do(async () => run?.send());
   function start(event: Event, preview: boolean): void {
     event.preventDefault();
-    run = new Run(rows, wording.trim(), preview);
+    run = new Run(rows, wording.trim(), preview, list.households);
     void send();
   }
 </script>

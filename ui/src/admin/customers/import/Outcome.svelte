@@ -16,9 +16,10 @@
   }
   const notes = $derived.by(() => {
     const refusedLines = new Set(run.refused.map(({ line }) => line));
-    const shared = sharedAddresses(run.rows.filter(({ line }) => !refusedLines.has(line)));
+    const shared = run.households ? [] : sharedAddresses(run.rows.filter(({ line }) => !refusedLines.has(line)));
     return [
       ...run.refused.map((row) => ({ ...row, text: whyLeftOut(row) })),
+      ...run.joined.map((row) => ({ ...row, text: word('cus.import.joined') })),
       ...shared.map(({ row, first }) => ({
         ...row,
         text: word('cus.import.shared', { name: first.details.name, line: first.line }),

@@ -1,4 +1,4 @@
-<!-- How a file is read: its sheet, its encoding and the line with the headings. -->
+<!-- How a file is read: its sheet, its encoding, the line with the headings, and who counts as one person. -->
 <script lang="ts">
   import { word as moving } from '../../moving/words';
   import { CODE_PAGES, type CodePage } from '../../venues/text';
@@ -32,3 +32,7 @@
     <span>{word('cus.import.header')}</span><input type="number" required min="0" bind:value={list.header} />
   </label>
 </div>
+<label class="check">
+  <input type="checkbox" bind:checked={list.households} />
+  <span>{word('cus.import.households')}<br /><span class="dim">{word('cus.import.households.more')}</span></span>
+</label>

@@ -1,5 +1,6 @@
 // Which column of a list of customers is which, judged by its heading and its values.
 import { CHANNELS } from '../../../marketing/channels';
+import { LABEL_CHARS_MAX } from '../../limits';
 import { headerOf, type Line } from '../../venues/table';
 import { type Answer, answerOf } from './answers';
 import { cleaned, isEmail } from './cells';
@@ -80,6 +81,9 @@ function guess(heading: string, sample: string, values: Set<string>): Meaning | 
   if (marketing?.kind === 'refusal') return `refusal_${marketing.channel}`;
   if (detail === 'company' && /^\W*institution\b/i.test(heading) && isYesOrNo()) return 'institution';
   if (detail === 'institution') return /^(individual|household|organi[sz]ation)$/i.test(sample) ? detail : '';
+  // Usher's own export has the internal ID beside the customer number.
+  if (detail === 'number' && sample.startsWith('cus_')) return '';
+  if (detail === 'title' && [...values].some(({ length }) => length > LABEL_CHARS_MAX)) return '';
   if (detail) return ['emails', 'phone'].includes(detail) && isYesOrNo() ? 'unsure' : detail;
   if (isEmail(sample) && (!heading || (marketing && /mail|posta/i.test(heading)))) return 'emails';
   if (marketing?.kind === 'consent' || marketing?.kind === 'wording') return `${marketing.kind}_${marketing.channel}`;

@@ -63,6 +63,9 @@ export function detailsOf(cells: Cells, addresses: { main: string; others: strin
     ...emails.filter((text) => DIRECTORY_NAME.test(text)),
   ];
   return {
+    number: whole(cells('number')[0] ?? ''),
+    salutation: tidy(cells('salutation')[0] ?? ''),
+    title: tidy(distinct(cells('title')).join(' ')),
     name,
     institution: stated ? answerOf(stated) === 'yes' || /^organi/i.test(stated) : !!company && company === name,
     emails: distinct(emails.filter((text) => !DIRECTORY_NAME.test(text)).flatMap(emailsIn)),

@@ -8,6 +8,11 @@ const HEADINGS = {
   first_name: `firstname givenname forename middlename additionalname fname vorname weiterevornamen zweitervorname
     ad adi isim ikinciad prenom`,
   last_name: 'lastname surname familyname lname nachname familienname zuname soyad soyadi soyisim',
+  salutation: 'salutation anrede hitap hitapsekli civilite',
+  title: 'title nameprefix honorific academictitle titel akadtitel akademischertitel akademischergrad unvan unvani',
+  number: `customernumber customerno customernr customerid customerref customerreference clientnumber clientno
+    patronnumber patronno patronid subscribernumber subscriberno kundennummer kundennr kundenid kdnr kdnummer
+    adressnummer adressnr abonnentennummer abonnentennr musterino musterinumarasi musterikodu aboneno abonenumarasi`,
   company: `company companyname businessname organisation organization organisationname organizationname institution
     currentemployer school firma unternehmen schule kurum sirket okul`,
   institution: 'contacttype',
@@ -68,7 +73,8 @@ export function detailOf(heading: string): Detail | undefined {
   const core = words.filter((word) => !PLACES.has(word) && !PEOPLE.has(word) && !FILLER.test(word));
   const detail = MEANT.get(core.join(''));
   if (detail) {
-    const isOtherName = NAME_PARTS.includes(detail) && ['work', 'other'].includes(firstOf(words, PLACES) ?? '');
+    const isOtherName =
+      [...NAME_PARTS, 'title'].includes(detail) && ['work', 'other'].includes(firstOf(words, PLACES) ?? '');
     return isOtherName ? undefined : detail;
   }
   // As in "Address 1 - City" and "Default Address Phone".

@@ -15,6 +15,8 @@ export class ListFile {
   tables: Tables | undefined = $state.raw();
   error = $state('');
   sheet = $state(0);
+  /** Whether people of different names at one e-mail address become a household instead of one customer. */
+  households = $state(true);
   readonly lines = $derived(this.tables?.sheets[this.sheet]?.lines ?? []);
   /** Staff may correct this guess. */
   header = $derived(headingLine(this.lines));

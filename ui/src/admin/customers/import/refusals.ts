@@ -1,6 +1,7 @@
 // Makes a refusal count for the whole file, even if its own line is left out or is sent in a later batch.
 import { fold } from '../../fold';
 import type { Details } from '../customer';
+import { formOf } from '../form';
 import { isEmail } from './cells';
 import type { Channel } from './marketing';
 import type { Row } from './rows';
@@ -13,10 +14,11 @@ export const isRounded = (phone: string): boolean => ROUNDED.test(phone);
 export const refusalsOf = ({ consents }: Row): Row['consents'] => consents.filter(({ granted }) => !granted);
 const letters = (text: string) => fold(text).replace(/[^\p{L}\p{N}]/gu, '');
 
-function keysOf({ name, emails, phone, postal_address }: Details) {
+function keysOf({ number, name, emails, phone, postal_address }: Details) {
   const digits = phone.replace(/\D/g, '').slice(-PHONE_DIGITS);
   return {
     emails: emails.filter(isEmail).map((email) => email.toLowerCase()),
+    numbers: number ? [`#${number.toLowerCase().replace(/^0+/, '')}`] : [],
     contacts: [digits, letters(postal_address)].filter(Boolean).map((contact) => `${letters(name)} ${contact}`),
     // A list of numbers that must not be called may have no names.
     nameless: digits ? [` ${digits}`] : [],
@@ -24,26 +26,49 @@ function keysOf({ name, emails, phone, postal_address }: Details) {
 }
 
 export function personKey({ details }: Pick<Row, 'details'>): string {
-  const { emails, contacts } = keysOf(details);
-  return emails[0] ?? contacts[0] ?? '';
+  const { emails, numbers, contacts } = keysOf(details);
+  return emails[0] ?? contacts[0] ?? numbers[0] ?? '';
 }
 
-/** Lines are about one person if they share an e-mail address or, when either has none, a name and another contact. */
+/** Groups the lines that may be about one person or household, in the order of their first lines. */
+export function byPerson(rows: Row[]): Row[][] {
+  const groups: Row[][] = [];
+  const byKey = new Map<string, Row[]>();
+  for (const row of rows) {
+    const { emails, numbers, contacts } = keysOf(row.details);
+    const keys = [...numbers, ...emails, ...contacts];
+    const group = keys.map((key) => byKey.get(key)).find(Boolean) ?? [];
+    if (!group.length) groups.push(group);
+    group.push(row);
+    for (const key of keys) byKey.set(key, group);
+  }
+  return groups;
+}
+
+/**
+ * Lines are about one person if they share a customer number or an e-mail address or, when either has no such address,
+ * a name and another contact.
+ */
 export function withSharedRefusals(rows: Row[]): Row[] {
   const refused = new Map<string, Set<Channel>>();
   for (const row of rows) {
     const refusals = refusalsOf(row);
     if (!refusals.length) continue;
-    const { emails, contacts } = keysOf(row.details);
-    for (const key of [...emails, ...contacts.map((contact) => (emails.length ? `+${contact}` : contact))]) {
+    const { emails, numbers, contacts } = keysOf(row.details);
+    for (const key of [
+      ...emails,
+      ...numbers,
+      ...contacts.map((contact) => (emails.length ? `+${contact}` : contact)),
+    ]) {
       refused.set(key, new Set([...(refused.get(key) ?? []), ...refusals.map(({ channel }) => channel)]));
     }
   }
   if (!refused.size) return rows;
   return rows.map((row) => {
     if (row.refused) return row;
-    const { emails, contacts, nameless } = keysOf(row.details);
-    const keys = [...emails, ...contacts, ...nameless, ...(emails.length ? [] : contacts.map((key) => `+${key}`))];
+    const { emails, numbers, contacts, nameless } = keysOf(row.details);
+    const withEmail = emails.length ? [] : contacts.map((key) => `+${key}`);
+    const keys = [...emails, ...numbers, ...contacts, ...nameless, ...withEmail];
     const channels = new Set(keys.flatMap((key) => [...(refused.get(key) ?? [])]));
     for (const { channel } of refusalsOf(row)) channels.delete(channel);
     if (!channels.size) return row;
@@ -65,8 +90,9 @@ export function refusalOnly(row: Row): Row | undefined {
   const { name, postal_address } = row.details;
   const emails = row.details.emails.filter(isEmail);
   const phone = isRounded(row.details.phone) ? '' : row.details.phone;
-  if (!consents.length || !(emails.length || (name && (phone || postal_address)))) return undefined;
-  const blank = { name: '', institution: false, phone: '', postal_address: '', access_needs: '', tags: [], notes: '' };
-  const details = emails.length ? { ...blank, emails } : { ...blank, emails, name, phone, postal_address };
+  const number = phone || postal_address ? '' : row.details.number;
+  if (!consents.length || !(emails.length || (name && (phone || postal_address || number)))) return undefined;
+  const blank = { ...formOf(), tags: [] };
+  const details = emails.length ? { ...blank, emails } : { ...blank, emails, number, name, phone, postal_address };
   return { ...row, details, consents, overruled: [] };
 }

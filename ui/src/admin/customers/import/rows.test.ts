@@ -24,6 +24,28 @@ test('a second person at one e-mail address is reported, but a repeated line is 
   expect(sharedAddresses(rows)).toMatchObject([{ row: { line: 4 }, first: { line: 2 } }]);
 });
 
+test.each([
+  'Customer number,Salutation,Title,Name',
+  'Customer ID,Salutation,Name prefix,Name',
+  'Kd.-Nr.,Anrede,Akad. Titel,Name',
+  'Müşteri No,Hitap,Ünvan,Ad Soyad',
+])('reads the number, salutation and title under %s', (headings) => {
+  expect(read(headings, '0417,Frau,Dr.,Jo Ash')).toMatchObject([
+    { details: { number: '0417', salutation: 'Frau', title: 'Dr.', name: 'Jo Ash' }, refused: undefined },
+  ]);
+});
+
+test('our own IDs, line numbers and job titles are not taken for a number or a title', () => {
+  expect(read('Customer ID,No.,Job title,Name,Customer number', 'cus_1,1,Director,Jo,417')).toMatchObject([
+    { details: { number: '417', title: '' } },
+  ]);
+});
+
+test('a refusal counts for every line with that customer number', () => {
+  const rows = read('Customer number,Name,Newsletter', '0417,Jo Ash,yes', '417,J. Ash,no', '418,Al Ash,yes');
+  expect(rows.map(({ consents }) => consents[0]?.granted)).toEqual([false, false, true]);
+});
+
 test('consent is never guessed', () => {
   const rows = read('Name,Newsletter', 'A,Ja', 'B,HAYIR', 'C,', 'D,maybe');
   expect(rows.map(({ refused, consents }) => refused ?? consents[0]?.granted)).toEqual([

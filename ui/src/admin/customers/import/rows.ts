@@ -14,7 +14,8 @@ import { isRounded, withSharedRefusals } from './refusals';
 import { dividerIn } from './remarks';
 import { withoutDoubtful } from './withheld';
 
-export type Reason = 'email' | 'taken' | 'contact' | 'name' | 'phone' | 'consent' | 'hidden' | 'other';
+export type Reason =
+  'email' | 'taken' | 'number' | 'household' | 'contact' | 'name' | 'phone' | 'consent' | 'hidden' | 'other';
 /** `refused` says why the line is left out, and `withheld` why a yes on it does not count. */
 export type Row = Wishes & { line: number; details: Details; refused?: Reason; withheld?: Doubt };
 
@@ -75,6 +76,8 @@ export function sharedAddresses(rows: Row[]): { row: Row; first: Row }[] {
 
 export function reasonOf(code: string): Reason {
   if (code === 'email-of-other-customer') return 'taken';
+  if (code === 'customer-number-taken') return 'number';
+  if (code === 'household-full') return 'household';
   if (code === 'customer-without-contact') return 'contact';
   if (code.includes('email')) return 'email';
   return code.includes('name') ? 'name' : 'other';

@@ -2,7 +2,7 @@
 import { client, given, type Schemas } from '../../../api/client';
 import { CHANNELS } from '../../../marketing/channels';
 import { Once } from '../../kit/once';
-import { personKey, refusalOnly } from './refusals';
+import { byPerson, personKey, refusalOnly } from './refusals';
 import { reasonOf, type Row } from './rows';
 
 const BATCH = { preview: 20_000, import: 500 };
@@ -11,12 +11,16 @@ const BATCH_CHARS_MAX = 5_000_000;
 
 export class Run {
   counts = $state({ created: 0, completed: 0, unchanged: 0 });
-  /** Somebody whose lines are in several batches is counted in each, so only the preview's are worth showing. */
   consents = $state(CHANNELS.map((channel) => ({ channel, granted: 0, refused: 0, overruled: 0 })));
   refused: Row[] = $state.raw([]);
+  /** The rows that become a further person in a household. */
+  joined: Row[] = $state.raw([]);
   sent = $state(0);
-  /** The rows to import, followed by the refusals of the lines that are left out. */
+  /** The rows to import and the refusals of the lines that are left out, with each person's together. */
   rows: Row[] = $state.raw([]);
+  /** No batch may begin with one of these rows, because the server would count that person in both batches. */
+  readonly #continuing: ReadonlySet<Row>;
+  #counted: Record<string, true> = {};
   #overruled: Record<string, true> = {};
   #once = new Once();
 
@@ -24,9 +28,13 @@ export class Run {
     all: Row[],
     readonly wording: string,
     readonly preview: boolean,
+    readonly households: boolean,
   ) {
     this.refused = all.filter((row) => row.refused);
-    this.rows = [...all.filter((row) => !row.refused), ...this.refused.flatMap((row) => refusalOnly(row) ?? [])];
+    const refusals = this.refused.flatMap((row) => refusalOnly(row) ?? []);
+    const people = byPerson([...all.filter((row) => !row.refused), ...refusals]);
+    this.rows = people.flat();
+    this.#continuing = new Set(people.flatMap((rows) => rows.slice(1)));
   }
 
   get isDone(): boolean {
@@ -40,7 +48,7 @@ export class Run {
 
   async send(): Promise<void> {
     while (!this.isDone) {
-      const body = { customers: this.#nextBatch(), preview: this.preview };
+      const body = { customers: this.#nextBatch(), preview: this.preview, households: this.households };
       this.#count(
         await this.#once.send((headers) => given(client.POST('/api/v1/customer-imports', { headers, body }))),
       );
@@ -61,19 +69,26 @@ export class Run {
       if (chars > BATCH_CHARS_MAX && customers.length) break;
       customers.push(customer);
     }
-    return customers;
+    const next = this.rows.slice(this.sent, this.sent + customers.length + 1);
+    if (next.length === customers.length) return customers;
+    // Somebody with more lines than fit into one batch has to be split.
+    const end = next.findLastIndex((row) => !this.#continuing.has(row));
+    return end > 0 ? customers.slice(0, end) : customers;
   }
 
   #count({ rows, consents }: Schemas['CustomerImportResult']): void {
     const refused: Row[] = [];
-    for (const [at, { outcome, reason }] of rows.entries()) {
+    const joined: Row[] = [];
+    for (const [at, { outcome, reason, household }] of rows.entries()) {
       const row = this.rows[this.sent + at];
+      if (row && outcome !== 'refused') this.#counted[personKey(row)] = true;
       if (!row || row.refused) continue;
       if (outcome === 'refused') {
         refused.push({ ...row, refused: reasonOf(reason ?? '') });
       } else {
         this.counts[outcome] += 1;
         this.#countOverruled(row);
+        if (household) joined.push(row);
       }
     }
     for (const sum of this.consents) {
@@ -81,9 +96,11 @@ export class Run {
       for (const count of ['granted', 'refused', 'overruled'] as const) sum[count] += batch?.[count] ?? 0;
     }
     this.refused = [...this.refused, ...refused].sort((a, b) => a.line - b.line);
+    this.joined = [...this.joined, ...joined];
     // The server keeps a rejected row's refusal only for customers who already have one of its e-mail addresses.
-    // A preview would count those twice.
-    const again = refused.flatMap((row) => (this.preview && row.details.emails.length ? [] : (refusalOnly(row) ?? [])));
+    // A preview would count those twice, and also anybody who has another line.
+    const isCounted = (row: Row) => row.details.emails.length > 0 || this.#counted[personKey(row)];
+    const again = refused.flatMap((row) => (this.preview && isCounted(row) ? [] : (refusalOnly(row) ?? [])));
     if (again.length) this.rows = [...this.rows, ...again];
   }
 

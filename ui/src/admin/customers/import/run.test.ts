@@ -25,7 +25,7 @@ vi.mock('../../../api/client', () => ({
 beforeEach(() => void requests.splice(0));
 
 async function sent(...text: string[]) {
-  const run = new Run(read(...text), 'From the form', false);
+  const run = new Run(read(...text), 'From the form', false, true);
   await run.send();
   return run;
 }
@@ -54,4 +54,15 @@ test('a consent is never sent if a later batch refuses, and the counts of the ba
   const run = await sent('E-mail,Newsletter', 'a@example.org,yes', 'a@example.org,yes', ...others, 'a@example.org,no');
   expect(requests.flat().filter(({ consents }) => consents?.[0]?.granted)).toEqual([]);
   expect(run.consents[0]).toMatchObject({ granted: 2, overruled: 1 });
+});
+
+test('a person’s lines stay in one batch, so that the server counts them once', async () => {
+  const others = Array.from({ length: 499 }, (_, at) => `n${at}@example.org,`);
+  await sent('E-mail,Newsletter', ...others, 'a@example.org,yes', 'b@example.org,', 'A@example.org,yes');
+  expect(requests.map(({ length }) => length)).toEqual([499, 3]);
+});
+
+test('a person with more lines than a batch takes is still sent', async () => {
+  await sent('E-mail,Newsletter', ...Array.from({ length: 501 }, () => 'a@example.org,yes'));
+  expect(requests.map(({ length }) => length)).toEqual([500, 1]);
 });

@@ -53,9 +53,11 @@
   const samples = $derived(rows.filter(({ refused }) => !refused).slice(0, SAMPLES));
 
   function noteOf({ line, member: { details, number = '' }, refused }: Row) {
+    const about = [details.name, number, contactLine(details)];
+    if (!refused) return { line, text: customers('cus.import.joined'), about };
     const ofMember = OWN_REASONS.find((reason) => reason === refused);
     const text = ofMember ? word(`mem.refused.${ofMember}`) : customers(`cus.refused.${refused as CustomerReason}`);
-    return { line, text, about: [details.name, number, contactLine(details)] };
+    return { line, text, about };
   }
   function read(reading: () => Promise<void>): void {
     run = undefined;
@@ -64,7 +66,7 @@
   const send = () => work.do(async () => run?.send());
   function start(event: Event, preview: boolean): void {
     event.preventDefault();
-    run = new Run(id, rows, preview);
+    run = new Run(id, rows, preview, list.households);
     void send();
   }
 </script>
@@ -126,7 +128,7 @@
         {/each}
       </dl>
       {#if lapsed}<p class="note warn">{word('mem.import.lapsed', { n: lapsed })}</p>{/if}
-      <LineNotes notes={refused.map(noteOf)} />
+      <LineNotes notes={[...refused, ...run.joined].map(noteOf)} />
       {#if !preview}<a class="button main" href={listAddress({ scheme: id })}>{word('mem.import.show')}</a>
       {:else}
         <Unused {columns} sheets={list.otherSheets} />

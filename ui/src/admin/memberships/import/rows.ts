@@ -13,7 +13,7 @@ import { type First, whenOf } from '../../moving/when';
 import { languageOf } from '../../renewal/import/rows';
 import { type Line, meant, squeezed } from '../../venues/table';
 
-export const FIELDS = ['valid_until', 'number', 'language'] as const;
+export const FIELDS = ['valid_until', 'member_number', 'language'] as const;
 type Field = (typeof FIELDS)[number];
 export type Column = AnyColumn & { meaning: Detail | Field | '' };
 
@@ -24,7 +24,7 @@ export type Row = { line: number; member: Schemas['ImportedMember']; refused?: R
 const HEADINGS = meant<Field | 'name'>({
   name: 'member membername mitglied mitgliedsname üye üyeadi',
   valid_until: `validuntil validto until expires expiry expirydate expireson expiration expirationdate enddate end ends lastday paiduntil renewaldate membershipend membershipends membershipexpiry gültigbis gueltigbis bis ablauf ablaufdatum ende enddatum bezahltbis mitgliedbis bitiş bitiştarihi geçerliliktarihi songün`,
-  number: `number no membernumber memberno memberid membershipnumber membershipno membershipid cardnumber cardno nummer nr mitgliedsnummer mitgliedsnr mitgliedernummer ausweisnummer kartennummer üyeno üyenumarasi üyelikno üyeliknumarasi kartno`,
+  member_number: `number no membernumber memberno memberid membershipnumber membershipno membershipid cardnumber cardno nummer nr mitgliedsnummer mitgliedsnr mitgliedernummer ausweisnummer kartennummer üyeno üyenumarasi üyelikno üyeliknumarasi kartno`,
   language: 'language preferredlanguage sprache korrespondenzsprache dil',
 });
 const isDetail = (meaning: string): meaning is Detail => DETAILS.some((detail) => detail === meaning);

@@ -8,6 +8,8 @@ const BATCH = { preview: 20_000, import: 500 };
 export class Run {
   counts = $state({ created: 0, completed: 0, unchanged: 0 });
   refused: Row[] = $state.raw([]);
+  /** The rows that become a further person in a household. */
+  joined: Row[] = $state.raw([]);
   sent = $state(0);
   readonly rows: Row[];
   #once = new Once();
@@ -16,6 +18,7 @@ export class Run {
     readonly scheme: string,
     all: Row[],
     readonly preview: boolean,
+    readonly households: boolean,
   ) {
     this.refused = all.filter((row) => row.refused);
     this.rows = all.filter((row) => !row.refused);
@@ -26,10 +29,11 @@ export class Run {
   }
 
   async send(): Promise<void> {
-    const { scheme, preview } = this;
+    const { scheme, preview, households } = this;
     while (!this.isDone) {
       const batch = this.rows.slice(this.sent, this.sent + BATCH[preview ? 'preview' : 'import']);
-      const request = { params: { path: { scheme } }, body: { members: batch.map(({ member }) => member), preview } };
+      const members = batch.map(({ member }) => member);
+      const request = { params: { path: { scheme } }, body: { members, preview, households } };
       const { rows } = await this.#once.send((headers) =>
         given(client.POST('/api/v1/membership-schemes/{scheme}/imports', { ...request, headers })),
       );
@@ -40,6 +44,7 @@ export class Run {
         return [];
       });
       this.refused = [...this.refused, ...refused].sort((a, b) => a.line - b.line);
+      this.joined = [...this.joined, ...batch.filter((_, at) => rows[at]?.household)];
       this.sent += batch.length;
     }
   }

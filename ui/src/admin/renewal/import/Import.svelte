@@ -54,6 +54,7 @@
   const samples = $derived(rows.filter(({ refused }) => !refused).slice(0, SAMPLES));
 
   function noteOf({ line, name, text, refused }: Row) {
+    if (!refused) return { line, text: customers('cus.import.joined'), about: [name, text] };
     const ofSeat = SEAT_REASONS.find((reason) => reason === refused);
     const why = ofSeat ? word(`renew.refused.${ofSeat}`) : customers(`cus.refused.${refused as CustomerReason}`);
     return { line, text: why, about: [name, text] };
@@ -69,7 +70,7 @@
     });
   function start(event: Event, preview: boolean): void {
     event.preventDefault();
-    run = new Run(live.id, rows, preview);
+    run = new Run(live.id, rows, preview, list.households);
     void send();
   }
 </script>
@@ -124,7 +125,7 @@
           </div>
         {/each}
       </dl>
-      <LineNotes notes={refused.map(noteOf)} />
+      <LineNotes notes={[...refused, ...run.joined].map(noteOf)} />
       {#if outcome}<Unusual rights={outcome.exceptions} />{/if}
       {#if !preview}
         <a class="button main" href={renewalLink(live.id)}>{word('renew.go')}</a>

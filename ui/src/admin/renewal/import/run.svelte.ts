@@ -9,6 +9,8 @@ const BATCH = { preview: 20_000, import: 500 };
 export class Run {
   counts = $state({ created: 0, unchanged: 0 });
   refused: Row[] = $state.raw([]);
+  /** The rows that become a further person in a household. */
+  joined: Row[] = $state.raw([]);
   outcome: Outcome | undefined = $state.raw();
   sent = $state(0);
   readonly rows: Row[];
@@ -19,6 +21,7 @@ export class Run {
     readonly subscription: string,
     all: Row[],
     readonly preview: boolean,
+    readonly households: boolean,
   ) {
     this.refused = all.filter((row) => row.refused);
     this.rows = all.filter((row) => !row.refused);
@@ -32,7 +35,8 @@ export class Run {
   async send(): Promise<void> {
     for (let batch; (batch = this.#batches[0]); this.#batches.shift()) {
       const subscribers = batch.flatMap(({ subscriber }) => subscriber ?? []);
-      const body = { subscribers, preview: this.preview, more: this.sent + batch.length < this.rows.length };
+      const more = this.sent + batch.length < this.rows.length;
+      const body = { subscribers, preview: this.preview, households: this.households, more };
       const result = await this.#once.send((headers) => importSubscribers(this.subscription, body, headers));
       const refused = batch.flatMap((row, at): Row[] => {
         const { outcome = 'refused', reason } = result.rows[at] ?? {};
@@ -42,6 +46,7 @@ export class Run {
         return [];
       });
       this.refused = [...this.refused, ...refused].sort((a, b) => a.line - b.line);
+      this.joined = [...this.joined, ...batch.filter((_, at) => result.rows[at]?.household)];
       this.outcome = result;
       this.sent += batch.length;
     }

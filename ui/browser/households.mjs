@@ -1,0 +1,232 @@
+// People who share an address: at the desk, in their records and in imported lists. Also replacing their links.
+import assert from 'node:assert/strict';
+import { button, clerk, hold, look, nav, shows } from './clerk.mjs';
+import { letters, until } from './demo.mjs';
+import { smallHouse } from './small-house.mjs';
+
+const FRIENDS = { name: 'Friends', price: { amount: 6_000, currency: 'EUR' } };
+const HOME = 'Lindenweg 4\n10115 Berlin';
+
+const textbox = (within, name) => within.getByRole('textbox', { name });
+const members = (page) => page.locator('[data-household] a');
+const closed = (page) => page.getByRole('dialog').waitFor({ state: 'detached' });
+
+/** A house whose only customer is Käthe. No other scenario has her e-mail address. */
+async function houseWithKaethe(demo, name) {
+  const house = await smallHouse(demo, name);
+  const email = `schaefer.${house.showtime.toLowerCase()}@example.org`;
+  const details = { name: 'Käthe Schäfer', emails: [email], postal_address: HOME, number: '0417' };
+  const { id: kaethe } = await house.call('POST', '/customers', details);
+  const read = (customer) => house.call('GET', `/customers/${customer}`);
+  return { ...house, email, kaethe, read };
+}
+
+async function sell(page, control) {
+  const isSold = (response) => response.url().endsWith('/api/v1/orders') && response.ok();
+  const [response] = await Promise.all([page.waitForResponse(isSold), control.click()]);
+  return response.json();
+}
+
+export const households = (demo) => ({
+  'households: a husband joins with the couple’s address, and erasing him leaves his wife': async () => {
+    const { owner, showtime, call, email, kaethe, read } = await houseWithKaethe(demo, 'Linden Hall');
+    const { id: scheme } = await call('POST', '/membership-schemes', FRIENDS);
+    await call('POST', '/memberships', { scheme, customer: kaethe });
+    const { memberships: hers } = await read(kaethe);
+    const page = await clerk(demo, '/admin/desk', owner);
+    const dialog = page.getByRole('dialog');
+
+    await button(page, 'Sell a membership').click();
+    await dialog.getByLabel('Join', { exact: true }).check();
+    await dialog.getByRole('combobox', { name: 'Name' }).fill('Hans Schäfer');
+    await textbox(dialog, 'E-mail').fill(email);
+    await button(dialog, /^Card/).click();
+    await button(dialog, 'Sell for €60.00').click();
+    await dialog.getByText(`${email} belongs to Käthe Schäfer.`).waitFor();
+    await look(page, 'household-who');
+    const { customer: hans } = await sell(page, button(dialog, 'Add Hans Schäfer to the household and sell'));
+    const his = await read(hans);
+    assert.deepEqual([his.name, his.emails, his.memberships.length], ['Hans Schäfer', [email], 1]);
+    assert.deepEqual((await read(kaethe)).memberships, hers);
+
+    await page.goto(`${demo.url}/admin/desk/${showtime}`);
+    await hold(page, 1);
+    await page.locator('[data-add-lines]').click();
+    await page.getByLabel('Join', { exact: true }).check();
+    await button(page, 'Add for €60.00').click();
+    await page.getByRole('combobox', { name: 'Name' }).fill(email);
+    await page.getByRole('option', { name: /Käthe Schäfer.*No\. 0417/ }).waitFor();
+    await page.getByRole('option', { name: /Hans Schäfer/ }).waitFor();
+    await look(page, 'household-suggestions');
+    await page.getByRole('combobox', { name: 'Name' }).fill('Herr S.');
+    await textbox(page, 'E-mail').fill(email);
+    await button(page, /^Card/).click();
+    await button(page, /^Sell/).click();
+    await page.locator('[data-who]').waitFor();
+    await look(page, 'household-who-desk');
+    await button(page, 'Choose Hans Schäfer').click();
+    await shows(page.locator('[data-chosen] a'), 'Hans Schäfer');
+    await button(page, /^Start/).click();
+
+    await page.goto(`${demo.url}/admin/privacy`);
+    await page.getByLabel('E-mail address').fill(email);
+    await button(page, 'Look up').click();
+    await page.locator('[data-person]').nth(1).waitFor();
+    await look(page, 'household-erase');
+    await button(page.locator('[data-person]', { hasText: 'Hans' }), 'Delete data…').click();
+    await dialog.getByText('The rest of the household (Käthe Schäfer) keep their data').waitFor();
+    await button(dialog, 'Delete data').click();
+    await page.getByText('The data for Hans Schäfer has been deleted.').waitFor();
+    const left = await read(kaethe);
+    assert.deepEqual([left.emails, left.memberships, left.household_members], [[email], hers, undefined]);
+  },
+
+  'households: people are added, share a refusal, move together and leave': async () => {
+    const { owner, call, email, kaethe, read } = await houseWithKaethe(demo, 'Alder Hall');
+    await call('POST', `/customers/${kaethe}/consents`, { channel: 'email', granted: false });
+    const { id: lena } = await call('POST', '/customers', { name: 'Lena Schäfer', phone: '030 5550188' });
+    const page = await clerk(demo, `/admin/customer/${kaethe}`, owner);
+    const dialog = page.getByRole('dialog');
+
+    await button(page, 'Add a person…').click();
+    await textbox(dialog, 'Name').fill('Hans Schäfer');
+    await textbox(dialog, 'Salutation').fill('Herr');
+    await textbox(dialog, 'Title').fill('Dr');
+    await textbox(dialog, 'Customer number').fill('418');
+    await look(page, 'household-add');
+    await button(dialog, 'Save').click();
+    await nav(page, 'Hans Schäfer');
+    await shows(page.locator('main h1'), 'Dr Hans Schäfer');
+    await button(page, 'Change: E-mail').click();
+    await dialog.getByText('A yes is saved, but only counts once they change their mind.').waitFor();
+    await dialog.getByLabel('They said yes').check();
+    await button(dialog, 'Save').click();
+    await closed(page);
+    await page.locator('[data-consent=email]').getByText('Somebody who shares this address has said no.').waitFor();
+    await look(page, 'household-customer');
+
+    await button(page, 'Edit details').click();
+    await textbox(dialog, /^E-mail/).fill(`new.${email}`);
+    await dialog.getByText(`Links that were sent to ${email} will stop working.`).waitFor();
+    await textbox(dialog, /^Address/).fill('Erlenweg 9');
+    await dialog.getByLabel('Change it for Käthe Schäfer too').check();
+    await look(page, 'household-move');
+    await button(dialog, 'Save').click();
+    await closed(page);
+    const moved = await read(kaethe);
+    assert.deepEqual([moved.emails, moved.postal_address], [[`new.${email}`], 'Erlenweg 9']);
+    await button(page, 'Leave the household…').click();
+    await button(dialog, 'Leave the household').click();
+    await dialog.getByText('They still share an e-mail address.').waitFor();
+
+    await page.goto(`${demo.url}/admin/customer/${lena}`);
+    await button(page, 'Join a household…').click();
+    await dialog.getByRole('combobox').fill('417');
+    await page.getByRole('option', { name: /Käthe/ }).click();
+    await button(dialog, 'Join a household').click();
+    await members(page).nth(1).waitFor();
+    await button(page, 'Leave the household…').click();
+    await button(dialog, 'Leave the household').click();
+    await shows(members(page));
+    await button(page, 'Edit details').click();
+    await textbox(dialog, /^E-mail/).fill(`new.${email}`);
+    await dialog.getByLabel(/^Share it with .* Schäfer, as a household/).check();
+    await look(page, 'household-share');
+    await button(dialog, 'Save').click();
+    await members(page).nth(1).waitFor();
+  },
+
+  'households: another name typed over a picked customer’s is not sold to them, and invoices get addresses':
+    async () => {
+      const { owner, showtime, call, kaethe, read } = await houseWithKaethe(demo, 'Birch Hall');
+      await call('PATCH', `/customers/${kaethe}`, { title: 'Dr' });
+      const seller = { name: 'Birch Hall', address: 'Marktplatz 1\n10115 Berlin\nDeutschland', tax_id: 'DE123456789' };
+      const settings = await call('GET', '/invoice-settings');
+      await call('PUT', '/invoice-settings', { ...settings, seller, exemption_reason: 'Exempt from VAT' });
+      const page = await clerk(demo, `/admin/desk/${showtime}`, owner);
+      const [dialog, name] = [page.getByRole('dialog'), page.getByRole('combobox', { name: 'Name' })];
+      async function pickKaethe() {
+        await hold(page, 1);
+        await button(page, 'Invoice').click();
+        await name.fill('417');
+        await page.getByRole('option', { name: /Käthe/ }).click();
+        await page.locator('[data-chosen] a').waitFor();
+      }
+
+      await pickKaethe();
+      await page.locator('[data-consent=post]').getByRole('radio', { name: 'Yes' }).check();
+      await name.fill('Otto Brandt');
+      await page.locator('[data-chosen]').waitFor({ state: 'detached' });
+      await textbox(page, 'Phone').fill('030 5550199');
+      await button(page, 'Invoice').click();
+      const { customer: otto, buyer } = await sell(page, button(page, /^Sell/));
+      assert.notEqual(otto, kaethe);
+      assert.ok(!buyer.email);
+      await textbox(dialog, 'Address').fill('Am Markt 2\n10117 Berlin');
+      await dialog.getByLabel('Also save it for Otto Brandt').waitFor();
+      await look(page, 'invoice-address');
+      await button(dialog, 'Issue invoice').click();
+      await closed(page);
+      assert.equal((await read(otto)).postal_address, 'Am Markt 2\n10117 Berlin');
+      assert.deepEqual((await read(kaethe)).consents, []);
+
+      await pickKaethe();
+      await button(page, 'Invoice').click();
+      await sell(page, button(page, /^Sell/));
+      await dialog.getByText('To: Dr Käthe Schäfer, Lindenweg 4').waitFor();
+    },
+
+  'households: an imported couple keeps two records, with their numbers and titles': async () => {
+    const { owner } = await smallHouse(demo, 'Rowan Hall');
+    const lines = [
+      'Kd.-Nr.;Anrede;Titel;Vorname;Name;E-Mail',
+      '0417;Frau;;Käthe;Schäfer;schaefer@example.org',
+      '0418;Herr;Dr.;Hans;Schäfer;schaefer@example.org',
+      '0419;Frau;;Helga;Stein;',
+    ];
+    const page = await clerk(demo, '/admin/customers/import', owner);
+    const file = { name: 'kunden.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) };
+    await page.getByLabel('CSV or Excel file').setInputFiles(file);
+    await button(page, 'Check 3 lines').click();
+    await page.getByText('Line 3: Shares an e-mail address with somebody else').waitFor();
+    await look(page, 'household-import');
+    await button(page, 'Import 3 customers').click();
+    await nav(page, 'All customers');
+    await page.getByRole('searchbox').fill('418');
+    await shows(page.locator('[data-customer] a'), 'Dr. Hans Schäfer');
+    await page.getByText('No. 0418 · schaefer@example.org').waitFor();
+    await look(page, 'household-list');
+  },
+
+  'links: staff replace the link of an order, and all of a customer’s': async () => {
+    const house = await houseWithKaethe(demo, 'Hazel Hall');
+    const { email, kaethe } = house;
+    const { id } = await house.sell(['adult'], 'cash', { name: 'Käthe Schäfer', email });
+    async function hasLinks(count) {
+      const mails = await letters(demo, email);
+      return new Set(mails.flatMap(({ text }) => new RegExp(`${id}\\S*#\\S+`).exec(text) ?? [])).size === count;
+    }
+    await until('the first link is sent', () => hasLinks(1));
+    const page = await clerk(demo, `/admin/order/${id}`, await house.member('box_office'));
+    const dialog = page.getByRole('dialog');
+    await button(page, 'Replace link…').click();
+    await dialog.getByText('The old link stops working for everyone who has it.').waitFor();
+    await look(page, 'link-order');
+    await button(dialog, 'Replace link').click();
+    await page.getByText('The old link no longer works.').waitFor();
+    await until('a second link is sent', () => hasLinks(2));
+    await page.getByText('Change customer or note').click();
+    await textbox(page, 'E-mail').fill(`new.${email}`);
+    await page.getByText(`Links that were sent to ${email} will stop working.`).waitFor();
+    await look(page, 'link-order-address');
+
+    await page.goto(`${demo.url}/admin/customer/${kaethe}`);
+    await button(page, 'Replace links…').click();
+    await dialog.getByText('Their devices are signed out.').waitFor();
+    await look(page, 'link-customer');
+    await button(dialog, 'Replace links').click();
+    await page.getByText('The old links no longer work.').waitFor();
+    await until('a third link is sent', () => hasLinks(3));
+    assert.deepEqual(page.complaints, []);
+  },
+});
