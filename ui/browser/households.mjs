@@ -81,6 +81,26 @@ export const households = (demo) => ({
     assert.deepEqual([left.emails, left.memberships, left.household_members], [[email], hers, undefined]);
   },
 
+  'households: a husband subscribes at the desk, and is told that his wife’s refusal counts': async () => {
+    const { owner, showtime, call, addPerformance, email, kaethe, read } = await houseWithKaethe(demo, 'Maple Hall');
+    await call('POST', `/customers/${kaethe}/consents`, { channel: 'email', granted: false });
+    const { id } = await call('POST', '/packages', {
+      name: 'Thursdays',
+      showtimes: [showtime, await addPerformance({ starts_at: '2099-02-01T19:00:00Z' })],
+      prices: [{ tier: 'all', ticket_type: 'adult', price: { amount: 7_200, currency: 'EUR' } }],
+    });
+    await call('PATCH', `/packages/${id}`, { state: 'on_sale' });
+    const page = await clerk(demo, `/admin/desk/${id}`, owner);
+    await hold(page, 1);
+    await page.getByRole('combobox', { name: 'Name' }).fill('Hans Schäfer');
+    await textbox(page, 'E-mail').fill(email);
+    await page.locator('[data-consent=email]').getByRole('radio', { name: 'Yes' }).check();
+    await button(page, /^Sell/).click();
+    const { customer } = await sell(page, button(page, 'Add Hans Schäfer to the household and sell'));
+    await page.getByText('The yes from Hans Schäfer is saved (E-mail), but doesn’t count yet').waitFor();
+    assert.deepEqual((await read(kaethe)).household_members, [{ id: customer, name: 'Hans Schäfer' }]);
+  },
+
   'households: people are added, share a refusal, move together and leave': async () => {
     const { owner, call, email, kaethe, read } = await houseWithKaethe(demo, 'Alder Hall');
     await call('POST', `/customers/${kaethe}/consents`, { channel: 'email', granted: false });
@@ -109,7 +129,7 @@ export const households = (demo) => ({
     await textbox(dialog, /^E-mail/).fill(`new.${email}`);
     await dialog.getByText(`Links that were sent to ${email} will stop working.`).waitFor();
     await textbox(dialog, /^Address/).fill('Erlenweg 9');
-    await dialog.getByLabel('Change it for Käthe Schäfer too').check();
+    for (const nth of [0, 1]) await dialog.getByLabel('Change it for Käthe Schäfer too').nth(nth).check();
     await look(page, 'household-move');
     await button(dialog, 'Save').click();
     await closed(page);
@@ -130,7 +150,7 @@ export const households = (demo) => ({
     await shows(members(page));
     await button(page, 'Edit details').click();
     await textbox(dialog, /^E-mail/).fill(`new.${email}`);
-    await dialog.getByLabel(/^Share it with .* Schäfer, as a household/).check();
+    await dialog.getByLabel('Schäfer, as a household').check();
     await look(page, 'household-share');
     await button(dialog, 'Save').click();
     await members(page).nth(1).waitFor();
@@ -202,11 +222,17 @@ export const households = (demo) => ({
     const house = await houseWithKaethe(demo, 'Hazel Hall');
     const { email, kaethe } = house;
     const { id } = await house.sell(['adult'], 'cash', { name: 'Käthe Schäfer', email });
-    async function hasLinks(count) {
-      const mails = await letters(demo, email);
-      return new Set(mails.flatMap(({ text }) => new RegExp(`${id}\\S*#\\S+`).exec(text) ?? [])).size === count;
+    const links = [];
+    // The demo has no mail server, so the first e-mail is still waiting, and gets each new link.
+    async function awaitNewLink() {
+      const find = async () => {
+        const mails = await letters(demo, email);
+        const found = mails.flatMap(({ text }) => new RegExp(`${id}\\S*#\\S+`).exec(text) ?? []);
+        return found.find((link) => !links.includes(link));
+      };
+      links.push(await until(`link ${links.length + 1} is in an e-mail`, find));
     }
-    await until('the first link is sent', () => hasLinks(1));
+    await awaitNewLink();
     const page = await clerk(demo, `/admin/order/${id}`, await house.member('box_office'));
     const dialog = page.getByRole('dialog');
     await button(page, 'Replace link…').click();
@@ -214,7 +240,7 @@ export const households = (demo) => ({
     await look(page, 'link-order');
     await button(dialog, 'Replace link').click();
     await page.getByText('The old link no longer works.').waitFor();
-    await until('a second link is sent', () => hasLinks(2));
+    await awaitNewLink();
     await page.getByText('Change customer or note').click();
     await textbox(page, 'E-mail').fill(`new.${email}`);
     await page.getByText(`Links that were sent to ${email} will stop working.`).waitFor();
@@ -222,11 +248,11 @@ export const households = (demo) => ({
 
     await page.goto(`${demo.url}/admin/customer/${kaethe}`);
     await button(page, 'Replace links…').click();
-    await dialog.getByText('Their devices are signed out.').waitFor();
+    await dialog.getByText('Devices that use their e-mail address are signed out.').waitFor();
     await look(page, 'link-customer');
     await button(dialog, 'Replace links').click();
     await page.getByText('The old links no longer work.').waitFor();
-    await until('a third link is sent', () => hasLinks(3));
+    await awaitNewLink();
     assert.deepEqual(page.complaints, []);
   },
 });

@@ -3,6 +3,7 @@
   import { client, given, type Schemas } from '../api/client';
   import { say } from '../i18n/words.svelte';
   import { Work } from '../parts/work.svelte';
+  import { split } from './customers/form';
   import NewAddress from './links/NewAddress.svelte';
   import Refusal from './Refusal.svelte';
   import { tell } from 'texts:admin';
@@ -34,7 +35,7 @@
   <form class="stack" onsubmit={save}>
     <label class="field"><span>{say('form.name')}</span><input maxlength="200" autocomplete="off" bind:value={now.name} /></label>
     <label class="field"><span>{say('form.email')}</span><input type="email" maxlength="200" autocomplete="off" bind:value={now.email} /></label>
-    <NewAddress before={order.buyer.email} now={now.email} />
+    <NewAddress before={split(order.buyer.email ?? '')} now={split(now.email)} />
     <label class="field"><span>{say('form.phone')}</span><input type="tel" maxlength="64" autocomplete="off" bind:value={now.phone} /></label>
     <p class="small" aria-live="polite">{order.text_messages_to ? tell(order.text_messages_stopped ? 'order.texts.stopped' : 'order.texts', { phone: order.text_messages_to }) : tell('order.texts.none')}</p>
     <label class="field"><span>{tell('order.note')}</span><textarea rows="3" maxlength="2000" bind:value={now.note}></textarea></label>

@@ -72,12 +72,13 @@
   <p class="note" role="status">{word(isErased ? 'cus.erased' : 'cus.unknown')}</p>
 {:else if customer}
   {@const { totals, memberships, tags, emails, phone, postal_address, notes } = customer}
+  {@const facts = [numberText(customer), word('cus.visits.n', { n: totals.visits })]}
   <Head title={customerName(customer)} {back}>
     {#snippet sub()}
       <span class="row">
         <Badges customer={{ memberships }} />
         {#each tags as tag (tag)}<span class="tag">{tag}</span>{/each}
-        {[numberText(customer), word('cus.visits.n', { n: totals.visits })].filter(Boolean).join(' · ')}
+        {facts.filter(Boolean).join(' · ')}
       </span>
     {/snippet}
     <button class="button" type="button" onclick={() => (asks = 'edit')}>{word('cus.edit')}</button>
@@ -131,7 +132,7 @@
             <dd>{text || '–'}</dd>
           {/each}
         </dl>
-        <div class="row"><ReplaceLink of="customer" id={customer.id} email={emails[0]} /></div>
+        <div class="row links"><ReplaceLink of="customer" id={customer.id} email={emails[0]} /></div>
       </section>
       <Household {customer} onchange={load} />
       <Account {customer} />
@@ -164,6 +165,9 @@
     grid-template-columns: minmax(0, 1fr);
     gap: var(--gap);
     align-items: start;
+  }
+  .links > :global(button) {
+    margin-inline-start: calc(-1 * var(--s2));
   }
   .twin {
     display: block;

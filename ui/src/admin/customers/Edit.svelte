@@ -13,6 +13,7 @@
   import { type Bookings, countBookings } from './bookings';
   import { customerName, type Details, pathOf, type Profile } from './customer';
   import { changedFields, type Form, formOf, patchOf, split } from './form';
+  import type { Addresses } from './household';
   import Offer from './Offer.svelte';
   import { Sharing } from './sharing.svelte';
   import UpdateBookings from './UpdateBookings.svelte';
@@ -44,7 +45,6 @@
   const addressesOf = ({ emails, postal_address }: Form) => ({ emails: split(emails), postal_address });
   const sharing = new Sharing(home, addressesOf(before), () => addressesOf(form));
   const household = $derived(livesWith?.id ?? (sharing.joinsOwner ? sharing.owner?.id : undefined));
-  const followers = $derived(list(sharing.followers.map(({ member }) => customerName(member))));
   const latest = $derived(formOf(customer));
   const patch = $derived({ ...patchOf(before, form), ...(household && { household }) });
   let updatesBookings = $state(true);
@@ -75,6 +75,15 @@
       await onsaved(saved, { count, areUpdated });
     });
 </script>
+
+{#snippet move(field: keyof Addresses)}
+  {@const names = list(sharing.followers(field).map(customerName))}
+  <Offer
+    label={names && word('cus.household.move', { names })}
+    more={word('cus.household.move.more')}
+    bind:checked={sharing.moves[field]}
+  />
+{/snippet}
 
 <Confirm
   title={word(customer ? 'cus.edit' : livesWith ? 'cus.household.add' : 'cus.add')}
@@ -122,21 +131,16 @@
       />
     {/if}
     {#if field === 'emails' && customer}
-      <NewAddress before={split(before.emails)[0]} now={split(form.emails)[0]} />
+      <NewAddress before={split(before.emails)} now={split(form.emails)} />
       <UpdateBookings customer={customer.id} {patch} bind:checked={updatesBookings} />
+      {@render move(field)}
     {/if}
   {/each}
   {#each TEXTS as [field, maxlength] (field)}
     <label class="field">
       <span>{word(`cus.field.${field}`)}</span><textarea rows="2" {maxlength} bind:value={form[field]}></textarea>
     </label>
-    {#if field === 'postal_address'}
-      <Offer
-        label={followers && word('cus.household.move', { names: followers })}
-        more={word('cus.household.move.more')}
-        bind:checked={sharing.movesOthers}
-      />
-    {/if}
+    {#if field === 'postal_address'}{@render move(field)}{/if}
   {/each}
   {#if work.problem?.status === 412}
     <div class="note warn" role="alert">

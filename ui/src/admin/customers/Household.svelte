@@ -35,7 +35,7 @@
     </ul>
   {/if}
   <div class="row">
-    <button class="button" type="button" onclick={() => (asks = 'add')}>{word('cus.household.add')}…</button>
+    <button class="button quiet" type="button" onclick={() => (asks = 'add')}>{word('cus.household.add')}…</button>
     <button class="button quiet" type="button" onclick={() => (asks = members.length ? 'leave' : 'join')}>
       {word(members.length ? 'cus.household.leave' : 'cus.household.join')}…
     </button>
@@ -68,8 +68,9 @@
 {/if}
 
 <style>
-  ul {
-    margin-block-end: var(--s2);
+  .row {
+    gap: 0;
+    margin-inline: calc(-1 * var(--s2));
   }
   a {
     display: inline-block;

@@ -101,7 +101,7 @@
           onmousedown={(event) => event.preventDefault()}
           onclick={() => pick(one)}
         >
-          {customerName(one)}<Badges customer={one} /> <span class="small dim">{contactLine(one)}</span>
+          <span>{customerName(one)} <Badges customer={one} /></span> <span class="small dim">{contactLine(one)}</span>
         </button>
       {/each}
     </div>

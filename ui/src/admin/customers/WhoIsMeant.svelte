@@ -21,7 +21,10 @@
   const email = untrack(() => caller.email);
   const owners = $derived(problem.customers ?? []);
   // The question takes the focus, so that another Enter neither answers it nor asks again.
-  const focus = (question: HTMLElement) => question.focus();
+  function focus(question: HTMLElement): void {
+    question.focus();
+    question.scrollIntoView({ block: 'nearest' });
+  }
 </script>
 
 {#if caller.email === email && !caller.customer}

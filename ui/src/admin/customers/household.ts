@@ -6,14 +6,14 @@ export type Addresses = Pick<Details, 'emails' | 'postal_address'>;
 export const hasEmail = (emails: string[], wanted: string): boolean =>
   emails.some((email) => email.toLowerCase() === wanted.toLowerCase());
 
-export const addedEmails = (before: string[], now: string[]): string[] =>
-  now.filter((email) => !hasEmail(before, email));
+export const emailsExcept = (all: string[], others: string[]): string[] =>
+  all.filter((email) => !hasEmail(others, email));
 
 /** What changes for `member` if they follow somebody's move. An address that is only removed stays theirs. */
 export function followingPatch(member: Addresses, before: Addresses, now: Addresses): Partial<Addresses> {
   const patch: Partial<Addresses> = {};
-  const [replacement] = addedEmails(before.emails, now.emails);
-  const removed = addedEmails(now.emails, before.emails);
+  const [replacement] = emailsExcept(now.emails, before.emails);
+  const removed = emailsExcept(before.emails, now.emails);
   if (replacement && member.emails.some((email) => hasEmail(removed, email))) {
     const emails = member.emails.map((email) => (hasEmail(removed, email) ? replacement : email));
     patch.emails = emails.filter((email, at) => !hasEmail(emails.slice(0, at), email));

@@ -1,8 +1,8 @@
 // What the addresses in a customer's form mean for other customers: joining their household, or moving with them.
 import { client, given } from '../../api/client';
 import { Query } from '../kit/query.svelte';
-import { type Customer, customersAt, type Details, pathOf, readCustomer } from './customer';
-import { addedEmails, type Addresses, followingPatch } from './household';
+import { type Customer, customersAt, type Details, pathOf, type Profile, readCustomer } from './customer';
+import { type Addresses, emailsExcept, followingPatch } from './household';
 import { isEmail } from './import/cells';
 
 const PAUSE_MS = 300;
@@ -11,9 +11,10 @@ const PAUSE_MS = 300;
 export class Sharing {
   /** The customer with whom staff have chosen to share an e-mail address. */
   #accepted: string | undefined = $state();
-  movesOthers = $state(false);
+  /** The fields whose change staff want the others in the household to get too. */
+  readonly moves = $state({ emails: false, postal_address: false });
   readonly #owners: Query<Customer[], string>;
-  readonly #members: Query<Customer[], null>;
+  readonly #members: Query<Profile[], null>;
 
   /** `home` is the customer who is edited, or the one whose household a new customer joins. */
   constructor(
@@ -22,7 +23,7 @@ export class Sharing {
     private readonly now: () => Addresses,
   ) {
     this.#owners = new Query(
-      () => addedEmails(before.emails, now().emails).filter(isEmail).join() || undefined,
+      () => emailsExcept(now().emails, before.emails).filter(isEmail).join() || undefined,
       async (emails) => (await Promise.all(emails.split(',').map(customersAt))).flat(),
       { waitMs: PAUSE_MS },
     );
@@ -41,19 +42,23 @@ export class Sharing {
     this.#accepted = joins ? this.owner?.id : undefined;
   }
 
-  /** The others in the household who have an address that is being replaced. */
-  get followers(): { member: Customer; patch: Partial<Addresses> }[] {
+  /** The others in the household who have the address that is being replaced in this field. */
+  followers(field: keyof Addresses): Customer[] {
     if (this.owner) return [];
-    return (this.#members.value ?? [])
-      .map((member) => ({ member, patch: followingPatch(member, this.before, this.now()) }))
-      .filter(({ patch }) => patch.emails || patch.postal_address);
+    return (this.#members.value ?? []).filter((member) => followingPatch(member, this.before, this.now())[field]);
   }
 
   async moveOthers(updatesBookings: boolean): Promise<void> {
-    if (!this.movesOthers) return;
-    for (const { member, patch } of this.followers) {
-      const params = { ...pathOf(member.id).params, query: { update_bookings: updatesBookings } };
-      await given(client.PATCH('/api/v1/customers/{customer}', { params, body: patch as Details }));
+    const members = this.owner ? [] : (this.#members.value ?? []);
+    for (const member of members) {
+      const { emails, postal_address } = followingPatch(member, this.before, this.now());
+      const body = {
+        emails: this.moves.emails ? emails : undefined,
+        postal_address: this.moves.postal_address ? postal_address : undefined,
+      };
+      if (!body.emails && !body.postal_address) continue;
+      const params = { ...pathOf(member.id).params, query: { update_bookings: updatesBookings && !!body.emails } };
+      await given(client.PATCH('/api/v1/customers/{customer}', { params, body: body as Details }));
     }
   }
 }

@@ -1,16 +1,18 @@
 <!-- Says what happens to a customer's links when their e-mail address is changed or removed. -->
 <script lang="ts">
+  import { list } from '../../i18n/format';
+  import { emailsExcept } from '../customers/household';
   import { word } from 'texts:admin-links';
 
-  let { before, now }: { before?: string | null; now?: string } = $props();
-  const isChanged = $derived(before?.toLowerCase() !== now?.trim().toLowerCase());
+  let { before, now }: { before: string[]; now: string[] } = $props();
+  const lost = $derived(emailsExcept(before, now));
 </script>
 
-<div aria-live="polite" class:vh={!before || !isChanged}>
-  {#if before && isChanged}
+<div aria-live="polite" class:vh={!lost.length}>
+  {#if lost.length}
     <p class="small">
-      {word('links.moved', { email: before })}
-      {#if now}{word('links.moved.sent')}{/if}
+      {word('links.moved', { email: list(lost) })}
+      {#if now.length}{word('links.moved.sent')}{/if}
     </p>
   {/if}
 </div>

@@ -39,7 +39,7 @@
     onno={() => (isAsking = false)}
   >
     <p>{word(`links.${of}.ends`)}</p>
-    <p>{email ? word(`links.${amount}.sent`, { email }) : word('links.unsent')}</p>
+    <p>{email ? word(`links.${of}.sent`, { email }) : word('links.unsent')}</p>
   </ActionDialog>
 {/if}
 

@@ -84,7 +84,7 @@ function guess(heading: string, sample: string, values: Set<string>): Meaning | 
   // Usher's own export has the internal ID beside the customer number.
   if (detail === 'number' && sample.startsWith('cus_')) return '';
   if (detail === 'title' && [...values].some(({ length }) => length > LABEL_CHARS_MAX)) return '';
-  if (detail) return ['emails', 'phone'].includes(detail) && isYesOrNo() ? 'unsure' : detail;
+  if (detail) return ['emails', 'phone', 'number'].includes(detail) && isYesOrNo() ? 'unsure' : detail;
   if (isEmail(sample) && (!heading || (marketing && /mail|posta/i.test(heading)))) return 'emails';
   if (marketing?.kind === 'consent' || marketing?.kind === 'wording') return `${marketing.kind}_${marketing.channel}`;
 

@@ -71,6 +71,7 @@ export function detailsOf(cells: Cells, addresses: { main: string; others: strin
     emails: distinct(emails.filter((text) => !DIRECTORY_NAME.test(text)).flatMap(emailsIn)),
     phone,
     postal_address: addresses.main,
+    household: null,
     access_needs: cells('access_needs').join('\n'),
     tags: distinct(cells('tags').flatMap(valuesIn).flatMap(tagsIn)).filter((tag) => !SYSTEM_LABEL.test(tag)),
     notes: distinct(notes).join('\n'),

@@ -92,7 +92,7 @@ export function refusalOnly(row: Row): Row | undefined {
   const phone = isRounded(row.details.phone) ? '' : row.details.phone;
   const number = phone || postal_address ? '' : row.details.number;
   if (!consents.length || !(emails.length || (name && (phone || postal_address || number)))) return undefined;
-  const blank = { ...formOf(), tags: [] };
+  const blank = { ...formOf(), tags: [], household: null };
   const details = emails.length ? { ...blank, emails } : { ...blank, emails, number, name, phone, postal_address };
   return { ...row, details, consents, overruled: [] };
 }
