@@ -19,7 +19,7 @@ export class Run {
   /** The rows to import and the refusals of the lines that are left out, with each person's together. */
   rows: Row[] = $state.raw([]);
   /** No batch may begin with one of these rows, because the server would count that person in both batches. */
-  readonly #continuing: ReadonlySet<Row>;
+  readonly #continuing: WeakSet<Row>;
   #counted: Record<string, true> = {};
   #overruled: Record<string, true> = {};
   #once = new Once();
@@ -34,7 +34,7 @@ export class Run {
     const refusals = this.refused.flatMap((row) => refusalOnly(row) ?? []);
     const people = byPerson([...all.filter((row) => !row.refused), ...refusals]);
     this.rows = people.flat();
-    this.#continuing = new Set(people.flatMap((rows) => rows.slice(1)));
+    this.#continuing = new WeakSet(people.flatMap((rows) => rows.slice(1)));
   }
 
   get isDone(): boolean {
