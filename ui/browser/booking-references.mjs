@@ -27,7 +27,7 @@ export const bookingReferences = (demo) => ({
     const refused = [];
     page.on('response', (response) => response.status() >= 400 && refused.push(response.url()));
     await page.goto(`${demo.url}/find`);
-    await page.getByRole('link', { name: 'Sign in to see all your tickets' }).click();
+    await page.getByRole('link', { name: 'Sign in with your password' }).click();
     await page.getByLabel('Password').fill(password);
     await page.getByLabel('E-mail').first().fill(email);
     await page.getByRole('button', { name: 'Sign in', exact: true }).click();

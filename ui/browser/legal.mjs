@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { api, letters, signIn, until } from './demo.mjs';
 import { newHouse } from './season.mjs';
+import { signInByLink } from './sign-in-link.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { DESK, visitor } from './visitor.mjs';
 
@@ -45,11 +46,9 @@ export const legal = (demo) => ({
     await checkAllViews(page, 'legal');
 
     await footer.getByRole('link', { name: 'Withdraw from contract' }).click();
-    await page.getByLabel('E-mail').fill(email);
-    await page.getByRole('button', { name: 'Send me the link' }).click();
-    await page.getByText('Please ask the box office for your link.').waitFor();
+    await signInByLink(demo, page, email);
     const sent = await letters(demo, email);
-    await page.goto(demo.url + /\/withdraw\?order=\S+/.exec(sent.at(-1).text)[0]);
+    await page.getByRole('link', { name: /^Gift voucher,.*€20/ }).click();
     await page.getByText('We’ll take €20.00 off the voucher').waitFor();
     await page.getByRole('main').getByText('1 Tallow Lane, Leeds').waitFor();
     await checkAllViews(page, 'withdraw');

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { letters, until } from './demo.mjs';
 import { theatre } from './more-than-seats.mjs';
+import { askForLink, followLink, signInByLink } from './sign-in-link.mjs';
 import { checkAllViews } from './views.mjs';
 import { fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
 
@@ -31,13 +32,10 @@ async function withFriends(demo) {
 }
 
 /** The newest member's link that was sent to an address, as a path. */
-async function linkFor(demo, email, start = '/member') {
-  let link;
-  await until('the link is sent', async () => {
-    const items = await letters(demo, email);
-    link = items.flatMap(({ text }) => /\/member\S*#umt_\S+/.exec(text) ?? []).findLast((one) => one.startsWith(start));
-    return link;
-  });
+async function linkFor(demo, email) {
+  const newest = async () =>
+    (await letters(demo, email)).flatMap(({ text }) => /\/member\S*#umt_\S+/.exec(text) ?? []).at(-1);
+  const link = await until('the link is sent', newest);
   return demo.url + link;
 }
 
@@ -92,10 +90,10 @@ export const memberships = (demo) => ({
     await page.goto(`${demo.url}/member`);
     await page.locator('[data-card=upcoming]').waitFor();
     await button(page, 'Not you? Forget me').tap();
-    await button(page, 'E-mail me my link').waitFor();
+    await button(page, 'E-mail me a link').waitFor();
     await page.goto(`${demo.url}/member`);
-    await page.locator('main a[href^="/member?of="]').first().tap();
-    await button(page, 'E-mail me my link').waitFor();
+    await page.getByRole('heading', { level: 1, name: 'My tickets' }).waitFor();
+    await button(page, 'E-mail me a link').waitFor();
     assert.deepEqual(page.complaints, []);
   },
 
@@ -135,7 +133,7 @@ export const memberships = (demo) => ({
     await payButton(page, '€40.00').waitFor();
     assert.equal(await button(page, 'Add Friends membership').count(), 0);
     await page.goto(`${demo.url}/s/${house.showtime}`);
-    await page.locator('[data-presale]').getByRole('button', { name: 'E-mail me my link' }).tap();
+    await page.locator('[data-presale]').getByRole('button', { name: 'E-mail me a link' }).tap();
     await told.waitFor();
     assert.equal(await button(page, 'Join and book now').count(), 0);
 
@@ -144,9 +142,7 @@ export const memberships = (demo) => ({
     await fillIn(page, 'Mary Somerville', email);
     await payButton(page, '€90.00').tap();
     await page.locator('[data-join-refused]', { hasText: 'already has this membership' }).waitFor();
-    await page.goto(await linkFor(demo, email));
-    await page.locator('[data-card=active]').waitFor();
-    await page.goto(`${demo.url}/basket`);
+    await signInByLink(demo, page, email);
     await payButton(page, '€80.00').waitFor();
   },
 
@@ -172,20 +168,19 @@ export const memberships = (demo) => ({
     await payButton(page, '€40.00').waitFor();
     await page.goto(`${demo.url}/s/${house.showtime}`);
     await button(page, 'Get priority booking').tap();
-    await page.getByRole('textbox', { name: 'E-mail' }).fill(email);
-    await button(page, 'E-mail me my link').tap();
-    await page.locator('[data-sent]').waitFor();
+    const link = await askForLink(demo, page, email);
     await page.reload();
     await button(page, 'Get priority booking').waitFor();
 
-    await page.goto(await linkFor(demo, email, '/member?show='));
+    await followLink(page, link);
     await takeBest(page);
     // The tickets that were in the basket already get the member's price too.
     await payButton(page, '€60.00').waitFor();
     await page.getByText('Booking as a member: Grace Hopper').waitFor();
 
     await house.call('PUT', `/showtimes/${house.showtime}/queue/settings`, { enabled: true, per_address: 1_000 });
-    await giver.goto(await linkFor(demo, email, '/member?show='));
+    await giver.goto(`${demo.url}/s/${house.showtime}`);
+    await signInByLink(demo, giver, email);
     await takeBest(giver);
     await payButton(giver, '€40.00').waitFor();
     assert.deepEqual([...giver.complaints, ...page.complaints], []);

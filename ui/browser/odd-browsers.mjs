@@ -213,7 +213,7 @@ export const oddBrowsers = (demo) => ({
     const theirs = async () => (await letters(demo, who)).filter((mail) => mail.to === who);
     await until('the tickets are sent', async () => (await theirs()).length === 1);
     await other.getByRole('textbox', { name: 'E-mail' }).fill(who);
-    await other.getByRole('button', { name: 'E-mail my tickets' }).click();
+    await other.getByRole('button', { name: 'E-mail me a link' }).click();
     await other.getByRole('status').filter({ hasText: /Please ask the box office for your link/ }).waitFor();
     await until('the link is sent again', async () => (await theirs()).length === 2);
     // Whoever comes by without having paid is told no such thing.

@@ -250,20 +250,15 @@ export const paying = (demo) => ({
     await state(page, 'paid');
     const other = await visitor(DESK);
     await other.goto(`${demo.url}/find`);
-    await other.getByRole('textbox', { name: 'E-mail' }).fill(email);
-    await other.getByRole('button', { name: 'E-mail my tickets' }).click();
-    await other.getByRole('status').filter({ hasText: /./ }).waitFor();
+    const link = await askForLink(demo, other, email);
     assert.deepEqual(await barriers(other), []);
     const order = new URL(page.url()).pathname;
-    const link = await until('the letter is written', async () => {
-      const theirs = (await letters(demo, email)).filter((mail) => mail.to === email);
-      return theirs.length > 1 && new RegExp(`${order}#\\S+`).exec(theirs.at(-1).text)?.[0];
-    });
     const { total } = await api(demo, 'GET', `/api/v1/orders/${order.slice('/o/'.length)}`);
     const items = await letters(demo);
     const sum = (total.amount / 100).toFixed(2);
     assert.ok(items.find((mail) => mail.to === email).text.includes(sum), `the letter with the tickets says ${sum}`);
-    await other.goto(demo.url + link);
+    await followLink(other, link);
+    await other.locator(`a[href="${order}"]`).first().click();
     await state(other, 'paid');
     assert.equal(await other.locator('.pass').count(), 2);
     assert.deepEqual(other.complaints, []);

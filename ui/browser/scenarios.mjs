@@ -11,6 +11,7 @@ const FILES = {
   'basket.mjs': 'basket',
   'more-than-seats.mjs': 'moreThanSeats',
   'memberships.mjs': 'memberships',
+  'one-link.mjs': 'oneLink',
   'event-page.mjs': 'eventPage',
   'seats.mjs': 'seats',
   'wheelchair.mjs': 'wheelchair',

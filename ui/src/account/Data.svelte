@@ -3,19 +3,15 @@
   import { client, given } from '../api/client';
   import { told } from '../api/problem';
   import { say } from '../i18n/words.svelte';
-  import { downloadJson } from '../parts/download';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
+  import Download from './Download.svelte';
   import { tell } from 'texts:account';
 
   let { gone }: { gone: () => Promise<void> } = $props();
   let password = $state('');
   const work = new Work();
 
-  const take = () => work.do(async () => {
-    const [data, { records }] = await Promise.all([given(client.GET('/api/v1/account/data')), given(client.GET('/api/v1/account/customer-records'))]);
-    downloadJson({ ...data, customer_records: records }, 'my-data.json');
-  });
   const end = () => work.do(async () => {
     await given(client.POST('/api/v1/account/delete', { body: { password } }));
     await gone();
@@ -25,7 +21,7 @@
 <h2>{tell('data')}</h2>
 {#if work.problem?.code === 'rule-violated' || work.problem?.code === 'conflict'}<div class="note bad" role="alert"><p>{told(work.problem)}</p></div>
 {:else if work.problem}<ProblemBox problem={work.problem} />{/if}
-<p>{tell('data.more')} <button class="button small" type="button" disabled={work.busy} onclick={take}>{tell('data.get')}</button></p>
+<Download />
 <details>
   <summary>{tell('data.delete')}</summary>
   <p>{tell('data.delete.more')}</p>

@@ -5,7 +5,7 @@ import { device, store, stored } from './storage';
 
 /** For a subscription, `showtime` is its id. An order for a gift voucher has no showtime: its title is the house's name, and its time is when it was placed. The payment page
     leads back to it by its `key`. `addedGift` is a voucher that was bought with tickets. `expiresAt` (of the hold) and `paysUntil` (of an unpaid order) are cluster times in ms. */
-export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string; reference?: string }; addedGift?: { value: Money; reference: string; orderedAt: string }; organization?: string; currency?: string; tickets?: number; people?: string[]; expiresAt?: number; paysUntil?: number; hasCredit?: boolean; extensionsLeft?: number; hasSeats?: boolean; renewal?: KeptRenewal; joining?: string | undefined };
+export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string; reference?: string }; addedGift?: { value: Money; reference: string; orderedAt: string }; organization?: string; currency?: string; tickets?: number; people?: string[]; expiresAt?: number; paysUntil?: number; hasCredit?: boolean; extensionsLeft?: number; hasSeats?: boolean; renewal?: KeptRenewal; joining?: string | undefined; customer?: string | undefined };
 /** The seats that are kept for a subscriber, and the code that opens them. */
 export type KeptRenewal = { right: string; code: string };
 export type Buyer = { name: string; email: string; phone: string };
@@ -56,9 +56,14 @@ export const waitingTokenIn = (hash: string): string | undefined => /#(uwt_[\w.-
 export const rememberedBuyer = (): Buyer | undefined => stored<Buyer | undefined>(BUYER, undefined);
 export const rememberBuyer = (buyer: Buyer | undefined): void => (buyer ? store(BUYER, buyer) : void device.set(BUYER));
 
-/** Whether somebody signed in here: guests need not ask. */
-export const isSignedIn = (): boolean => stored(SIGNED_IN, false);
-export const noteSignedIn = (is: boolean): void => store(SIGNED_IN, is);
+/** Whether an address was proved here, with a password or a link: guests need not ask. */
+export const isKnown = (): boolean => !!stored(SIGNED_IN, false);
+/** That address. Earlier versions stored only `true`. */
+export function knownAs(): string | undefined {
+  const address = stored<string | boolean>(SIGNED_IN, false);
+  return typeof address === 'string' ? address : undefined;
+}
+export const noteKnown = (address: string | undefined): void => store(SIGNED_IN, address ?? false);
 
 /** Where else one may go when this node is gone: read by `public/closed.html`. */
 export const keepNodes = (nodes: string[]): void => store(NODES, nodes);

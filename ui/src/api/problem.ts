@@ -22,6 +22,7 @@ export type Problem = {
   ticket?: number | null;
   from?: string;
   organization?: string;
+  customers?: { id: string; name: string }[];
 };
 
 /** A request that was refused, or that no node answered. */

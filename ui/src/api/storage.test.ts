@@ -1,6 +1,6 @@
 //! Pages work in a browser that keeps nothing, and only one module knows whether it does.
 import { afterEach, expect, test, vi } from 'vitest';
-import { allKept, forget, isSignedIn, keep, noteSignedIn, rememberBuyer, rememberedBuyer } from './kept';
+import { allKept, forget, keep, knownAs, noteKnown, rememberBuyer, rememberedBuyer } from './kept';
 import { device, shelfOfAnswers, standBy, store, stored, visit } from './storage';
 
 afterEach(() => vi.restoreAllMocks());
@@ -24,8 +24,8 @@ test('what a browser refuses to keep is kept while the page stands', async () =>
   expect(rememberedBuyer()?.name).toBe('Ada');
   rememberBuyer(undefined);
   expect(rememberedBuyer()).toBeUndefined();
-  noteSignedIn(true);
-  expect(isSignedIn()).toBe(true);
+  noteKnown('ada@example.org');
+  expect(knownAs()).toBe('ada@example.org');
   store('usher.form', [1], visit);
   expect(stored('usher.form', [0], visit)).toEqual([1]);
   expect(await shelfOfAnswers('x')).toBeUndefined();

@@ -8,6 +8,7 @@
   import { money } from '../i18n/format';
   import { language, say, sayIf } from '../i18n/words.svelte';
   import type { Shortfall } from '../lines/buying/shortfall';
+  import { WhoIsMeant } from '../members/who.svelte';
   import { brand } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
@@ -47,6 +48,7 @@
   type Paying = typeof import('../paying/checkout');
 
   let details = $state(new Details());
+  const who = new WhoIsMeant(() => details.buyer);
   const wanted = $derived(more.linesFor(lines));
   const quote = new Quote(() => ({ lines, wanted, headers: tokensOf(lines) }), true);
   /** What a refusal was about, if it was for something that no hold keeps. */
@@ -150,6 +152,7 @@
               email: email.trim(),
               language: language(),
               ...(phone.trim() ? { phone: phone.trim() } : {}),
+              ...who.fields,
             },
             payment: {
               method,
@@ -192,6 +195,7 @@
     const isRefused = problem.status >= 400 && problem.status < 500;
     // A refusal is its key's answer for good, so the next attempt needs a new one.
     if (isRefused) idempotencyKey = drawn();
+    if (who.takes(problem)) return;
     const member = /^\/buyer\/(name|email|phone)$/.exec(problem.pointer ?? '')?.[1];
     const phoneKey = problem.reason === 'country-not-served' ? 'messages.sms.country.checkout' : 'messages.sms.wrong';
     if (member) return form?.showErrors({ [member]: (member === 'phone' && sayIf(phoneKey)) || told(problem) });
@@ -293,10 +297,14 @@
     {:else}
       {#if refusal?.reason === 'allowance-used' && wanted.memberships?.length}
         {#await import('../members/JoinRefused.svelte') then { default: JoinRefused }}
-          <JoinRefused {organization} address={details.buyer.email} />
+          <JoinRefused address={details.buyer.email} />
         {:catch}<ProblemBox problem={refusal} />{/await}
       {:else if refusal}<ProblemBox problem={refusal} />{/if}
       {#if quote.problem && !(ownReceipt && method)}<ProblemBox problem={quote.problem} retry={refresh} />{/if}
+    {/if}
+    {#if who.question}
+      {#await import('../members/WhoQuestion.svelte') then { default: WhoQuestion }}<WhoQuestion {who} />
+      {:catch}<ProblemBox problem={who.question} />{/await}
     {/if}
     {#if provider.test && byCard}<div class="note warn" data-test-mode>
         <p><strong>{say('pay.test')}</strong></p>

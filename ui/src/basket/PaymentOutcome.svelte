@@ -2,12 +2,12 @@
      browser its own page was open. What the provider adds to the URL proves nothing, so the cluster is asked. -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import AskForLink from '../account/AskForLink.svelte';
   import { client, given, type Schemas } from '../api/client';
   import { follow } from '../api/follow';
   import { type Problem, problemOf } from '../api/problem';
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
-  import SendLinks from '../parts/SendLinks.svelte';
   import Title from '../parts/Title.svelte';
   import { tell } from 'texts:basket';
 
@@ -52,8 +52,7 @@
       </p>
     </div>
     {#if buying === 'tickets' && (outcome === 'paid' || outcome === 'unknown')}
-      <p>{tell('outcome.link')}</p>
-      <SendLinks />
+      <AskForLink lead={tell('outcome.link')} next="/find" isMain />
     {/if}
     <p><a class="button quiet" href="/">{say('back.programme')}</a></p>
   </div>

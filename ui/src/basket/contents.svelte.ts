@@ -231,6 +231,13 @@ export class BasketContents {
     return this.changeBesideTickets(line, () => ({ joining: scheme }));
   }
 
+  /** Gives a hold the benefits of another of the people who share the buyer's address. */
+  async setCustomer(line: Line, customer: string): Promise<Problem | undefined> {
+    const refusal = await this.changeBesideTickets(line, () => ({ customer }));
+    if (!refusal) saveItem((line.item = { ...line.item, customer }), line.hold);
+    return refusal;
+  }
+
   /** Returns a refusal instead of showing it on the line, because what it is about is elsewhere on the page. */
   private async changeBesideTickets(line: Line, more: () => Schemas['HoldBody']): Promise<Problem | undefined> {
     let refusal: Problem | undefined;

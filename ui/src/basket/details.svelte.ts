@@ -1,7 +1,7 @@
 //! What the buyer types at the checkout. It is kept for this tab until the order is placed, so it survives a reload,
 //! Back, and a visit to other pages.
 import { client, given } from '../api/client';
-import { allWaiting, type Buyer, isSignedIn, type KeptRenewal, rememberBuyer, rememberedBuyer } from '../api/kept';
+import { allWaiting, type Buyer, isKnown, type KeptRenewal, rememberBuyer, rememberedBuyer } from '../api/kept';
 import { store, stored, visit } from '../api/storage';
 import { ofEntry } from '../api/waitlist';
 import { memberToken } from '../members/proof';
@@ -33,7 +33,7 @@ export class Details {
     });
   }
 
-  /** Fills in what is still empty from the buyer's renewal, their place on a waitlist for these performances, their membership or their account. */
+  /** Fills in what is still empty from the buyer's renewal, their place on a waitlist for these performances, their membership or their proved address. */
   async prefill(showtimes: string[], renewal: KeptRenewal | undefined): Promise<void> {
     if (this.buyer.name && this.buyer.email) return;
     const waiting = allWaiting().find(({ showtime }) => showtimes.includes(showtime));
@@ -44,7 +44,7 @@ export class Details {
           ? (await given(client.GET('/api/v1/waitlist/{entry}', ofEntry(waiting.entry, waiting.token)))).buyer
           : memberToken()
             ? await (await import('../members/api')).readMember(undefined)
-            : isSignedIn() && (await given(client.GET('/api/v1/account')));
+            : isKnown() && (await (await import('../account/session')).readKnownBuyer());
       if (!known) return;
       this.buyer.name ||= known.name ?? '';
       this.buyer.email ||= known.email ?? '';

@@ -1,20 +1,17 @@
-<!-- On the account page: each organisation's record of the customer, with their credit and marketing choices. -->
+<!-- What each organisation knows about the people with the proved address, and the address's marketing choices. -->
 <script lang="ts">
+  import { type OwnRecord, readRecords } from '../account/session';
   import { client, given, type Schemas } from '../api/client';
-  import { money } from '../i18n/format';
-  import Exact from '../parts/Exact.svelte';
-  import Filled from '../parts/Filled.svelte';
+  import { grouped } from '../parts/grouped';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Work } from '../parts/work.svelte';
   import { CHANNELS } from './channels';
   import { tell } from 'texts:marketing';
 
   const work = new Work();
-  let records: Schemas['OwnCustomerRecord'][] = $state.raw([]);
+  let records: OwnRecord[] = $state.raw([]);
   let savedFor = $state('');
-  let saving: Promise<void> = work.do(
-    async () => ({ records } = await given(client.GET('/api/v1/account/customer-records'))),
-  );
+  let saving: Promise<void> = work.do(async () => (records = await readRecords()));
 
   function answer(
     organization: string,
@@ -33,18 +30,18 @@
   }
 </script>
 
-{#each records as { organization, organization_name: name, details, credit, consents } (organization)}
+{#each grouped(records, ({ organization }) => organization) as [organization, people] (organization)}
+  {@const name = people[0]?.organization_name ?? ''}
+  {@const consents = people.flatMap((person) => person.consents)}
   <h2>{tell('record.title', { name })}</h2>
-  <p class="details">
-    {[details.name, ...details.emails, details.phone, details.postal_address, details.access_needs]
-      .filter(Boolean)
-      .join('\n')}
-  </p>
-  <p class="small dim">{tell('record.change')}</p>
-  {#await import('../members/OfAccount.svelte') then { default: Membership }}<Membership {organization} />{/await}
-  {#each credit as { code, balance } (code)}
-    <p><Filled text={tell('record.credit')} amount={money(balance)} /> <strong><Exact text={code} /></strong></p>
+  {#each people as { id, details } (id)}
+    <p class="details">
+      {[details.name, ...details.emails, details.phone, details.postal_address, details.access_needs]
+        .filter(Boolean)
+        .join('\n')}
+    </p>
   {/each}
+  <p class="small dim">{tell('record.change')}</p>
   <h3>{tell('record.news')}</h3>
   {#each CHANNELS as channel (channel)}
     {@const wording = tell(`record.${channel}`, { name })}

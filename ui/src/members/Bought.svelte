@@ -1,10 +1,10 @@
 <!-- What comes next for a membership that has been paid for: the card, or the link that passes a gift on. -->
 <script lang="ts">
+  import AskForLink from '../account/AskForLink.svelte';
   import type { Schemas } from '../api/client';
   import { copy } from '../parts/copy';
-  import { readMember } from './api';
+  import { readHousehold } from './api';
   import { hasJoined } from './joined.svelte';
-  import LinkForm from './LinkForm.svelte';
   import { currentMemberships } from './rules';
   import { tell } from './words';
 
@@ -23,10 +23,10 @@
 {:else if !membership.gift_open}
   <div class="small dim">{tell(membership.gift ? 'bought.activated' : 'bought.card')}</div>
   {#if !membership.gift && hasJoined(membership.scheme)}
-    {#await readMember(organization).catch(() => undefined) then member}
-      {#if !currentMemberships(member).some(({ scheme }) => scheme === membership.scheme)}
+    {#await readHousehold(organization).catch(() => []) then people}
+      {#if !people.flatMap(currentMemberships).some(({ scheme }) => scheme === membership.scheme)}
         <div class="link" data-joined>
-          <LinkForm {organization} lead={tell('joined')} address={order.buyer.email ?? undefined} />
+          <AskForLink lead={tell('joined')} address={order.buyer.email ?? undefined} />
         </div>
       {/if}
     {/await}

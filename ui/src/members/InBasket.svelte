@@ -1,6 +1,7 @@
 <!-- Offers a membership with the tickets, or shows the one that is being bought. Only the holds say which that is. -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
+  import AskForLink from '../account/AskForLink.svelte';
   import type { Problem } from '../api/problem';
   import type { BasketContents, Line } from '../basket/contents.svelte';
   import { isFinal } from '../basket/quote.svelte';
@@ -10,8 +11,9 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import { Access } from './access.svelte';
   import AlreadyJoined from './AlreadyJoined.svelte';
-  import { type Member, type PricedScheme, readMember, readSchemes } from './api';
+  import { type Member, type PricedScheme, readHousehold, readSchemes } from './api';
   import Benefits from './Benefits.svelte';
+  import BookingAs from './BookingAs.svelte';
   import { hasJoined } from './joined.svelte';
   import Price from './Price.svelte';
   import { currentMemberships, savingOn } from './rules';
@@ -19,7 +21,8 @@
 
   let { contents, lines, organization }: { contents: BasketContents; lines: Line[]; organization: string } = $props();
   let schemes: PricedScheme[] = $state.raw([]);
-  let member: Member | undefined = $state.raw();
+  let people: Member[] = $state.raw([]);
+  let asksForLink = $state(false);
   let problem: Problem | undefined = $state.raw();
   /** The performances that cannot do without the membership that the buyer wants to remove. */
   let blocked: { scheme: string; lines: Line[]; isPresale: boolean } | undefined = $state.raw();
@@ -29,18 +32,18 @@
   const singles = $derived(lines.filter(({ hold }) => !hold.package));
   const joined = $derived([...new Set(lines.flatMap(({ hold }) => hold.joining ?? []))]);
   const without = $derived(singles.filter(({ hold }) => !hold.joining));
-  const isMember = $derived(currentMemberships(member).length > 0);
+  const members = $derived(people.filter((person) => currentMemberships(person).length));
   const offered = $derived(
-    isMember ? [] : schemes.filter(({ price }) => price.currency === singles[0]?.hold.total.currency),
+    members.length ? [] : schemes.filter(({ price }) => price.currency === singles[0]?.hold.total.currency),
   );
   const isJoined = $derived(offered.some(({ id }) => hasJoined(id)));
   const saving = (scheme: PricedScheme) =>
     singles.reduce((sum, { hold, show }) => sum + savingOn(scheme, hold, show.event.id), 0);
 
   onMount(async () => {
-    [schemes, member] = await Promise.all([
+    [schemes, people] = await Promise.all([
       readSchemes(organization).catch(() => []),
-      readMember(organization).catch(() => undefined),
+      readHousehold(organization).catch(() => []),
     ]);
   });
 
@@ -154,16 +157,17 @@
           </button>
         </div>
       {/each}
-      {#if !isJoined}<p class="small">
-          {tell('join.already')} <a href="/member?of={organization}">{tell('join.card')}</a>
-        </p>{/if}
+      {#if !isJoined}
+        <details bind:open={asksForLink}>
+          <summary>{tell('join.already')}</summary>
+          {#if asksForLink}<AskForLink />{/if}
+        </details>
+      {/if}
     {/each}
     {#if problem}<ProblemBox {problem} />{/if}
   </section>
-{:else if member && isMember}
-  <p class="small">
-    <a href="/member?of={organization}">{tell('offer.member', { name: member.name || member.email })}</a>
-  </p>
+{:else}
+  <BookingAs {contents} {lines} {members} />
 {/if}
 
 <style>

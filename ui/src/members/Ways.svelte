@@ -1,5 +1,6 @@
 <!-- The ways into a presale: joining, a code, and the link of somebody who is a member or a subscriber already. -->
 <script lang="ts">
+  import AskForLink from '../account/AskForLink.svelte';
   import { now } from '../api/now.svelte';
   import { problemOf, told } from '../api/problem';
   import { say } from '../i18n/words.svelte';
@@ -8,7 +9,6 @@
   import type { PricedScheme } from './api';
   import Benefits from './Benefits.svelte';
   import { hasJoined } from './joined.svelte';
-  import LinkForm from './LinkForm.svelte';
   import Price from './Price.svelte';
   import { hasBegun, presalesOf, type Sale } from './rules';
   import { tell } from './words';
@@ -82,7 +82,7 @@
 {#if !isJoined && presales.some(({ voucher }) => !voucher)}
   <section>
     <h3>{tell('presale.already')}</h3>
-    <LinkForm organization={sale.organization} {showtime} />
+    <AskForLink {showtime} />
   </section>
 {/if}
 

@@ -2,7 +2,7 @@
 import { client, given, type Schemas } from '../api/client';
 import { now } from '../api/now.svelte';
 import { store, stored, visit } from '../api/storage';
-import { type Member, type PricedScheme, readMember, readSchemes } from './api';
+import { type Member, type PricedScheme, readHousehold, readSchemes } from './api';
 import { hasJoined } from './joined.svelte';
 import { asMember } from './proof';
 import { currentMemberships, earliest, presaleFor, presalesOf, type Sale } from './rules';
@@ -10,7 +10,7 @@ import { currentMemberships, earliest, presaleFor, presalesOf, type Sale } from 
 type Chosen = { joining?: string; code?: string; codeFrom?: string | undefined };
 
 export class Access {
-  member: Member | undefined = $state.raw();
+  private people: Member[] = $state.raw([]);
   /** Those on sale that the visitor is not in. */
   schemes: PricedScheme[] = $state.raw([]);
   benefits: Schemas['MemberBenefits'] | undefined = $state.raw();
@@ -26,8 +26,11 @@ export class Access {
 
   /** When this visitor's presale opens, if they have one. */
   get from(): string | undefined {
-    const { sale, member, benefits, chosen } = this;
-    return earliest([benefits ? benefits.presale_from : presaleFor(sale, member, chosen.joining), chosen.codeFrom]);
+    const { sale, people, benefits, chosen } = this;
+    const own = benefits
+      ? [benefits.presale_from]
+      : [presaleFor(sale, undefined, chosen.joining), ...people.map((member) => presaleFor(sale, member))];
+    return earliest([...own, chosen.codeFrom]);
   }
 
   choose(changed: Chosen): void {
@@ -38,12 +41,12 @@ export class Access {
   /** A failed request only hides an offer, because tickets must sell without any of this. */
   async load(): Promise<void> {
     const { organization } = this.sale;
-    const [member, schemes] = await Promise.all([
-      readMember(organization).catch(() => undefined),
+    const [people, schemes] = await Promise.all([
+      readHousehold(organization).catch(() => []),
       readSchemes(organization).catch(() => []),
     ]);
-    const own = currentMemberships(member).map(({ scheme }) => scheme);
-    [this.member, this.schemes] = [member, schemes.filter(({ id }) => !own.includes(id))];
+    const own = people.flatMap(currentMemberships).map(({ scheme }) => scheme);
+    [this.people, this.schemes] = [people, schemes.filter(({ id }) => !own.includes(id))];
     if (own.includes(this.chosen.joining ?? '')) this.choose({ joining: '' });
     await this.loadBenefits();
   }
@@ -53,7 +56,7 @@ export class Access {
     const params = { path: { showtime }, query: joining ? { joining } : {} };
     const read = (headers: Record<string, string>) =>
       given(client.GET('/api/v1/showtimes/{showtime}/benefits', { params, headers }));
-    const hasAny = (this.member || joining) && !showtime.startsWith('pkg_');
+    const hasAny = (this.people.length || joining) && !showtime.startsWith('pkg_');
     this.benefits = hasAny ? await asMember(read).catch(() => undefined) : undefined;
   }
 }

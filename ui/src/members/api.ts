@@ -15,15 +15,25 @@ export async function readSchemes(organization: string): Promise<PricedScheme[]>
 }
 
 /** Nothing if the visitor has not proved who they are, or the organization does not know them. */
-export async function readMember(organization: string | undefined): Promise<Member | undefined> {
+export async function readMember(organization: string | undefined, customer?: string): Promise<Member | undefined> {
   if (!mayBeMember()) return undefined;
-  const params = { query: organization ? { organization } : {} };
+  const params = { query: { organization, customer } };
   return asMember((headers) =>
     given(client.GET('/api/v1/member', { params, headers })).catch((error: unknown) => {
-      if (problemOf(error).status === 404) return undefined;
+      const { status } = problemOf(error);
+      // Without a token, 401 means that the session has ended.
+      if (status === 404 || (status === 401 && !Object.keys(headers).length)) return undefined;
       throw error;
     }),
   );
+}
+
+/** Everybody who shares the proved address at an organization. */
+export async function readHousehold(organization: string | undefined): Promise<Member[]> {
+  const first = await readMember(organization);
+  if (!first) return [];
+  const others = await Promise.all(first.household.map(({ id }) => readMember(first.organization, id)));
+  return [first, ...others.flatMap((other) => other ?? [])];
 }
 
 /** When the presale of a code opens, if it has one. Throws if the code is refused. */

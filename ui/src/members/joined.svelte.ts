@@ -51,5 +51,6 @@ export function followOrder(order: Order): void {
   keep(read().flatMap(follow));
 }
 
-export const forgetJoined = (organization: string | undefined): void =>
-  keep(read().filter((one) => one.organization !== organization));
+/** Without an organization, all are forgotten. */
+export const forgetJoined = (organization?: string): void =>
+  keep(read().filter((one) => organization && one.organization !== organization));

@@ -1,5 +1,5 @@
-// How this browser proves whose it is: with the token from a member's e-mail, or else with the account's cookie.
-import { isSignedIn } from '../api/kept';
+// How this browser proves whose it is: with the token from a member's e-mail, or else with the session's cookie.
+import { isKnown } from '../api/kept';
 import { problemOf } from '../api/problem';
 import { device } from '../api/storage';
 
@@ -7,7 +7,7 @@ const MEMBER = 'usher.member';
 
 export const memberToken = (): string | undefined => device.get(MEMBER);
 export const keepMemberToken = (token?: string): void => void device.set(MEMBER, token);
-export const mayBeMember = (): boolean => !!memberToken() || isSignedIn();
+export const mayBeMember = (): boolean => !!memberToken() || isKnown();
 
 /** Sends the token with a request. One that no longer works is forgotten, because it must not stop a sale. */
 export async function asMember<T>(ask: (headers: Record<string, string>) => Promise<T>): Promise<T> {

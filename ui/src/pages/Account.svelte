@@ -2,9 +2,9 @@
 <script lang="ts">
   import { withCampaign } from '../api/campaign';
   import { client, given, type Schemas } from '../api/client';
-  import { noteSignedIn } from '../api/kept';
   import { problemOf } from '../api/problem';
-  import { checkSignedIn } from '../account/session';
+  import { signOut } from '../account/forget';
+  import { checkSession } from '../account/session';
   import { day, localZone as zone, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -44,8 +44,7 @@
 
 
   async function look(): Promise<void> {
-    account = (await checkSignedIn()) ? await given(client.GET('/api/v1/account')).catch(() => undefined) : undefined;
-    noteSignedIn(account !== undefined);
+    account = (await checkSession()).hasAccount ? await given(client.GET('/api/v1/account')).catch(() => undefined) : undefined;
     sessions = account ? (await given(client.GET('/api/v1/sessions'))).items : [];
     looked = true;
   }
@@ -91,8 +90,7 @@
     await look();
   });
   const leave = () => work.do(async () => {
-    await given(client.POST('/api/v1/sessions/sign-out', {}));
-    if (account?.operator || account?.organizations.length) await (await import('../admin/forget')).forgetStaff();
+    await signOut(true);
     await look();
   });
   const submit = (run: () => Promise<void>) => (event: SubmitEvent) => { event.preventDefault(); void run(); };
@@ -131,7 +129,7 @@
   <p class="say">{account.name} · {account.email}</p>
   {#if account.organizations.length || account.operator}<p class="staff"><a class="button" href="/admin">{tell('account.staff')}</a></p>{/if}
   {#if account.second_factor_needed}<div class="note warn" role="status"><p>{tell('factor.needed')}</p></div>{/if}
-  <div class="columns"><TicketList signedIn /><div class="settings">
+  <div class="columns"><TicketList /><div class="settings">
   <Records />
   <h2>{tell('account.sessions')}</h2>
   <ul class="plain">

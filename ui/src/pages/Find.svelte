@@ -1,15 +1,18 @@
-<!-- "My tickets": the orders of this browser and of the account, and ways to get at others. -->
+<!-- "My tickets": the orders of this browser and everything of the proved address, and ways to get at others. -->
 <script lang="ts">
-  import { checkSignedIn } from '../account/session';
+  import AskForLink from '../account/AskForLink.svelte';
+  import { checkSession } from '../account/session';
   import { say } from '../i18n/words.svelte';
-  import SendLinks from '../parts/SendLinks.svelte';
+  import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
   import { go, here } from '../router.svelte';
   import TicketList from './tickets/TicketList.svelte';
   import { tell } from 'texts:tickets';
 
   let { id: _ }: { id: string } = $props();
-  const signedIn = checkSignedIn();
+  const token = $derived(/^#(usl_[\w-]*)/.exec(here.hash)?.[1]);
+  /** Following a link changes who is signed in. */
+  const session = $derived(token ? undefined : checkSession());
   let link = $state('');
   let wrong = $state(false);
   const wantsToCancel = $derived(new URLSearchParams(here.query).has('cancel'));
@@ -30,40 +33,49 @@
 {#if wantsToCancel}<p class="note" {@attach (note) => note.scrollIntoView({ block: 'nearest' })}>
     {tell('find.cancel')}
   </p>{/if}
-<div class="columns">
-  <TicketList {signedIn} showsCodes />
-  <div class="stack">
-    <section class="panel">
-      <h2>{tell('find.mail')}</h2>
-      <p>{tell('find.lead')}</p>
-      <SendLinks />
-    </section>
-    {#await signedIn then hasAccount}
-      <p>
-        {#if hasAccount}<a href="/account">{say('account')}</a>
-        {:else}<a href="/account?next=/find">{tell('find.sign_in')}</a>{/if}
-      </p>
-    {/await}
-    <details>
-      <summary>{tell('find.link')}</summary>
-      <form class="stack" onsubmit={open} novalidate>
-        <div class="field">
-          <label for="link">{tell('find.link.label')}</label>
-          <input
-            id="link"
-            type="url"
-            bind:value={link}
-            aria-invalid={wrong}
-            aria-describedby={wrong ? 'link-wrong' : undefined}
-            autocomplete="off"
-          />
-          {#if wrong}<span class="wrong" id="link-wrong">{tell('find.wrong')}</span>{/if}
-        </div>
-        <button class="button">{tell('find.open')}</button>
-      </form>
-    </details>
+{#if token}
+  {#await import('../account/FollowLink.svelte') then { default: FollowLink }}
+    {#key token}<FollowLink {token} />{/key}
+  {:catch}<ProblemBox problem={{ code: 'unreachable', status: 0 }} retry={() => location.reload()} />{/await}
+{:else if session}
+  <div class="columns">
+    <TicketList {session} showsCodes />
+    <div class="stack">
+      {#await session then { email, hasAccount }}
+        {#if email}
+          {#await import('./tickets/SignedIn.svelte') then { default: SignedIn }}<SignedIn
+              {email}
+              {hasAccount}
+            />{:catch}{/await}
+        {:else}
+          <section class="panel">
+            <h2>{tell('find.mail')}</h2>
+            <AskForLink isMain />
+          </section>
+          <p><a href="/account?next=/find">{tell('find.sign_in')}</a></p>
+        {/if}
+      {/await}
+      <details>
+        <summary>{tell('find.link')}</summary>
+        <form class="stack" onsubmit={open} novalidate>
+          <div class="field">
+            <label for="link">{tell('find.link.label')}</label>
+            <input
+              id="link"
+              type="url"
+              bind:value={link}
+              aria-invalid={wrong}
+              aria-describedby={wrong ? 'link-wrong' : undefined}
+              autocomplete="off"
+            />
+            {#if wrong}<span class="wrong" id="link-wrong">{tell('find.wrong')}</span>{/if}
+          </div>
+          <button class="button">{tell('find.open')}</button>
+        </form>
+      </details>
+    </div>
   </div>
-</div>
+{/if}
 
 <style>
   .columns {
@@ -80,8 +92,5 @@
   }
   h2 {
     margin-block-end: var(--s4);
-  }
-  .panel p {
-    margin-block-end: var(--s5);
   }
 </style>

@@ -14,7 +14,7 @@
   import { printOn } from '../parts/paper.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
-  import { go, here, seatsLink } from '../router.svelte';
+  import { go, here, rename, seatsLink } from '../router.svelte';
   import { forgetsSites } from './keep-offline';
   import { headingOf } from './order/heading';
   import { packagesIn } from './order/items';
@@ -25,6 +25,7 @@
   import Refunds from './order/Refunds.svelte';
   import WholeOrder from './order/WholeOrder.svelte';
   import { orderLink } from './tickets/bookings';
+  import { tokenByAddress } from './tickets/received';
 
   let { id }: { id: string } = $props();
   /** While something is under way, the order is read again: soon at first, then less and less often. */
@@ -66,8 +67,11 @@
 
   async function load(): Promise<void> {
     if (isTransferred) return;
-    open.token = tokenIn(here.hash) ?? ofOrder(id)?.token ?? open.token;
-    await open.load(ticketTokenIn(here.hash) ?? '');
+    const linked = tokenIn(here.hash);
+    open.token = linked ?? ofOrder(id)?.token ?? open.token;
+    await open.load(ticketTokenIn(here.hash) ?? tokenByAddress(ticketId) ?? '');
+    // The link was dead, and this device's own token has opened the order instead.
+    if (linked && linked !== open.token && linked === tokenIn(here.hash)) rename(here.path + here.query);
   }
   onMount(() => {
     void load().then(() => {
@@ -95,9 +99,11 @@
   }
 </script>
 
+<!-- A new link to the same order differs only behind the #, so it does not load the page again. -->
+<svelte:window onhashchange={() => problem && load()} />
+
 {#snippet progress(order: Schemas['Order'], again: string)}<Progress {open} {order} {zone} {again} />{/snippet}
 {#snippet refunds(order: Schemas['Order'])}<Refunds {open} {order} {zone} />{/snippet}
-{#snippet toMyTickets()}<p class="row"><a class="button main" href="/find">{say('nav.find')}</a></p>{/snippet}
 
 <Title text={ticketId && event ? event.title : changing && changes ? changes.tell('change.title') : heading} />
 {#if problem}
@@ -110,7 +116,7 @@
       {/await}
     {:else if isUnknown && query.has('exchange')}
       {#await import('./exchange/OtherBrowser.svelte') then { default: OtherBrowser }}<OtherBrowser />{/await}
-      {@render toMyTickets()}
+      <p class="row"><a class="button main" href="/find">{say('nav.find')}</a></p>
     {:else if isUnknown && query.has('added')}
       {#await import('../basket/PaymentOutcome.svelte') then { default: PaymentOutcome }}
         <PaymentOutcome token={query.get('payment') ?? ''} buying="lines" />
@@ -118,7 +124,10 @@
     {:else if isUnknown}
       <h1>{say('order.unknown')}</h1>
       <p class="say">{say('order.unknown.more')}</p>
-      {@render toMyTickets()}
+      {#await import('../account/AskForLink.svelte') then { default: AskForLink }}<AskForLink
+          next="/find"
+          isMain
+        />{:catch}{/await}
     {:else}
       <h1>{say('problem.title')}</h1>
       <ProblemBox {problem} retry={load} />

@@ -1,12 +1,14 @@
-<!-- Withdrawing from the purchase of a gift voucher: choosing the order, or having its link sent; then confirming. -->
+<!-- Withdrawing from the purchase of a gift voucher: choosing the order, or proving the address to find it; then confirming. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import { client, given } from '../api/client';
+  import { onMount, untrack } from 'svelte';
+  import AskForLink from '../account/AskForLink.svelte';
+  import { checkSession } from '../account/session';
   import { allKept, ofOrder, tokenIn } from '../api/kept';
   import { money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import ConfirmWithdrawal from '../legal/ConfirmWithdrawal.svelte';
   import { receivedAt } from '../legal/dates';
+  import { giftLineOf } from '../lines/lines';
   import { tell } from 'texts:legal';
   import { brand, ofHouse, sellerLine, wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -14,6 +16,7 @@
   import Title from '../parts/Title.svelte';
   import { Work } from '../parts/work.svelte';
   import { here } from '../router.svelte';
+  import { readOwnOrders } from './tickets/own-orders';
 
   let { id: _ }: { id: string } = $props();
   const work = new Work();
@@ -21,12 +24,13 @@
     const bought = gift ? { value: gift.value, reference: gift.reference, orderedAt: startsAt } : addedGift;
     return order && bought ? [{ order, token, ...bought }] : [];
   });
-  let email = $state('');
-  let isSent = $state(false);
-  /** The order whose link did not work. */
+  let own: typeof kept = $state.raw([]);
+  const gifts = $derived([...kept, ...own.filter(({ order }) => !kept.some((one) => one.order === order))]);
+  /** The order and the token of a link that did not work. */
   let unknown = $state('');
 
   const order = $derived(new URLSearchParams(here.query).get('order'));
+  const token = $derived(tokenIn(here.hash) ?? ofOrder(order ?? '')?.token ?? '');
   const contact = $derived([sellerLine() || brand()?.name, brand()?.email].filter(Boolean).join(', '));
 
   // With an order, the page gets the branding of its seller once that has loaded.
@@ -35,36 +39,31 @@
     untrack(() => void wear(organization));
   });
 
-  function sendLinks(event: SubmitEvent): void {
-    event.preventDefault();
-    if (work.busy) return;
-    isSent = false;
-    void work.do(async () => {
-      await given(client.POST('/api/v1/withdrawal-links', { body: { email: email.trim() } }));
-      isSent = true;
+  async function loadOwn(): Promise<void> {
+    if (!(await checkSession()).email) return;
+    own = (await readOwnOrders()).flatMap((one) => {
+      const value = one.gift?.value ?? giftLineOf(one)?.total;
+      return value
+        ? { order: one.id, token: '', value, reference: one.booking_reference, orderedAt: one.placed_at }
+        : [];
     });
   }
+  onMount(() => void work.do(loadOwn));
 </script>
 
 <Title text={say('nav.withdraw')} />
 <div class="page">
   <h1>{say('nav.withdraw')}</h1>
-  {#if order && order !== unknown}
-    {#key order}
-      <ConfirmWithdrawal
-        id={order}
-        token={tokenIn(here.hash) ?? ofOrder(order)?.token ?? ''}
-        onunknown={() => (unknown = order)}
-      />
-    {/key}
+  {#if order && order + token !== unknown}
+    {#key order + token}<ConfirmWithdrawal id={order} {token} onunknown={() => (unknown = order + token)} />{/key}
   {:else}
     <p class="say">{tell('withdraw.lead')}</p>
     {#if order}<p class="note warn" role="alert">{tell('withdraw.unknown')}</p>{/if}
-    {#if kept.length}
+    {#if gifts.length}
       <h2 class="rule">{tell('withdraw.here')}</h2>
-      {#each kept as { order, token, value, reference, orderedAt } (order)}
+      {#each gifts as { order, token, value, reference, orderedAt } (order)}
         <p>
-          <a href="/withdraw?order={order}#{token}">
+          <a href="/withdraw?order={order}{token && `#${token}`}">
             {say('gift')}, <Exact text={[reference, money(value)].filter(Boolean).join(', ')} />, {receivedAt(
               orderedAt,
             )}
@@ -72,18 +71,10 @@
         </p>
       {/each}
     {/if}
-    <form class="panel stack" onsubmit={sendLinks}>
-      <p>{tell('withdraw.link')}</p>
-      <div class="field">
-        <label for="email">{say('account.email')}</label>
-        <input id="email" type="email" autocomplete="email" required maxlength="200" bind:value={email} />
-      </div>
-      <button class="button main">{tell('withdraw.link.send')}</button>
-      {#if work.problem}<ProblemBox problem={work.problem} />{/if}
-      <div role="status">
-        {#if isSent}<p class="note good">{tell('withdraw.link.sent')}</p>{/if}
-      </div>
-    </form>
+    {#if work.problem}<ProblemBox problem={work.problem} retry={() => work.do(loadOwn)} />{/if}
+    <div class="panel">
+      <AskForLink lead={tell('withdraw.link')} next="/withdraw{ofHouse()}" isMain={!own.length} />
+    </div>
   {/if}
   <h2 class="rule">{tell('withdraw.right')}</h2>
   <p>{tell('withdraw.right.period')}</p>
@@ -96,7 +87,7 @@
   .page {
     max-inline-size: 38rem;
   }
-  form {
+  .panel {
     margin-block: var(--s5);
   }
 </style>

@@ -6,7 +6,8 @@
   import type { SeasonTicket } from './nights';
   import { tell } from 'texts:subscriptions';
 
-  let { renewal, zone }: { renewal: NonNullable<SeasonTicket['renewal']>; zone: string } = $props();
+  type Renewal = Pick<NonNullable<SeasonTicket['renewal']>, 'state' | 'package_name' | 'answer_by' | 'code'>;
+  let { renewal, zone }: { renewal: Renewal; zone: string } = $props();
   const isOpen = $derived(renewal.state === 'open');
 </script>
 

@@ -7,13 +7,7 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { tell } from 'texts:buying';
 
-  type Props = {
-    path: string;
-    /** Without it, all organizations are listed. */
-    offering?: 'takes_donations' | 'sells_memberships';
-    texts?: { choose: string; none: string };
-  };
-  let { path, offering, texts }: Props = $props();
+  let { path, offering }: { path: string; offering: 'takes_donations' | 'sells_memberships' } = $props();
   const EVENTS = 100;
   const PAGES_MAX = 5;
 
@@ -27,9 +21,7 @@
       cursor = found.next_cursor ?? undefined;
     }
     const houses = await Promise.all([...new Set(ids)].map(brandOf));
-    return houses
-      .flatMap((house) => (house && (!offering || house[offering]) ? house : []))
-      .sort((a, b) => a.name.localeCompare(b.name));
+    return houses.flatMap((house) => (house?.[offering] ? house : [])).sort((a, b) => a.name.localeCompare(b.name));
   }
   let reading = $state.raw(read());
 </script>
@@ -37,8 +29,7 @@
 {#await reading}
   <div class="skeleton" aria-hidden="true"><div></div></div>
 {:then houses}
-  {@const text = houses.length ? 'choose' : 'none'}
-  <p class="say">{texts?.[text] ?? tell(`houses.${text}`)}</p>
+  <p class="say">{tell(houses.length ? 'houses.choose' : 'houses.none')}</p>
   {#each houses as { id, name } (id)}<p><a class="button" href="{path}?of={id}">{name}</a></p>{/each}
   <p><a class="button quiet" href="/">{say('back.programme')}</a></p>
 {:catch error}

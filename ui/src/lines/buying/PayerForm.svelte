@@ -7,11 +7,12 @@
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { withCampaign } from '../../api/campaign';
   import { drawn, type Schemas } from '../../api/client';
-  import { rememberedBuyer } from '../../api/kept';
+  import { knownAs, rememberedBuyer } from '../../api/kept';
   import { type Problem, problemOf, told } from '../../api/problem';
   import { leaveFor } from '../../basket/leave';
   import { localZone as zone, money } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
+  import { WhoIsMeant } from '../../members/who.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import Method from '../../paying/Method.svelte';
@@ -60,8 +61,9 @@
   onMount(() => void provider.load(organization));
 
   let form: HTMLFormElement | undefined = $state();
-  const { email = '', name = '' } = untrack(() => known) ?? rememberedBuyer() ?? {};
+  const { email = knownAs() ?? '', name = '' } = untrack(() => known) ?? rememberedBuyer() ?? {};
   const payer = $state({ email, name });
+  const who = new WhoIsMeant(() => payer);
   let wantsTransfer = $state(false);
   let wrong: Partial<Record<Field, string>> = $state({});
   let refusal: Problem | undefined = $state.raw();
@@ -82,7 +84,7 @@
     submitted.preventDefault();
     if (isOrdering || !method || needsCorrection?.()) return;
     const missing = findMissing?.();
-    const buyer = { name: payer.name.trim(), email: payer.email.trim(), language: language() };
+    const buyer = { name: payer.name.trim(), email: payer.email.trim(), language: language(), ...who.fields };
     await correct(
       {
         ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(buyer.email) ? {} : { email: say('form.email.wrong') }),
@@ -112,6 +114,7 @@
 
   async function explain(problem: Problem): Promise<void> {
     if (problem.status >= 400 && problem.status < 500) unanswered = { body: '', key: '' };
+    if (who.takes(problem)) return;
     const field = /^\/buyer\/(name|email)$/.exec(problem.pointer ?? '')?.[1];
     if (field) await correct({ [field]: told(problem) });
     else refusal = problem.code === 'amount-too-small' ? { ...problem, code: 'gift-too-small' } : problem;
@@ -151,6 +154,10 @@
       />
     {/if}
     {#if refusal}<ProblemBox problem={refusal} />{/if}
+    {#if who.question}
+      {#await import('../../members/WhoQuestion.svelte') then { default: WhoQuestion }}<WhoQuestion {who} />
+      {:catch}<ProblemBox problem={who.question} />{/await}
+    {/if}
     {#if provider.test && method === provider.name}<p class="note warn"><strong>{say('pay.test')}</strong></p>{/if}
     {#if method}
       <button class="button main wide" disabled={isOrdering}>

@@ -1,7 +1,7 @@
 <!-- For a date that is not on sale yet: an e-mail shortly before it is. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { isSignedIn, rememberedBuyer } from '../../api/kept';
+  import { knownAs, rememberedBuyer } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { day, time } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
@@ -21,8 +21,7 @@
 
   function open(): void {
     [done, work.problem] = [false, undefined];
-    email ||= rememberedBuyer()?.email ?? '';
-    if (!email && isSignedIn()) given(client.GET('/api/v1/account')).then((account) => (email ||= account.email), () => undefined);
+    email ||= rememberedBuyer()?.email ?? knownAs() ?? '';
     dialog?.showModal();
   }
   const ask = (event: SubmitEvent) => {

@@ -1,6 +1,7 @@
 // The credit and gift vouchers that pay the difference of an exchange.
-import { client, given, type Schemas } from '../../api/client';
-import { isSignedIn } from '../../api/kept';
+import { readRecords } from '../../account/session';
+import type { Schemas } from '../../api/client';
+import { isKnown } from '../../api/kept';
 import { CODES_MAX } from '../../paying/codes';
 
 export type Gift = { code: string; balance: Schemas['Money']; withheld?: Schemas['Money'] | null; isCredit?: boolean };
@@ -16,9 +17,9 @@ export function sharesOf(gifts: Gift[], difference: number): { shares: (Gift & {
   return { shares, due };
 }
 
-/** The credit of whoever is signed in. If it cannot be read, they can still type its code. */
+/** The credit of the proved address. If it cannot be read, they can still type its code. */
 export async function readAccountCredit(organization: string): Promise<Gift[]> {
-  if (!isSignedIn()) return [];
-  const own = await given(client.GET('/api/v1/account/customer-records')).catch(() => undefined);
-  return own?.records.find((record) => record.organization === organization)?.credit ?? [];
+  if (!isKnown()) return [];
+  const records = await readRecords().catch(() => []);
+  return records.find((record) => record.organization === organization)?.credit ?? [];
 }

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { client, drawn, given, type Schemas } from '../../api/client';
-  import { keep, rememberedBuyer } from '../../api/kept';
+  import { keep, knownAs, rememberedBuyer } from '../../api/kept';
   import { type Problem, problemOf, told } from '../../api/problem';
   import { holdsOf, sellerOf, Wanted } from '../../basket/wanted.svelte';
   import { localZone as zone, money } from '../../i18n/format';
@@ -30,7 +30,7 @@
   let own = $state(inBasket && !amounts.includes(inBasket.amount) ? amountText(inBasket.amount, currency) : '');
   let message = $state(inBasket?.message ?? '');
   let name = $state(rememberedBuyer()?.name ?? '');
-  let email = $state(rememberedBuyer()?.email ?? '');
+  let email = $state(rememberedBuyer()?.email ?? knownAs() ?? '');
   let wantsTransfer = $state(false);
   let wrong: Partial<Record<Field, string>> = $state({});
   let refusal: Problem | undefined = $state.raw();

@@ -32,7 +32,7 @@
   async function read(): Promise<void> {
     [schemes, member] = await Promise.all([
       organization ? readSchemes(organization) : [],
-      readMember(organization).catch(() => undefined),
+      readMember(organization, query.get('customer') ?? undefined).catch(() => undefined),
     ]);
   }
   function start(): void {

@@ -2,15 +2,23 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { date, money } from '../../i18n/format';
-  import { isOnSale, type Scheme } from '../../members/api';
+  import { isOnSale, type Member } from '../../members/api';
   import Benefits from '../../members/Benefits.svelte';
   import { isValid } from '../../members/rules';
   import { tell } from '../../members/words';
-  import { houseName, inLanguage } from '../../parts/brand.svelte';
+  import { inLanguage } from '../../parts/brand.svelte';
   import Filled from '../../parts/Filled.svelte';
 
-  type Props = { card: Schemas['CustomerMembership']; scheme: Scheme | undefined; name: string; isReminded: boolean };
-  let { card, scheme, name, isReminded }: Props = $props();
+  type Props = {
+    card: Schemas['CustomerMembership'];
+    member: Member;
+    house: string;
+    isReminded?: boolean;
+    /** In a list, a valid card only links to its page. */
+    isBrief?: boolean;
+  };
+  let { card, member, house, isReminded = false, isBrief = false }: Props = $props();
+  const scheme = $derived(member.schemes.find(({ id }) => id === card.scheme));
   const isGood = $derived(isValid(card.state));
   const until = $derived(date(card.valid_until ?? '', 'UTC', { day: 'numeric', month: 'long', year: 'numeric' }));
 </script>
@@ -18,15 +26,15 @@
 <section class="stack" data-card={card.state}>
   <div class="card" class:over={!isGood}>
     <div>
-      <div class="small">{houseName()}</div>
-      <h2>{inLanguage(card.scheme_name)}</h2>
+      <div class="small">{house}</div>
+      <svelte:element this={isBrief ? 'h3' : 'h2'} class="scheme">{inLanguage(card.scheme_name)}</svelte:element>
     </div>
     <div>
       <div class="small">{tell('member.number')}</div>
       <div class="number" translate="no">{card.number}</div>
     </div>
     <div class="row">
-      <strong translate="no">{name}</strong>
+      <strong translate="no">{member.name}</strong>
       <span>
         <Filled
           text={tell(isGood ? 'member.until' : card.state === 'lapsed' ? 'member.lapsed' : 'member.ended')}
@@ -35,10 +43,16 @@
       </span>
     </div>
   </div>
-  {#if scheme && isGood}<div><Benefits {scheme} /></div>{/if}
-  {#if scheme && isOnSale(scheme) && card.state !== 'upcoming'}
+  {#if isBrief && isGood}
+    <p><a href="/member?of={member.organization}">{tell('join.card')}</a></p>
+  {:else if scheme && isGood}<div><Benefits {scheme} /></div>{/if}
+  {#if scheme && isOnSale(scheme) && card.state !== 'upcoming' && !(isBrief && isGood)}
     <p>
-      <a class="button" class:main={isReminded || !isGood} href="/join?of={scheme.organization}&scheme={scheme.id}">
+      <a
+        class="button"
+        class:main={isReminded || !isGood}
+        href="/join?of={scheme.organization}&scheme={scheme.id}&customer={member.customer}"
+      >
         <span><Filled text={tell('member.renew')} price={money(scheme.price, true)} /></span>
       </a>
     </p>
@@ -62,7 +76,7 @@
     background: var(--soft);
     color: var(--ink-2);
   }
-  h2 {
+  .scheme {
     margin: 0;
     color: inherit;
   }

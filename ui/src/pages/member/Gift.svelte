@@ -2,8 +2,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { knownAs } from '../../api/kept';
   import { language, say } from '../../i18n/words.svelte';
   import Benefits from '../../members/Benefits.svelte';
+  import { WhoIsMeant } from '../../members/who.svelte';
+  import WhoQuestion from '../../members/WhoQuestion.svelte';
   import { tell } from '../../members/words';
   import { home, inLanguage, wear } from '../../parts/brand.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
@@ -12,7 +15,8 @@
 
   let { token }: { token: string } = $props();
   const work = new Work();
-  const person = $state({ name: '', email: '' });
+  const person = $state({ name: '', email: knownAs() ?? '' });
+  const who = new WhoIsMeant(() => person);
   let gift: Schemas['GiftMembership'] | undefined = $state.raw();
   let activatedFor = $state('');
 
@@ -23,9 +27,12 @@
   }
   onMount(() => void work.do(ask));
 
-  function activate(submitted: SubmitEvent): void {
+  async function activate(submitted: SubmitEvent): Promise<void> {
     submitted.preventDefault();
-    void work.do(() => ask({ name: person.name.trim(), email: person.email.trim(), language: language() }));
+    await work.do(() =>
+      ask({ name: person.name.trim(), email: person.email.trim(), language: language(), ...who.fields }),
+    );
+    if (work.problem && who.takes(work.problem)) work.problem = undefined;
   }
 </script>
 
@@ -47,6 +54,7 @@
         <span>{say('form.email')}</span>
         <input type="email" autocomplete="email" maxlength="200" required bind:value={person.email} />
       </label>
+      {#if who.question}<WhoQuestion {who} />{/if}
       {#if work.problem}<ProblemBox problem={work.problem} />{/if}
       <p><button class="button main" disabled={work.busy}>{tell('present.activate')}</button></p>
       <p class="small"><a href="/privacy?of={gift.scheme.organization}" target="_blank">{say('nav.privacy')}</a></p>

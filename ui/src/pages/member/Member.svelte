@@ -1,16 +1,16 @@
 <!-- Where the links in members' e-mails lead: their cards, a gift to activate, or the form that sends a new link. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import AskForLink from '../../account/AskForLink.svelte';
   import { client, given, meta } from '../../api/client';
   import { problemOf } from '../../api/problem';
-  import { basketItems, changeHold, loadHold, wantedPlaces } from '../../basket/store.svelte';
-  import { type Member, readMember } from '../../members/api';
+  import { type Member, readHousehold } from '../../members/api';
+  import { claimBasket } from '../../members/claim';
   import { forgetJoined } from '../../members/joined.svelte';
-  import LinkForm from '../../members/LinkForm.svelte';
   import { keepMemberToken, memberToken } from '../../members/proof';
-  import { cardsOf, currentMemberships, isValid } from '../../members/rules';
+  import { cardsOf, isValid } from '../../members/rules';
   import { tell } from '../../members/words';
-  import { brand, home, ofHouse, wear } from '../../parts/brand.svelte';
+  import { brand, home, houseName, ofHouse, wear } from '../../parts/brand.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import Title from '../../parts/Title.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -22,43 +22,33 @@
   const query = new URLSearchParams(here.query);
   const gift = $derived(/^#(ugm_.*)/.exec(here.hash)?.[1]);
   const work = new Work();
-  let asked = query.get('of') ?? meta('house')[0];
-  let organization = $state(asked);
-  let member: Member | undefined = $state.raw();
+  let organization = query.get('of') ?? meta('house')[0];
+  let people: Member[] = $state.raw([]);
   let isLoaded = $state(false);
   let isDeadLink = $state(false);
   let hasToken = $state(false);
-  const cards = $derived(cardsOf(member?.memberships ?? []));
+  const member = $derived(people[0]);
+  const cards = $derived(people.flatMap(({ memberships }) => cardsOf(memberships)));
 
   /** A link that does not work must not replace one that does. */
-  async function openLink(token: string): Promise<Member | undefined> {
+  async function openLink(token: string): Promise<Member[]> {
     try {
       const found = await given(client.GET('/api/v1/member', { headers: { 'X-Member-Token': token } }));
       keepMemberToken(token);
       forgetJoined(found.organization);
-      await claimBasket(found);
-      return found;
+      await claimBasket();
+      return await readHousehold(found.organization);
     } catch (error) {
       if (![401, 404].includes(problemOf(error).status)) throw error;
-      return undefined;
-    }
-  }
-
-  /** Tickets that were chosen before the link was opened get the member's benefits with their next change. */
-  async function claimBasket(owner: Member): Promise<void> {
-    const own = currentMemberships(owner).map(({ scheme }) => scheme);
-    for (const item of basketItems().filter((one) => one.organization === owner.organization)) {
-      const hold = await loadHold(item).catch(() => undefined);
-      if (hold?.state !== 'active' || hold.package) continue;
-      // A member need not buy the membership a second time.
-      const joining = own.includes(hold.joining ?? '') ? { joining: '' } : {};
-      await changeHold(item, { ...wantedPlaces(hold), ...joining }).catch(() => undefined);
+      return [];
     }
   }
 
   async function read(): Promise<void> {
     const token = /^#(umt_[\w.-]*)/.exec(here.hash)?.[1];
-    member = token ? await openLink(token) : await readMember(organization);
+    // On a site with several organizations, "My tickets" has the cards of them all.
+    if (!token && !organization && !memberToken()) return go('/find', true);
+    people = token ? await openLink(token) : await readHousehold(organization);
     if (here.path !== '/member') return;
     [isDeadLink, hasToken] = [!!token && !member, !!memberToken()];
     organization = member?.organization ?? organization;
@@ -71,14 +61,6 @@
   }
   $effect(() => {
     if (!gift && (here.hash || !untrack(() => isLoaded))) void untrack(() => work.do(read));
-  });
-
-  // Choosing an organization changes only the query, for which the page is not made anew.
-  $effect(() => {
-    const chosen = new URLSearchParams(here.query).get('of') ?? meta('house')[0];
-    if (chosen === asked) return;
-    organization = asked = chosen;
-    void untrack(() => work.do(read));
   });
 
   function forget(): void {
@@ -98,21 +80,17 @@
       <ProblemBox problem={work.problem} retry={() => work.do(read)} />
     {:else}
       {#if isDeadLink}<p class="note warn" role="alert">{tell('member.dead')}</p>{/if}
-      {#each cards as card (card.id)}
-        {@const scheme = member?.schemes.find(({ id }) => id === card.scheme)}
-        <Card {card} {scheme} name={member?.name ?? ''} isReminded={query.get('renew') === card.scheme} />
+      {#each people as person (person.customer)}
+        {#each cardsOf(person.memberships) as card (card.id)}
+          <Card {card} member={person} house={houseName()} isReminded={query.get('renew') === card.scheme} />
+        {/each}
       {/each}
-      {#if member && (member.packages.length || cards.some(({ state }) => isValid(state)))}
+      {#if people.some(({ packages }) => packages.length) || cards.some(({ state }) => isValid(state))}
         <p>{tell(cards.some(({ state }) => isValid(state)) ? 'member.device' : 'member.subscriber')}</p>
         <p><a class="button" class:main={!query.has('renew')} href={home()}>{tell('member.book')}</a></p>
       {:else if !cards.length}
         {#if member}<p class="say">{tell('member.none', { email: member.email })}</p>{/if}
-        {#if organization}<LinkForm {organization} showtime={query.get('show') ?? undefined} />
-        {:else}
-          {#await import('../../lines/buying/ChooseHouse.svelte') then { default: ChooseHouse }}
-            <ChooseHouse path="/member" texts={{ choose: tell('member.house'), none: tell('member.mail') }} />
-          {/await}
-        {/if}
+        <AskForLink showtime={query.get('show') ?? undefined} />
         {#if brand()?.sells_memberships}<p><a href="/join{ofHouse()}">{tell('join.title')}</a></p>{/if}
       {/if}
       {#if member && hasToken}

@@ -14,6 +14,7 @@ import { dropTicket } from '../keep-offline';
 import { forgetReceived, keepReceived } from '../tickets/received';
 import { currentItems, packagesIn } from './items';
 import { putAside } from './put-aside';
+import { isRefused, replaceDeadToken } from './tokens';
 
 type Order = Schemas['Order'];
 type Ticket = Schemas['Ticket'];
@@ -40,7 +41,7 @@ export class OpenOrder {
   problem: Problem | undefined = $state.raw();
   /** When the order was stored, if it comes from the service worker. */
   keptAt: string | undefined = $state();
-  /** Empty for an order that is opened by its account. */
+  /** Empty for an order that is opened by its buyer's proved address. */
   token = $state('');
   /** The parts for bank transfers and gift vouchers, if the order needs them. */
   paying: typeof import('../../paying/order') | undefined = $state.raw();
@@ -228,7 +229,7 @@ export class OpenOrder {
     void dropTicket(ticket);
   }
 
-  /** A ticket's page is opened from its order, which this browser has kept or which belongs to the account. */
+  /** A ticket's page is opened from its order, which this browser has kept or which belongs to the proved address. */
   private async findOrder(ticket: string): Promise<string> {
     for (const { token } of allKept().filter(({ order }) => order)) {
       const found = await readTicket(ticket, holdToken(token)).catch(() => undefined);
@@ -242,7 +243,14 @@ export class OpenOrder {
   private async loadOrder(): Promise<void> {
     const params = { path: { order: this.ticketId ? await this.findOrder(this.ticketId) : this.id } };
     const { data, error, response } = await client.GET('/api/v1/orders/{order}', { params, headers: this.headers });
+    const kept = ofOrder(params.path.order)?.token;
+    // A link that has been replaced must not hide an order that this device can still open.
+    if (isRefused(response) && kept && kept !== this.token) {
+      this.token = kept;
+      return this.loadOrder();
+    }
     if (!data) throw await read(error, response.status);
+    if (!this.order) void replaceDeadToken(data.id, this.token);
     // A buyer who is signed in is given the bare payment of a lost sale that could only be refunded.
     if (!data.items.length && !data.gift && !data.lines?.length)
       throw await read({ code: 'not-found', status: 404, reason: 'lost-sale-refunded' }, 404);

@@ -1,14 +1,14 @@
 <!-- The other ways into a queue, for a device that cannot do the proof of work or a network that has reached its limit. -->
 <script lang="ts">
   import { client, given } from '../../api/client';
-  import { rememberedBuyer } from '../../api/kept';
+  import { knownAs, rememberedBuyer } from '../../api/kept';
   import { language, say } from '../../i18n/words.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import { tell } from 'texts:queue';
 
   let { id }: { id: string } = $props();
-  let email = $state(rememberedBuyer()?.email ?? '');
+  let email = $state(rememberedBuyer()?.email ?? knownAs() ?? '');
   let isSent = $state(false);
   const work = new Work();
 

@@ -1,4 +1,4 @@
-<!-- The credit that the listed orders have left, for each organisation and currency. -->
+<!-- The credit that the listed orders and customer records have, for each organisation and currency. -->
 <script lang="ts">
   import { meta, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
@@ -8,11 +8,11 @@
   import { creditOf } from '../../paying/credit';
   import { tell } from 'texts:tickets';
 
-  let { orders }: { orders: Schemas['Order'][] } = $props();
+  let { sources }: { sources: Pick<Schemas['Order'], 'credit' | 'organization'>[] } = $props();
 </script>
 
 <!-- It is folded, so that tonight's code stays on the first screen. -->
-{#each creditOf(orders) as { id, code, balance, organization } (id)}
+{#each creditOf(sources) as { id, code, balance, organization } (id)}
   <details class="note good" data-credit>
     <summary>
       <strong><Filled text={tell('credit.has')} sum={money(balance)} /></strong>

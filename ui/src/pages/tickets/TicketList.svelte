@@ -1,34 +1,44 @@
-<!-- The orders of this browser and, if somebody is signed in, of their account. -->
+<!-- The orders of this browser and, if it has proved an address, everything that belongs to that. -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { type OwnRecord, readRecords, type Session } from '../../account/session';
   import { client, given, type Schemas } from '../../api/client';
   import { cluster } from '../../api/clock';
-  import { allKept, holdToken } from '../../api/kept';
+  import { allKept, holdToken, isKnown, knownAs } from '../../api/kept';
   import { lostReason, problemOf } from '../../api/problem';
+  import { memberToken } from '../../members/proof';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import { Work } from '../../parts/work.svelte';
   import { OpenOrder } from '../order/open-order.svelte';
   import BookingCard from './BookingCard.svelte';
   import BookingRow from './BookingRow.svelte';
-  import { type Booking, groupBookings, type Performance } from './bookings';
+  import { type Booking, type Group, groupBookings, type Performance } from './bookings';
   import Credit from './Credit.svelte';
-  import { allReceived } from './received';
+  import { keepOwnOrders, keptOwnOrders, readOwnOrders } from './own-orders';
+  import { allReceived, loadReceived } from './received';
   import { tell } from 'texts:tickets';
 
-  /** With `showsCodes`, each coming show is a card with its tickets. */
-  let { signedIn, showsCodes = false }: { signedIn: boolean | Promise<boolean>; showsCodes?: boolean } = $props();
-  const PAGE_SIZE = 100;
+  /** The list waits for a `session` that is being checked. With `showsCodes`, each coming show is a card with its tickets. */
+  let { session, showsCodes = false }: { session?: Promise<Session>; showsCodes?: boolean } = $props();
   /** Performances older than this are taken to have happened, so a long history does not cost a request each. */
   const CHECKED_MS = 365 * 86_400_000;
   const work = new Work();
   let kept = $state.raw(allKept().filter((item) => item.order));
-  let received = $state.raw(allReceived());
+  /** Those that came with the address are added once it is known that the session goes on. */
+  let received = $state.raw(allReceived().filter(({ isByAddress }) => !isByAddress));
   let orders: Schemas['Order'][] = $state.raw([]);
+  let records: OwnRecord[] = $state.raw([]);
+  let listedFor: string | undefined;
   let performances: Performance[] = $state.raw([]);
   let emptyText = $state<'find.none' | 'find.none.account'>();
   const groups = $derived(groupBookings(orders, kept, cluster.now(), performances, received));
+  const upcoming = $derived(groups.find(([group]) => group === 'upcoming')?.[1]);
 
-  const opened: Record<string, OpenOrder> = {};
+  const opened: Record<string, OpenOrder> = $state({});
+  const offeredRenewals = $derived(
+    Object.values(opened).flatMap(({ seasonTickets }) => seasonTickets.flatMap(({ renewal }) => renewal?.code ?? [])),
+  );
+
   /** The cards of one order share what is loaded for it. */
   function openOrder({ order: id, received: passed }: Pick<Booking, 'order' | 'received'>): OpenOrder {
     if (opened[id]) return opened[id];
@@ -46,18 +56,28 @@
   }
   /** A phone that is taken out at the door shows the tickets as they are now. */
   function refresh(): void {
-    if (!document.hidden) for (const open of Object.values(opened)) void loadOpened(open);
+    if (document.hidden) return;
+    // The device may have signed out in another tab.
+    if (listedFor && listedFor !== knownAs()) location.reload();
+    else for (const open of Object.values(opened)) void loadOpened(open);
   }
 
-  /** Loads all pages, because the order that was placed first may be for the next performance. */
-  async function loadAccountOrders(): Promise<void> {
-    let cursor: string | null | undefined;
-    do {
-      const query = { limit: PAGE_SIZE, ...(cursor ? { cursor } : {}) };
-      const page = await given(client.GET('/api/v1/account/orders', { params: { query } }));
-      orders = [...orders, ...page.items];
-      cursor = page.next_cursor;
-    } while (cursor);
+  function openReceived(): void {
+    for (const one of received)
+      if (Date.parse(one.startsAt) > cluster.now() - CHECKED_MS) openOrder({ order: one.ticket, received: one });
+  }
+
+  async function loadOwn(): Promise<void> {
+    const loadOrders = async () => {
+      orders = await readOwnOrders();
+      keepOwnOrders(orders.map(({ id }) => id).filter((id) => upcoming?.some(({ order }) => order === id)));
+    };
+    const results = await Promise.allSettled([
+      loadOrders(),
+      readRecords().then((found) => (records = found)),
+      loadReceived(),
+    ]);
+    for (const result of results) if (result.status === 'rejected') work.problem = problemOf(result.reason);
   }
 
   async function loadKeptOrder(order: string, token: string): Promise<void> {
@@ -91,40 +111,55 @@
 
   const load = () =>
     work.do(async () => {
-      const hasAccount = await signedIn;
-      if (hasAccount && navigator.onLine) await loadAccountOrders();
-      const missing = kept.filter((item) => !orders.some(({ id }) => id === item.order));
-      const tokens = new Map(missing.map(({ order = '', token }) => [order, token]));
-      await Promise.all([...tokens].map(([order, token]) => loadKeptOrder(order, token)));
-      emptyText = hasAccount ? 'find.none.account' : 'find.none';
+      await session;
+      listedFor = knownAs();
+      if (isKnown() && navigator.onLine) await loadOwn();
+      received = allReceived();
+      openReceived();
+      const tokens = new Map([
+        ...keptOwnOrders().map((order) => [order, ''] as const),
+        ...kept.map(({ order = '', token }) => [order, token] as const),
+      ]);
+      const missing = [...tokens].filter(([order]) => !orders.some(({ id }) => id === order));
+      await Promise.all(missing.map(([order, token]) => loadKeptOrder(order, token)));
+      emptyText = isKnown() ? 'find.none.account' : 'find.none';
       await loadPerformances();
     });
   onMount(() => {
     void load();
-    for (const one of received)
-      if (Date.parse(one.startsAt) > cluster.now() - CHECKED_MS) openOrder({ order: one.ticket, received: one });
+    openReceived();
   });
 </script>
 
 <svelte:document onvisibilitychange={refresh} />
 <svelte:window ononline={refresh} />
 
+{#snippet list(group: Group, bookings: Booking[])}
+  <section data-group={group}>
+    <h2>{tell(`find.${group}`)}</h2>
+    <ol class="plain">
+      {#each bookings as booking (booking.key)}
+        {#if showsCodes && group === 'upcoming' && booking.tickets && !booking.hasChoice}
+          <BookingCard {booking} {openOrder} />
+        {:else}<li><BookingRow {booking} /></li>{/if}
+      {/each}
+    </ol>
+  </section>
+{/snippet}
+
 <div class="stack" aria-busy={work.busy}>
   {#if work.problem}<ProblemBox problem={work.problem} retry={load} />{/if}
-  <Credit {orders} />
+  <Credit sources={[...orders, ...records]} />
+  {#if upcoming}{@render list('upcoming', upcoming)}
+  {:else if !groups.length && emptyText}<p class="dim">{tell(emptyText)}</p>{/if}
+  <!-- These follow the coming shows, so that tonight's code stays on the first screen. -->
+  {#if records.length || memberToken()}
+    {#await import('./Belongings.svelte') then { default: Belongings }}
+      <Belongings {records} offered={offeredRenewals} />
+    {:catch}{/await}
+  {/if}
   {#each groups as [group, bookings] (group)}
-    <section data-group={group}>
-      <h2>{tell(`find.${group}`)}</h2>
-      <ol class="plain">
-        {#each bookings as booking (booking.key)}
-          {#if showsCodes && group === 'upcoming' && booking.tickets && !booking.hasChoice}
-            <BookingCard {booking} {openOrder} />
-          {:else}<li><BookingRow {booking} /></li>{/if}
-        {/each}
-      </ol>
-    </section>
-  {:else}
-    {#if emptyText}<p class="dim">{tell(emptyText)}</p>{/if}
+    {#if group !== 'upcoming'}{@render list(group, bookings)}{/if}
   {/each}
 </div>
 

@@ -120,8 +120,9 @@ function fromOrder(order: Order, token?: string): Booking[] {
 }
 
 function fromReceived(received: Received): Booking {
-  const { ticket, token, ...show } = received;
-  return { ...show, key: ticket, order: ticket, href: `/t/${ticket}#${token}`, tickets: 1, received };
+  const { ticket, token, isByAddress, ...show } = received;
+  const href = `/t/${ticket}${isByAddress ? '' : `#${token}`}`;
+  return { ...show, key: ticket, order: ticket, href, tickets: 1, received };
 }
 
 function withChange(booking: Booking, performances: Performance[]): Booking {

@@ -1,6 +1,7 @@
 <!-- One's place on a waitlist, from the link in the e-mail: to be confirmed, waiting, offered tickets, or over. It changes by itself. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import AskForLink from '../../account/AskForLink.svelte';
   import { client, given, meta, type Schemas } from '../../api/client';
   import { Skew } from '../../api/clock';
   import { follow } from '../../api/follow';
@@ -60,6 +61,11 @@
       await take(read);
       problem = undefined;
     } catch (error) {
+      // A link that has been replaced must not hide the place that this device can still open.
+      if (mailed && kept && mailed !== kept.token && [401, 404].includes(problemOf(error).status)) {
+        mailed = undefined;
+        return load();
+      }
       // What is shown already is better than nothing.
       if (!entry) problem = problemOf(error);
     }
@@ -117,6 +123,7 @@
     {#if problem.status === 404 || problem.status === 401}
       <h1>{tell('unknown')}</h1>
       <p class="say">{tell('unknown.lead')}</p>
+      <div class="rule"><AskForLink next="/find" /></div>
       <p><a class="button" href="/">{say('back.programme')}</a></p>
     {:else}
       <h1>{say('problem.title')}</h1>

@@ -1,8 +1,9 @@
 <!-- Joining the waitlist of a sold-out date, and of others of the same event in one go. -->
 <script lang="ts">
+  import { readKnownBuyer } from '../../account/session';
   import { client, given, type Schemas } from '../../api/client';
   import { dayOf as localDay, readDates } from '../../show/slots';
-  import { isSignedIn, keepWaiting, queueTicket, rememberedBuyer } from '../../api/kept';
+  import { isKnown, keepWaiting, queueTicket, rememberedBuyer } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { type Problem, problemOf, told } from '../../api/problem';
   import { buyable, isSoldOut, stateOf } from '../../show/sale';
@@ -62,7 +63,7 @@
     }
   }
   void load();
-  if (!rememberedBuyer() && isSignedIn()) given(client.GET('/api/v1/account')).then(({ name, email }) => (buyer = { name: buyer.name || name, email: buyer.email || email }), () => undefined);
+  if (!rememberedBuyer() && isKnown()) readKnownBuyer().then(({ name, email }) => (buyer = { name: buyer.name || name, email: buyer.email || email }), () => undefined);
 
   /** Asks for one date. That somebody waits for it already is as good as if they had just joined. */
   async function ask(showtime: Showtime): Promise<(typeof joined)[number]> {

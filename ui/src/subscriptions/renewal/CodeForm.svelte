@@ -1,7 +1,7 @@
 <!-- For somebody with a printed letter, or whose link does not work. -->
 <script lang="ts">
+  import AskForLink from '../../account/AskForLink.svelte';
   import { go, renewalLink } from '../../router.svelte';
-  import { say } from '../../i18n/words.svelte';
   import Title from '../../parts/Title.svelte';
   import { codeIn } from './code';
   import { tell } from 'texts:renewal';
@@ -45,8 +45,9 @@
     </div>
   </div>
   <button class="button main">{tell('renew.code.open')}</button>
-  <p class="small dim">{tell('renew.code.lost')} <a href="/find">{say('nav.find')}</a></p>
 </form>
+<h2 class="rule">{tell('renew.code.lost')}</h2>
+<AskForLink next="/find" />
 
 <style>
   form {

@@ -1,0 +1,47 @@
+<!-- What the people with an address have besides orders: renewals to answer, and members' cards. -->
+<script lang="ts">
+  import type { OwnRecord } from '../../account/session';
+  import { client, given } from '../../api/client';
+  import { localZone } from '../../i18n/format';
+  import { type Member, readHousehold } from '../../members/api';
+  import { memberToken } from '../../members/proof';
+  import { cardsOf } from '../../members/rules';
+  import { tell } from '../../members/words';
+  import { brandOf } from '../../parts/brand.svelte';
+  import Invitation from '../../subscriptions/Invitation.svelte';
+  import Card from '../member/Card.svelte';
+
+  /** `offered` has the codes of the renewals that a season ticket on the page leads to already. */
+  let { records, offered }: { records: OwnRecord[]; offered: string[] } = $props();
+  const ANSWERABLE = ['open', 'moving', 'waiting', 'impossible'];
+  const renewals = $derived(
+    records
+      .flatMap(({ seat_rights }) => seat_rights)
+      .filter(({ state, code }) => ANSWERABLE.includes(state) && !offered.includes(code)),
+  );
+
+  /** A member's own link shows their card here too, although it proves nothing else. */
+  async function readMembers(of: OwnRecord[]): Promise<Member[]> {
+    const read = ({ organization, id: customer }: OwnRecord) =>
+      given(client.GET('/api/v1/member', { params: { query: { organization, customer } } })).catch(() => []);
+    const found = await Promise.all([...of.map(read), memberToken() ? readHousehold(undefined).catch(() => []) : []]);
+    const people = new Map(found.flat().map((member) => [member.customer, member]));
+    return [...people.values()].filter(({ memberships }) => memberships.length);
+  }
+</script>
+
+{#each renewals as renewal (renewal.right)}<Invitation {renewal} zone={localZone} />{/each}
+{#await readMembers(records) then members}
+  {#if members.length}
+    <section class="stack" data-memberships>
+      <h2>{tell('member.cards')}</h2>
+      {#each members as member (member.customer)}
+        {#await brandOf(member.organization) then house}
+          {#each cardsOf(member.memberships) as card (card.id)}
+            <Card {card} {member} house={house?.name ?? ''} isBrief />
+          {/each}
+        {/await}
+      {/each}
+    </section>
+  {/if}
+{/await}

@@ -1,0 +1,43 @@
+<!-- Whose address this device has proved, what is known about them, and the way out. -->
+<script lang="ts">
+  import Download from '../../account/Download.svelte';
+  import { signOut } from '../../account/forget';
+  import { say } from '../../i18n/words.svelte';
+  import Records from '../../marketing/Records.svelte';
+  import ProblemBox from '../../parts/ProblemBox.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import { tell } from 'texts:account';
+
+  let { email, hasAccount }: { email: string; hasAccount: boolean } = $props();
+  const work = new Work();
+  let showsRecords = $state(false);
+
+  async function leave(): Promise<void> {
+    await signOut(hasAccount);
+    // Loading the page anew also forgets what only its memory holds.
+    location.replace('/find');
+  }
+</script>
+
+<section class="panel stack" data-signed-in>
+  <h2>{tell('account.as')} <span translate="no">{email}</span></h2>
+  <p class="row">
+    <button class="button" type="button" disabled={work.busy} onclick={() => work.do(leave)}>
+      {tell('account.out')}
+    </button>
+    {#if hasAccount}<a href="/account">{say('account')}</a>{/if}
+  </p>
+  {#if work.problem}<ProblemBox problem={work.problem} />{/if}
+</section>
+<details bind:open={showsRecords}>
+  <summary>{tell('account.records')}</summary>
+  {#if showsRecords}<div class="stack"><Records /></div>{/if}
+</details>
+<div><Download /></div>
+
+<style>
+  h2 {
+    font-size: var(--t-m);
+    overflow-wrap: anywhere;
+  }
+</style>
