@@ -1,6 +1,7 @@
 //! Payments that do not go straight, time that runs out, and ways back: always the same order, and never a second charge.
 import assert from 'node:assert/strict';
 import { api, letters, showtimeLike, until } from './demo.mjs';
+import { askForLink, followLink } from './sign-in-link.mjs';
 import { addToBasket, barriers, buy, DESK, fillIn, findBest, holdInBasket, live, pay, PHONE, reachPaymentPage, setParty, state, takeBest, visitor } from './visitor.mjs';
 
 const toCheckout = async (page, demo, id) => {

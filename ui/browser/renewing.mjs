@@ -1,6 +1,7 @@
 // Subscribers go from one season into the next: they keep their seats, move, end, or cancel a continuing subscription.
 import assert from 'node:assert/strict';
 import { api, until } from './demo.mjs';
+import { signInByLink } from './sign-in-link.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { addToBasket, chooseFromList, fillIn, live, pay, state, visitor } from './visitor.mjs';
 
@@ -89,6 +90,35 @@ async function subscribe(page, email, atCheckout = async () => undefined) {
 }
 
 export const renewing = (demo) => ({
+  'one link: a subscriber without their code finds the season ticket and each renewal once': async () => {
+    const [{ sell, openRenewal }, page] = [await theatre(demo, false), await visitor(SMALL_PHONE)];
+    const email = `okri${Date.now()}@example.org`;
+    await sell({ name: 'Ben Okri', email }, 'D-1', 'D-2');
+    const details = { name: 'Ben Okri', emails: [email] };
+    const other = await theatre(demo, false);
+    await other.call('POST', `/packages/${other.next.id}/subscriber-imports`, {
+      subscribers: [{ details, place: 'Stalls C 5' }],
+    });
+    const codes = [await openRenewal(), await other.openRenewal()].map((byName) => byName['Ben Okri']);
+
+    await page.goto(`${demo.url}/renew`);
+    await signInByLink(demo, page, email);
+    await page.locator('[data-season] [data-renewal]').waitFor();
+    await page.locator(`a[href$="${codes[1]}"]`).waitFor();
+    assert.equal(await page.locator('[data-renewal]').count(), 2);
+    await checkAllViews(page, 'My tickets with renewals');
+    await link(page, 'See your renewal').first().click();
+    await button(page, 'Keep my seats for €60').click();
+    await button(page, 'Pay €60.00').waitFor();
+
+    await page.goto(`${demo.url}/find`);
+    await button(page, 'Sign out').click();
+    await button(page, 'E-mail me a link').waitFor();
+    const left = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+    assert.doesNotMatch(left, new RegExp(`${codes.join('|')}|uht_|Okri`));
+    assert.deepEqual(page.complaints, []);
+  },
+
   'subscribers renew for the next season: one pays on a phone, one moves, one ends and thinks again': async () => {
     const [{ call, ids, first, next, sell, openRenewal, setDeadline }, page] = [
       await theatre(demo, false),
