@@ -81,7 +81,8 @@ export const oneLink = (demo) => ({
     await page.goto(`${demo.url}/find`);
     await page.locator('[data-credit]', { hasText: '€20.00' }).waitFor();
     await page.locator('[data-card=active]', { hasText: ada.name }).waitFor();
-    const { y, height } = await codes(page).first().boundingBox();
+    const tonightsCode = codes(page.locator(`[data-show=${showtime}]`));
+    const { y, height } = await tonightsCode.boundingBox();
     assert.ok(y + height <= PHONE.viewport.height, `tonight’s code ends at ${y + height} px`);
     for (const n of [1, 2]) {
       await page.locator('[data-group=upcoming] > ol > li').nth(n).scrollIntoViewIfNeeded();
@@ -104,17 +105,14 @@ export const oneLink = (demo) => ({
     await page.waitForFunction(() => document.documentElement.dataset.kept && navigator.serviceWorker.controller);
     await page.context().setOffline(true);
     await page.goto(`${demo.url}/find`);
-    await page
-      .locator(`[data-show=${showtime}]`)
-      .getByRole('img', { name: /^Code for the door/ })
-      .waitFor();
+    await tonightsCode.waitFor();
     await page.context().setOffline(false);
 
     await page.reload();
     await page.locator('[data-signed-in]', { hasText: ada.email }).getByRole('button', { name: 'Sign out' }).click();
     await page.getByText('Tickets you book on this device will appear here.').waitFor();
     await checkAllViews(page, 'My tickets signed out');
-    assert.doesNotMatch(await leftOn(page), /ord_|tkt_|u[htm]t_|Lovelace|example\.org/);
+    assert.deepEqual((await leftOn(page)).match(/(ord|tkt|u[htm]t)_[^"]*|Lovelace|example\.org/g), null);
 
     // People forward the link of an order, so it opens that order and no more.
     await page.goto(await mailedLink(demo, ada.email, tonight));

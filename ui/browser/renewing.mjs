@@ -108,8 +108,8 @@ export const renewing = (demo) => ({
     assert.equal(await page.locator('[data-renewal]').count(), 2);
     await checkAllViews(page, 'My tickets with renewals');
     await link(page, 'See your renewal').first().click();
-    await button(page, 'Keep my seats for €60').click();
-    await button(page, 'Pay €60.00').waitFor();
+    await button(page, 'Keep my seats for €40').click();
+    await button(page, 'Pay €40.00').waitFor();
 
     await page.goto(`${demo.url}/find`);
     await button(page, 'Sign out').click();

@@ -6,7 +6,7 @@ import { visit } from '../api/storage';
 import { dropItem, releaseHold } from '../basket/store.svelte';
 import { forgetJoined } from '../members/joined.svelte';
 import { keepMemberToken } from '../members/proof';
-import { shelf } from '../pages/keep-offline';
+import { shelf, whenWritten } from '../pages/keep-offline';
 import { keepOwnOrders } from '../pages/tickets/own-orders';
 import { allReceived, forgetReceived } from '../pages/tickets/received';
 import { changeAddress } from './session';
@@ -35,6 +35,7 @@ export async function forgetAddress(): Promise<void> {
   for (const { ticket, token } of received) forgetReceived(ticket, token);
   for (const { renewal, ...item } of allKept()) if (renewal) keep(item);
   keepOwnOrders([]);
+  await whenWritten();
   const cache = await shelf();
   if (!cache) return;
   for (const { ticket } of received) await dropTickets(cache, ticket);

@@ -1,7 +1,7 @@
 //! Counts, money and dates are written as each language has them.
 import { expect, test, vi } from 'vitest';
 import { date, dayKey, languageName, lasting, money, sum, time, yourTime } from './format';
-import { loadWords, say, setHasMailServer } from './words.svelte';
+import { addWords, loadWords, say, sayIf, setHasMailServer } from './words.svelte';
 
 test('counts have their form', async () => {
   await loadWords('en');
@@ -12,10 +12,11 @@ test('counts have their form', async () => {
 
 test('an e-mail is only promised if there is a mail server', async () => {
   await loadWords('en');
+  await addWords('sign-in');
   setHasMailServer(false);
-  expect(say('find.sent')).toContain('can’t send e-mails');
+  expect(sayIf('signin.lead')).toContain('can’t send e-mails');
   setHasMailServer(true);
-  expect(say('find.sent')).toContain('we’ll e-mail you');
+  expect(sayIf('signin.lead')).toContain('We’ll e-mail you');
 });
 
 test('money has its currency’s digits', async () => {

@@ -10,6 +10,10 @@
   const singles = $derived(lines.filter(({ hold }) => !hold.package));
   let problem: Problem | undefined = $state.raw();
 
+  /** A hold does not say whose it is. Unless a presale decides, the server takes the person whom it lists first. */
+  const customerOf = ({ item, show }: Line) =>
+    item.customer ?? (show.showtime.presales?.length ? undefined : members[0]?.customer);
+
   async function choose(customer: string): Promise<void> {
     const refusals = await Promise.all(singles.map((line) => contents.setCustomer(line, customer)));
     problem = refusals.find((refusal) => refusal);
@@ -25,7 +29,7 @@
           <input
             type="radio"
             name="member"
-            checked={singles.every(({ item }) => item.customer === customer)}
+            checked={singles.every((line) => customerOf(line) === customer)}
             onchange={() => choose(customer)}
           />
           {name}

@@ -6,6 +6,8 @@
   let { who }: { who: WhoIsMeant } = $props();
   const group = $props.id();
   const known = $derived(who.question?.customers ?? []);
+  const isChosen = ({ if_name_differs, name }: Answer) =>
+    who.answer?.if_name_differs === if_name_differs && who.answer?.name === name;
   let fieldset: HTMLElement | undefined = $state();
 
   // Paying without an answer is refused again, which leads back here.
@@ -16,19 +18,19 @@
 
 {#snippet choice(text: string, answer: Answer)}
   <label class="check">
-    <input type="radio" name={group} onchange={() => (who.answer = answer)} />
+    <input type="radio" name={group} checked={isChosen(answer)} onchange={() => (who.answer = answer)} />
     {text}
   </label>
 {/snippet}
 
 <fieldset class="note warn" tabindex="-1" bind:this={fieldset} data-who>
   <legend><strong>{tell('who.title')}</strong> {tell('who.lead')}</legend>
-  {@render choice(tell('who.other', { name: who.typed().name.trim() }), { if_name_differs: 'other_person' })}
   {#each known as { id, name } (id)}
     {@render choice(name, { if_name_differs: 'same_person', name })}
   {:else}
     {@render choice(tell('who.same'), { if_name_differs: 'same_person' })}
   {/each}
+  {@render choice(tell('who.other', { name: who.typed().name.trim() }), { if_name_differs: 'other_person' })}
   <p class="small">{tell('who.correct')}</p>
 </fieldset>
 

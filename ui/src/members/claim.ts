@@ -11,6 +11,6 @@ export async function claimBasket(): Promise<void> {
     // A member need not buy the membership a second time.
     const isMember = people.flatMap(currentMemberships).some(({ scheme }) => scheme === hold.joining);
     const body = { ...wantedPlaces(hold), ...(isMember ? { joining: '' } : {}) };
-    if (people.length) await changeHold({ ...item, customer: undefined }, body).catch(() => undefined);
+    if (people.length) await changeHold(item, body).catch(() => undefined);
   }
 }

@@ -44,13 +44,25 @@ export async function keepPage(cache: Cache, name: string, files: string[]): Pro
   await put(cache, name, page);
 }
 
+let writing: Promise<unknown> = Promise.resolve();
+/** Waits for the answers that are being stored, which would otherwise outlast being dropped. */
+export const whenWritten = (): Promise<unknown> => writing;
+
+async function putAnswers(answers: Map<string, unknown>, codes: Map<string, string>): Promise<Cache | undefined> {
+  const cache = await shelf();
+  if (!cache) return undefined;
+  for (const [name, answer] of answers) await put(cache, name, jsonResponse(answer));
+  for (const [name, svg] of codes) await put(cache, `${name}?svg`, new Response(svg, { headers: { 'content-type': 'image/svg+xml' } }));
+  return cache;
+}
+
 /** Keeps JSON answers and codes under their addresses, `files` of this node, and this page with all that it loaded. */
 export async function keepOffline(answers: Map<string, unknown>, codes: Map<string, string>, files: string[]): Promise<void> {
-  const cache = await shelf();
-  if (!cache) return;
+  const written = putAnswers(answers, codes);
+  writing = Promise.allSettled([writing, written]);
   try {
-    for (const [name, answer] of answers) await put(cache, name, jsonResponse(answer));
-    for (const [name, svg] of codes) await put(cache, `${name}?svg`, new Response(svg, { headers: { 'content-type': 'image/svg+xml' } }));
+    const cache = await written;
+    if (!cache) return;
     await keepPage(cache, '/kept/page', files);
     const page = await cache.match('/kept/page');
     if (page) await cache.put('/find', page);

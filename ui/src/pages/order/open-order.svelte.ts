@@ -1,6 +1,6 @@
 // An order, or a single ticket, with all that a page needs to show it: performances, codes and what may be done with it.
 import { client, given, type Schemas } from '../../api/client';
-import { allKept, bearer, forget, holdToken, keep, noteCredit, ofHold, ofOrder } from '../../api/kept';
+import { allKept, bearer, forget, holdToken, keep, knownAs, noteCredit, ofHold, ofOrder } from '../../api/kept';
 import { now } from '../../api/now.svelte';
 import { codeOf } from '../../api/pictures';
 import { lostReason, type Problem, problemOf, read } from '../../api/problem';
@@ -59,6 +59,7 @@ export class OpenOrder {
   instead: Record<string, Schemas['Money'] | undefined> = $state({});
   readonly offers = new Offers();
   private holderToken = '';
+  private readonly openedAs = knownAs();
 
   readonly items = $derived.by(() => (this.order ? currentItems(this.order) : []));
   readonly tickets: Ticket[] = $derived.by(() => {
@@ -88,6 +89,11 @@ export class OpenOrder {
   /** The parts for an order that has no places, but is not from the gift voucher shop. */
   get onlyLines(): OpenOrder['lines'] {
     return this.order?.items.length ? undefined : this.lines;
+  }
+
+  /** Whether the address that was proved when this was opened is so no longer. Nothing more is stored then. */
+  get isSignedOut(): boolean {
+    return !!this.openedAs && this.openedAs !== knownAs();
   }
 
   get headers(): Record<string, string> {
@@ -286,7 +292,7 @@ export class OpenOrder {
     const showtime = this.showtimes[current.showtime];
     if (current.state === 'valid' && showtime) {
       const show = { showtime: showtime.id, title, startsAt: showtime.starts_at, zone: showtime.zone ?? 'UTC' };
-      keepReceived({ ticket: id, token: this.holderToken, ...show });
+      if (!this.isSignedOut) keepReceived({ ticket: id, token: this.holderToken, ...show });
     } else this.forgetReceived();
     await Promise.all([this.loadCodes([current]), this.loadHouse(organization)]);
     // The link names the first ticket, so the whole chain is needed without a network too.

@@ -25,6 +25,8 @@ export async function putAside(open: OpenOrder, tickets: Schemas['Ticket'][]): P
   for (const { id, state } of tickets) if (state !== 'valid') await dropTicket(id);
   // Each of the two pages links to the other, and only code that has been loaded is stored.
   await Promise.allSettled([import('../Order.svelte'), import('../Find.svelte')]);
+  // The device may have signed out while the order was loading.
+  if (open.isSignedOut) return;
   const pictures = [house?.logo?.files?.[0]?.url, ...Object.values(events).map(posterFile)];
   await keepOffline(
     answers,

@@ -14,9 +14,14 @@
   /** `offered` has the codes of the renewals that a season ticket on the page leads to already. */
   let { records, offered }: { records: OwnRecord[]; offered: string[] } = $props();
   const ANSWERABLE = ['open', 'moving', 'waiting', 'impossible'];
+  /** A couple may each have a renewal of the same subscription. */
+  function titleOf({ organization, details }: OwnRecord, { package_name }: { package_name: string }): string {
+    const isShared = records.filter((record) => record.organization === organization).length > 1;
+    return isShared ? `${package_name} (${details.name})` : package_name;
+  }
   const renewals = $derived(
     records
-      .flatMap(({ seat_rights }) => seat_rights)
+      .flatMap((record) => record.seat_rights.map((right) => ({ ...right, package_name: titleOf(record, right) })))
       .filter(({ state, code }) => ANSWERABLE.includes(state) && !offered.includes(code)),
   );
 
@@ -45,3 +50,9 @@
     </section>
   {/if}
 {/await}
+
+<style>
+  section {
+    margin-block-end: var(--s6);
+  }
+</style>

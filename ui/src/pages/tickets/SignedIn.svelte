@@ -21,12 +21,12 @@
 
 <section class="panel stack" data-signed-in>
   <h2>{tell('account.as')} <span translate="no">{email}</span></h2>
-  <p class="row">
+  <div class="row">
     <button class="button" type="button" disabled={work.busy} onclick={() => work.do(leave)}>
       {tell('account.out')}
     </button>
     {#if hasAccount}<a href="/account">{say('account')}</a>{/if}
-  </p>
+  </div>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 </section>
 <details bind:open={showsRecords}>
@@ -36,6 +36,9 @@
 <div><Download /></div>
 
 <style>
+  span {
+    display: block;
+  }
   h2 {
     font-size: var(--t-m);
     overflow-wrap: anywhere;
