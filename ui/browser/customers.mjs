@@ -244,7 +244,7 @@ export const customers = (demo) => ({
     await box.uncheck();
     await page.getByText('Your choice has been saved').waitFor();
     await look(page, 'customer-account');
-    const [record] = JSON.parse(await downloaded(page, button(page, /^Download/))).customer_records;
-    assert.deepEqual([record.consents[0].state, record.credit.length], ['refused', 1]);
+    const [own] = JSON.parse(await downloaded(page, button(page, /^Download/))).organizations;
+    assert.deepEqual([own.customers[0].consents[0].state, own.credit.length], ['refused', 1]);
   },
 });

@@ -1,34 +1,15 @@
 // Removes what a proved address has brought into this browser. Orders that were bought here have their own tokens, and stay.
-import { client, given, type Schemas } from '../api/client';
-import { allKept, keep, knownAs, ofOrder, rememberBuyer, rememberedBuyer } from '../api/kept';
-import { ticketPath } from '../api/pictures';
+import { client, given } from '../api/client';
+import { allKept, keep, knownAs, rememberBuyer, rememberedBuyer } from '../api/kept';
 import { visit } from '../api/storage';
 import { dropItem, releaseHold } from '../basket/store.svelte';
 import { forgetJoined } from '../members/joined.svelte';
 import { keepMemberToken } from '../members/proof';
+import { dropOrders, dropTickets } from '../pages/drop-offline';
 import { shelf, whenWritten } from '../pages/keep-offline';
 import { keepOwnOrders } from '../pages/tickets/own-orders';
 import { allReceived, forgetReceived } from '../pages/tickets/received';
 import { changeAddress } from './session';
-
-async function dropOrders(cache: Cache): Promise<void> {
-  for (const request of await cache.keys()) {
-    const id = /\/api\/v1\/orders\/(\w+)$/.exec(request.url)?.[1];
-    if (!id || ofOrder(id)) continue;
-    const order = (await (await cache.match(request))?.json()) as Schemas['Order'] | undefined;
-    for (const ticket of order?.tickets ?? []) await dropTickets(cache, ticket.id);
-    for (const seat of order?.season_tickets ?? []) await dropTickets(cache, seat.season_ticket);
-    await cache.delete(`/api/v1/season-tickets?order=${id}`);
-    await cache.delete(request);
-  }
-}
-
-/** Drops a ticket with its code, and those that it was exchanged for. */
-async function dropTickets(cache: Cache, id: string): Promise<void> {
-  const ticket = (await (await cache.match(ticketPath(id)))?.json()) as Schemas['Ticket'] | undefined;
-  await cache.delete(ticketPath(id), { ignoreSearch: true });
-  if (ticket?.replaced_by) await dropTickets(cache, ticket.replaced_by);
-}
 
 export async function forgetAddress(): Promise<void> {
   const received = allReceived().filter(({ isByAddress }) => isByAddress);
