@@ -133,6 +133,7 @@ impl Api {
             never = identity::openid::keyring::rotate_when_due(&self.app) => match never {},
             never = Box::pin(operations::resealing::run(&self.app)) => match never {},
             never = Box::pin(selling::queues::pacing::run(&self.app)) => match never {},
+            never = Box::pin(selling::memberships::house_time::run(&self.app)) => match never {},
             never = http::tls::watch_files(&self.app) => match never {},
             never = http::key_usage::record_usage(&self.app) => match never {},
             never = identity::audit::purge_expired(&self.app) => match never {},

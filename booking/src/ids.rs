@@ -185,6 +185,8 @@ ids! {
     /// A membership scheme.
     SchemeId = "sch";
     MembershipId = "mem";
+    /// A notice of withdrawal or cancellation.
+    TerminationId = "trm";
 }
 
 impl OrderId {

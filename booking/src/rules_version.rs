@@ -180,3 +180,11 @@ pub const RESTORED_CREDIT_NOTICE: u32 = 12;
 pub const HOUSEHOLDS: u32 = 12;
 /// One link makes a device known, and a new address ends the links that went to the old one.
 pub const ONE_LINK: u32 = 12;
+/// A customer's membership periods follow each other and end at midnight at the house, and invoices name them.
+pub const PERIODS: u32 = 12;
+/// A waitlist's offer has its customer's benefits as a member.
+pub const MEMBER_OFFERS: u32 = 12;
+/// A donation that is charged back leaves the donations in the books.
+pub const DONATION_CHARGEBACKS: u32 = 12;
+/// Notices of withdrawal and cancellation are recorded, and a buyer can withdraw from a membership.
+pub const TERMINATIONS: u32 = 12;

@@ -222,6 +222,22 @@ def extras_at_another_rate(house):
     Document(house, house.documents(order)[-1]).has({"TaxBasisTotalAmount": "5.00", "TaxTotalAmount": "0.95"})
 
 
+def memberships_have_their_period(house):
+    house.settings(SELLER)
+    price = {"amount": 5950, "currency": "EUR"}
+    scheme = house.post("/membership-schemes", {"name": "Patrons", "price": price, "vat_rate": 1900})["id"]
+    basket = {"holds": [], "memberships": [{"scheme": scheme}, {"scheme": scheme, "gift": True}]}
+    basket |= {"buyer": {"name": "Ada", "email": "patron@example.org"}}
+    order = house.post("/orders", basket | {"payment": {"method": "box_office", "kind": "cash"}})
+    own = house.demo.staff("GET", f"/api/v1/memberships/{order['lines'][0]['membership']['id']}")
+    first, last = (own[name].replace("-", "") for name in ("valid_from", "valid_until"))
+    days = {"StartDateTime/DateTimeString": first, "EndDateTime/DateTimeString": last}
+    words = ["Membership · Patrons", "Gift membership · Patrons", "Length in months: 12", last[:4]]
+    house.invoice(order, language="en").has(days | {"OccurrenceDateTime/DateTimeString": last}, words)
+    house.post(f"/orders/{order['id']}/refunds", {"lines": [{"line": 0}]})
+    Document(house, house.documents(order)[-1]).has(days | {"TaxTotalAmount": "9.50"})
+
+
 def paid_and_rounded(house):
     house.settings(SELLER)
     order = house.sell(house.hold(1, 999, [vat(1900)]), tenders=[{"method": "card"}])
@@ -254,6 +270,6 @@ def hostile_text(house):
 with tempfile.TemporaryDirectory() as data, Demo(data) as demo:
     house = House(demo)
     cases = (incomplete, unpaid_and_corrected, several_rates_part_paid_and_refunded, extras_at_another_rate)
-    for case in (*cases, paid_and_rounded, other_currencies, hostile_text):
+    for case in (*cases, memberships_have_their_period, paid_and_rounded, other_currencies, hostile_text):
         case(house)
 print("invoices and credit notes are valid Factur-X")

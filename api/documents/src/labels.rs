@@ -135,6 +135,19 @@ pub fn row_names(state: &State, key: &RowKey, locale: Locale, zone: &str) -> (St
 
 /// Joins an invoice line's title, its kind of ticket and, for a fee, the word "Fees".
 pub fn line_description(locale: Locale, line: &InvoiceLine) -> String {
-    let parts = [&*line.title, &line.kind, if line.is_fee && !line.is_levy() { locale.labels().fees } else { "" }];
+    let texts = &locale.texts.invoice;
+    let membership = line.membership.map(|one| if one.is_gift { texts.gift_membership } else { texts.membership });
+    let fees = if line.is_fee && !line.is_levy() { locale.labels().fees } else { "" };
+    let parts = [membership.unwrap_or(&line.title), &line.kind, fees];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+}
+
+/// The period of a membership on an invoice, or its length if it has not begun.
+pub fn line_period(locale: Locale, line: &InvoiceLine) -> Option<String> {
+    let (texts, membership) = (&locale.texts.invoice, (*line.membership)?);
+    let Some(days_ms) = membership.days_ms else {
+        return Some(translations::fill(texts.period_in_months, &[("n", &membership.months.to_string())]));
+    };
+    let [first, last] = days_ms.map(|ms| time::timestamp(ms).strftime(texts.date_format).to_string());
+    Some(translations::fill(texts.period, &[("first", &first), ("last", &last)]))
 }

@@ -225,17 +225,16 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
     let organization = state.organization(id)?;
     let Brand { logo, poster, icon, .. } = &organization.brand;
     let sells_gifts = state.gift_shop(id).is_some_and(|shop| shop.is_offered).then_some(true);
-    let variant = images::etag_variant(organization.brand.images(), state);
-    let variant = sells_gifts.map(|_| format!("{}g", variant.as_deref().unwrap_or_default())).or(variant);
     let takes_donations = state.funds_of(id).any(|fund| fund.details.is_offered).then_some(true);
-    let variant = takes_donations.map(|_| format!("{}d", variant.as_deref().unwrap_or_default())).or(variant);
     let sells_memberships = state.schemes_of(id).any(|scheme| scheme.is_sold_online()).then_some(true);
-    let variant = sells_memberships.map(|_| format!("{}m", variant.as_deref().unwrap_or_default())).or(variant);
     let sells_packages = state.packages_of(id).any(|one| is_offered(state, one, app.now_ms())).then_some(true);
-    let variant = sells_packages.map(|_| format!("{}p", variant.as_deref().unwrap_or_default())).or(variant);
     let is_continuing = |one: &Arc<Package>| one.details.is_continuing && one.details.state != PackageState::Draft;
     let sells_continuing = state.packages_of(id).any(is_continuing).then_some(true);
-    let variant = sells_continuing.map(|_| format!("{}c", variant.as_deref().unwrap_or_default())).or(variant);
+    let mut variant = images::etag_variant(organization.brand.images(), state);
+    let flags = [sells_gifts, takes_donations, sells_memberships, sells_packages, sells_continuing];
+    for letter in flags.into_iter().zip("gdmpc".chars()).filter_map(|(flag, letter)| flag.map(|_| letter)) {
+        variant.get_or_insert_default().push(letter);
+    }
     let wallets = Some(wallets::offered_platforms(app, state, id)).filter(|offered| !offered.is_empty());
     let variant = wallets
         .iter()

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use booking::catalogue::{EventState, Showtime, ShowtimeState};
 use booking::customers::activity::{UsualSeats, Visit};
-use booking::finance::books::items::ItemKind;
 use booking::ids::{CustomerId, EventId, HoldId, OrderId, ShowtimeId};
 use booking::selling::orders::{BookingReference, Order, TicketPlace};
 use booking::{State, limits};
@@ -170,7 +169,7 @@ pub(super) struct TotalsJson {
     last_visit_at: Option<Time>,
     /// On orders of the last twelve months, less refunds and without donations. A gift voucher counts when it is spent.
     spent: Vec<MoneyJson>,
-    /// Ever, less refunds; absent if nothing.
+    /// Ever, less refunds and chargebacks; absent if nothing.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     donated: Vec<MoneyJson>,
     /// Unpaid invoices, awaited bank transfers, and chargebacks that have not been written off.
@@ -201,7 +200,7 @@ impl TotalsJson {
             spent: sum(&|order| {
                 if now_ms < order.placed_at_ms + YEAR_MS { order.kept_takings() } else { 0 }
             }),
-            donated: sum(&|order| order.kept_for(ItemKind::Donation)),
+            donated: sum(&|order| state.donated(order).into_iter().map(|(_, amount)| amount).sum()),
             unpaid: sum(&|order| if order.awaits_transfer() { state.still_to_pay(order) } else { debt(state, order) }),
             owed: sum(&|order| state.owed_to_buyer(order)),
             credit: sums(CreditJson::of_customer(state, id).into_iter().map(|credit| credit.balance)),

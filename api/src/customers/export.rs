@@ -8,14 +8,15 @@ use axum::response::Response;
 use booking::command::ReportExport;
 use booking::customers::consent::{Channel, ConsentState};
 use booking::customers::{Customer, CustomerProfile, phone_numbers};
-use booking::ids::CustomerId;
+use booking::finance::money::Money;
+use booking::ids::{CustomerId, FundId};
 use booking::{State, rules_version};
 use documents::excel::ExcelWriter;
 use documents::spreadsheet::{Cell, Locale, Table};
 use documents::time::format_wall_time;
 use serde::Deserialize;
 
-use super::activity::attended;
+use super::activity::{attended, sums};
 use super::filter::Filter;
 use super::list::select;
 use crate::app::App;
@@ -24,6 +25,7 @@ use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
 use crate::identity::accounts::confirmation;
 use crate::identity::audit;
+use crate::json::money::MoneyJson;
 
 /// All the rows of a sheet but that of the headings.
 const EXCEL_ROWS_MAX: usize = 1_048_575;
@@ -59,6 +61,19 @@ fn row(state: &State, customer: &Customer, locale: Locale, now_ms: u64) -> Vec<C
     let CustomerProfile { number, salutation, title, .. } = &*details.profile;
     let more = [number, salutation, title].map(|text| Cell::Text(text.as_deref().unwrap_or_default().to_owned()));
     known.into_iter().map(Cell::Text).chain([visits, last]).chain(consents).chain(more).collect()
+}
+
+/// What a customer has given to a fund. Several currencies are written out.
+fn donated(state: &State, customer: CustomerId, fund: FundId, locale: Locale) -> Cell {
+    let gifts = state.orders_of_customer(customer).flat_map(|order| {
+        let own = state.donated(order).into_iter().filter(move |(to, _)| *to == fund);
+        own.map(|(_, amount)| MoneyJson::new(amount, order.total.currency))
+    });
+    let text = |one: &MoneyJson| format!("{} {}", locale.amount(one.amount, one.currency), one.currency);
+    match &sums(gifts)[..] {
+        [one] => Cell::Money(Money { amount: one.amount, currency: one.currency }),
+        all => Cell::Text(all.iter().map(text).collect::<Vec<_>>().join(" + ")),
+    }
 }
 
 /// What a mailing reaches only once: an address that a household may share.
@@ -114,6 +129,8 @@ pub(crate) async fn read(
         t.salutation,
         t.title,
     ]);
+    let donated_to = filter.fund;
+    columns.extend(donated_to.map(|_| t.donated));
     app.must_have_memory()?;
     confirmation::require(&app, &request.caller, &request.headers)?;
     let consistency = query.consistency.unwrap_or(Consistency::Linearizable);
@@ -123,7 +140,11 @@ pub(crate) async fn read(
         let mut count = 0;
         let found =
             found.filter(|one| channel.and_then(|by| shared_address(one, by)).is_none_or(|to| reached.insert(to)));
-        let rows = found.inspect(|_| count += 1).map(|customer| row(state, customer, locale, now_ms));
+        let rows = found.inspect(|_| count += 1).map(|customer| {
+            let mut cells = row(state, customer, locale, now_ms);
+            cells.extend(donated_to.map(|fund| donated(state, customer.id, fund, locale)));
+            cells
+        });
         let format = query.format.unwrap_or(Format::Csv);
         let bytes = if format == Format::Xlsx {
             excel(&columns, rows)?

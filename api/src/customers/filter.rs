@@ -1,9 +1,11 @@
 //! The filters of the list of customers. A segment is a saved set of them.
 
+use std::collections::HashSet;
+
 use booking::catalogue::Showtime;
 use booking::customers::Customer;
 use booking::customers::activity::Visit;
-use booking::ids::{EventId, SchemeId};
+use booking::ids::{CustomerId, EventId, FundId, OrganizationId, SchemeId};
 use booking::{State, limits};
 use search::names::key;
 use serde::Deserialize;
@@ -11,6 +13,7 @@ use utoipa::IntoParams;
 
 use super::activity::{TotalsJson, attended};
 use super::consents::ChannelJson;
+use crate::finance::funds;
 use crate::http::problem::Problem;
 use crate::http::read_request;
 
@@ -54,6 +57,9 @@ pub(super) struct Filter {
     scheme: Option<SchemeId>,
     /// Only those whose membership ends within this many days, and has not been renewed
     lapsing_days: Option<u16>,
+    /// Only donors to this fund. The export then has what each has given to it
+    #[param(value_type = Option<String>)]
+    pub(super) fund: Option<FundId>,
     /// Only with or without access needs
     access_needs: Option<bool>,
     /// Only institutions, or only people
@@ -80,8 +86,21 @@ impl Filter {
         Ok(filter)
     }
 
-    /// Checks everything but `q`.
-    pub(super) fn matches(&self, state: &State, customer: &Customer, now_ms: u64) -> bool {
+    /// Returns a function that checks everything but `q`.
+    pub(super) fn test<'a>(
+        &'a self,
+        state: &'a State,
+        organization: OrganizationId,
+        now_ms: u64,
+    ) -> impl Fn(&Customer) -> bool + 'a {
+        let donors_to = |fund| funds::given(state, organization).remove(&fund).unwrap_or_default().donors;
+        let donors: Option<HashSet<CustomerId>> = self.fund.map(donors_to);
+        move |customer| {
+            donors.as_ref().is_none_or(|donors| donors.contains(&customer.id)) && self.matches(state, customer, now_ms)
+        }
+    }
+
+    fn matches(&self, state: &State, customer: &Customer, now_ms: u64) -> bool {
         let (details, visits) =
             (&customer.details, std::cell::LazyCell::new(|| state.visit_outlines(customer.id, now_ms)));
         let any = |is_wanted: &dyn Fn(&Visit<'_>) -> bool| visits.iter().any(is_wanted);
@@ -108,7 +127,8 @@ impl Filter {
             let mut own = state
                 .running_memberships(customer.id, now_ms)
                 .filter(|one| self.scheme.is_none_or(|id| id == one.scheme));
-            let end_ms = self.lapsing_days.map(|days| now_ms + u64::from(days) * limits::DAY_MS);
+            let house_ms = state.house_ms(customer.organization, now_ms);
+            let end_ms = self.lapsing_days.map(|days| house_ms + u64::from(days) * limits::DAY_MS);
             own.any(|one| end_ms.is_none_or(|end_ms| one.ends_at_ms <= end_ms && !state.is_renewed(one)))
         };
         (self.scheme.is_none() && self.lapsing_days.is_none() || is_member())

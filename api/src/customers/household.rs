@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 
 use crate::http::caller::Caller;
 use crate::http::problem::{Kind, Problem};
+use crate::json::people::IfNameDiffers;
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = NamedCustomer)]
@@ -30,16 +31,23 @@ impl NamedJson {
     }
 }
 
-/// Refuses a buyer whose address is known only under other names.
+/// Refuses a buyer whose address is known only under other names, unless their `answer` leaves no doubt.
 pub(crate) fn ask_who(
     state: &State,
     caller: &Caller,
     organization: OrganizationId,
-    buyer: &Buyer,
+    (buyer, answer): (&Buyer, IfNameDiffers),
 ) -> Result<(), Problem> {
     let (email, all) = (&*buyer.email, state.customers_by_email(organization, &buyer.email));
-    if !state.name_differs(organization, email, &buyer.name) {
+    if answer == IfNameDiffers::OtherPerson || !state.name_differs(organization, email, &buyer.name) {
         return Ok(());
+    } else if answer == IfNameDiffers::SamePerson {
+        let unclear = Kind::Conflict.detail("several people have this address: give the name of one of them");
+        return if state.is_shared_address(organization, email) {
+            Err(unclear.with_reason("name-needed"))
+        } else {
+            Ok(())
+        };
     }
     let problem =
         Kind::Conflict.detail("this address is known under another name: say who is meant").with_reason("name-differs");

@@ -47,10 +47,8 @@ pub(super) async fn select<T: Send + 'static>(
     let Some(text) = filter.q.take() else {
         let state = Box::new(State::clone(&app.cluster.state()));
         let scan = move || {
-            consume(
-                &state,
-                &mut state.customers_before(organization, after).filter(|one| filter.matches(&state, one, now_ms)),
-            )
+            let matches = filter.test(&state, organization, now_ms);
+            consume(&state, &mut state.customers_before(organization, after).filter(|one| matches(one)))
         };
         return app.finance.report_pool.run(scan).await;
     };
@@ -62,7 +60,8 @@ pub(super) async fn select<T: Send + 'static>(
         let (ids, mut seen) = (numbered.into_iter().chain(exact).chain(similar), HashSet::new());
         let found = ids.filter_map(|id| state.customer(id)).filter(|customer| seen.insert(customer.id));
         let rest = found.skip_while(|customer| after.is_some_and(|id| id != customer.id)).skip(after.iter().len());
-        consume(state, &mut rest.filter(|customer| filter.matches(state, customer, now_ms)))
+        let matches = filter.test(state, organization, now_ms);
+        consume(state, &mut rest.filter(|customer| matches(customer)))
     })
     .await
 }

@@ -19,6 +19,7 @@ use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
+use crate::selling::memberships::view::MembershipJson;
 
 const PAIRS_MAX: usize = 100;
 
@@ -109,6 +110,8 @@ pub(crate) async fn dismiss(
 struct PreviewJson {
     details: DetailsJson,
     consents: Vec<ConsentJson>,
+    /// The memberships that move so that periods do not overlap, with their new dates.
+    moved_memberships: Vec<MembershipJson>,
 }
 
 #[utoipa::path(get, path = "/api/v1/customers/{customer}/merges/{other}/preview", tag = "Customers",
@@ -120,10 +123,14 @@ pub(crate) async fn preview(
 ) -> Result<ApiResponse, Problem> {
     request.ensure_consistency(&app, Consistency::Local).await?;
     let kept = find(&app, &request.caller, id).await?;
-    let state = app.cluster.state();
+    let (now_ms, state) = (app.now_ms(), app.cluster.state());
     let [details, _] = state.merged_details(&kept, other).map_err(|rejection| Problem::rejected(&rejection, None))?;
-    let json =
-        PreviewJson { details: DetailsJson::new(&details), consents: ConsentJson::current(&state, &[kept.id, other]) };
+    let moved = state.periods_moved_by_merge(kept.id, other, now_ms);
+    let json = PreviewJson {
+        details: DetailsJson::new(&details),
+        consents: ConsentJson::current(&state, &[kept.id, other]),
+        moved_memberships: moved.iter().map(|one| MembershipJson::new(&state, one, now_ms)).collect(),
+    };
     Ok(ApiResponse::ok(&json)?.at_index(state.index()))
 }
 

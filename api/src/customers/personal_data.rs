@@ -8,7 +8,7 @@ use axum::extract::State as AxumState;
 use booking::State;
 use booking::customers::Customer;
 use booking::ids::{CreditId, CustomerId, EntryId, HoldId, MessageId, OrderId, OrganizationId};
-use booking::messages::Message;
+use booking::messages::{Message, MessageKind};
 use booking::selling::calls::Party;
 use booking::selling::orders::{Buyer, Order};
 use booking::selling::waitlist::Entry;
@@ -24,6 +24,7 @@ use crate::app::App;
 use crate::finance::bank_transfers::credits;
 use crate::finance::books::invoices::invoice_json;
 use crate::finance::lost_sales;
+use crate::finance::terminations::TerminationJson;
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -83,6 +84,10 @@ const SECTIONS: &[Section] = &[
         views.map(|view| json!(view.to_json())).collect()
     }),
     ("calls", &["Call"], calls),
+    ("terminations", &["Termination"], |p| {
+        let own = p.state.terminations_of(p.organization).filter(|one| p.has_booked(&one.declaration.sender, None));
+        values(own.map(|one| TerminationJson::new(p.state, one)))
+    }),
     ("waitlists", &["Entry", "Invited"], |p| {
         let own = p.entries.iter().filter(|one| one.organization == p.organization && p.has_booked(&one.buyer, None));
         values(own.map(|entry| waitlist::view(p.app, p.state, entry, true)))
@@ -113,8 +118,7 @@ const SECTIONS: &[Section] = &[
     }),
     ("messages", &["Message"], |p| {
         let all = p.messages.iter().filter(|message| message.organization == Some(p.organization));
-        let is_own = |message: &Message| p.proved.is_some() || message.kind.order().is_none_or(|id| p.has_order(id));
-        values(all.filter(|message| is_own(message)).map(|message| outbox::view(p.app, p.state, message, false)))
+        values(all.filter(|message| p.has_message(message)).map(|message| outbox::view(p.app, p.state, message, false)))
     }),
 ];
 
@@ -258,6 +262,22 @@ impl Person<'_> {
         match customer.and_then(|id| self.state.customer(id)).filter(|_| self.proved.is_none()) {
             Some(customer) => self.customers.iter().any(|own| own.id == customer.id),
             None => self.is_at(&buyer.email, &buyer.name),
+        }
+    }
+
+    /// At an address that a household shares, staff get only what is known to be about this person.
+    fn has_message(&self, message: &Message) -> bool {
+        let is_own = |id| self.state.customer(id).is_some_and(|found| self.customers.contains(&found));
+        if self.proved.is_some() {
+            true
+        } else if let Some(order) = message.kind.order() {
+            self.has_order(order)
+        } else if let MessageKind::Member(about) = &message.kind {
+            is_own(about.customer)
+        } else if let MessageKind::SeatRight(about) = &message.kind {
+            self.customers.iter().flat_map(|one| self.state.rights_of_customer(one.id)).any(|one| one.id == about.right)
+        } else {
+            !self.customers.iter().any(|one| self.state.is_or_was_housemates(one, &message.to))
         }
     }
 

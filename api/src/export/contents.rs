@@ -203,6 +203,13 @@ pub(super) const PARTS: &[Part] = &[
         write: sales::calls,
     },
     Part {
+        name: "terminations.json",
+        about: "Notices of withdrawal and cancellation.",
+        kinds: &["Termination"],
+        steps: |_| 1,
+        write: sales::terminations,
+    },
+    Part {
         name: "waitlists.json",
         about: "The people on waitlists, with their wishes and offers.",
         kinds: &["Entry", "ExtraDate", "Invited"],

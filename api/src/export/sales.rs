@@ -16,6 +16,7 @@ use super::output::{Output, with};
 use super::{Source, Written};
 use crate::finance::funds::FundJson;
 use crate::finance::lost_sales;
+use crate::finance::terminations::TerminationJson;
 use crate::selling::door::history::scan_json;
 use crate::selling::extras::ExtraJson;
 use crate::selling::front_of_house::calls::CallJson;
@@ -222,6 +223,11 @@ pub(super) fn memberships(source: &Source, output: &mut Output, name: &str) -> W
     output.list(name, |output| {
         source.each(own, |state, one| output.item(&MembershipJson::new(state, one, source.now_ms)))
     })
+}
+
+pub(super) fn terminations(source: &Source, output: &mut Output, name: &str) -> Written {
+    let own = source.state.terminations_of(source.organization);
+    output.list(name, |output| source.each(own, |state, one| output.item(&TerminationJson::new(state, one))))
 }
 
 pub(super) fn funds(source: &Source, output: &mut Output, name: &str) -> Written {

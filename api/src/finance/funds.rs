@@ -1,21 +1,25 @@
 //! `/api/v1/funds`: what donations are for. A donation itself is a line of an order.
 
+use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
+use booking::State;
 use booking::command::SetFund;
 use booking::finance::donations::{Fund, FundDetails};
-use booking::ids::{FundId, OrganizationId};
+use booking::ids::{CustomerId, FundId, OrderId, OrganizationId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::customers::activity::sums;
 use crate::http::pagination::{self, ListQuery, Page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
+use crate::json::money::MoneyJson;
 use crate::json::yes;
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -128,4 +132,58 @@ pub(crate) async fn update(
     let written = app.write(&request, organization, command).await;
     let written = written.map_err(|problem| problem.conflict_unless_conditional(if_match))?;
     Ok(written.ok(&FundJson::new(&written.reply))?.version(written.reply.version))
+}
+
+/// What has been given to a fund.
+#[derive(Debug, Default)]
+pub(crate) struct Given {
+    amounts: Vec<MoneyJson>,
+    pub(crate) donors: HashSet<CustomerId>,
+}
+
+/// Reads all of an organization's orders, also archived ones, so call this on a clone of the state.
+pub(crate) fn given(state: &State, organization: OrganizationId) -> BTreeMap<FundId, Given> {
+    let mut funds = BTreeMap::<_, Given>::new();
+    for order in state.orders_of(organization, OrderId::ALL) {
+        for (fund, amount) in state.donated(order) {
+            let given = funds.entry(fund).or_default();
+            given.amounts.push(MoneyJson::new(amount, order.total.currency));
+            given.donors.extend(order.customer.and_then(|id| Some(state.customer(id)?.id)));
+        }
+    }
+    funds
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = FundTotal)]
+struct TotalJson {
+    #[schema(value_type = String)]
+    fund: FundId,
+    /// For each currency, less refunds and chargebacks. Anonymous donations count too.
+    donated: Vec<MoneyJson>,
+    /// How many customers have given. `GET /api/v1/customers?fund=…` lists them.
+    donors: usize,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = FundTotals)]
+struct TotalsJson {
+    /// Without the funds that have got nothing.
+    items: Vec<TotalJson>,
+}
+
+#[utoipa::path(get, path = "/api/v1/fund-totals", tag = "Holds and orders", summary = "See what each fund has been given",
+    responses((status = 200, description = "The totals", body = TotalsJson)))]
+pub(crate) async fn totals(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    let (index, state) = (app.cluster.applied(), Box::new(State::clone(&app.cluster.state())));
+    let json = |(fund, given): (FundId, Given)| TotalJson {
+        fund,
+        donated: sums(given.amounts.into_iter()),
+        donors: given.donors.len(),
+    };
+    let items =
+        app.finance.report_pool.run(move || given(&state, organization).into_iter().map(json).collect()).await?;
+    Ok(ApiResponse::ok(&TotalsJson { items })?.at_index(index).with_body_etag())
 }

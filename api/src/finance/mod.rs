@@ -11,6 +11,7 @@ pub mod payments;
 pub(crate) mod refunds;
 pub(crate) mod spreadsheet;
 pub(crate) mod tasks;
+pub(crate) mod terminations;
 
 use tokio::sync::Semaphore;
 

@@ -484,6 +484,7 @@ fn resource_name(resource: Resource) -> &'static str {
         Resource::Fund => "fund",
         Resource::Scheme => "membership scheme",
         Resource::Membership => "membership",
+        Resource::Termination => "termination",
         Resource::OrderLine => "order line",
         Resource::Venue => "venue",
         Resource::Plan => "seating plan",

@@ -184,6 +184,7 @@ from_path!(
     booking::ids::ExtraId,
     booking::ids::FundId,
     booking::ids::MembershipId,
+    booking::ids::TerminationId,
     booking::ids::SchemeId,
     u32,
     u64,

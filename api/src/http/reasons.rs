@@ -21,6 +21,7 @@ pub const OF_API: &[&str] = &[
     "month-changed",
     "month-not-ready",
     "name-differs",
+    "name-needed",
     "no-dates-left",
     "no-letters",
     "no-recipients",

@@ -77,7 +77,7 @@ pub use payloads::mail_server::{ChangeMailServer, MailServerChange};
 pub use payloads::mailings::{SendAnnouncement, SetMessages, StopAnnouncement};
 pub use payloads::memberships::{
     ActivateMembership, ChangeMembership, GrantMembership, ImportMembers, MembershipChange, NewMembership,
-    SendMemberLink, SetScheme,
+    SendMemberLink, SetScheme, SetUtcOffset,
 };
 pub use payloads::merchants::{ChangeMerchant, MerchantChange, ReportDispute, WriteOffChargeback};
 pub use payloads::messages::{
@@ -101,6 +101,7 @@ pub use payloads::queues::{AskQueueLink, JoinQueue, Joiner, MoveQueue, SetQueue}
 pub use payloads::renewal::{
     AnswerRight, ChangeRenewal, HoldRight, ImportSubscribers, MoveRights, RenewalChange, WaitForPackage,
 };
+pub use payloads::terminations::{ChangeTermination, DeclareTermination, TerminationChange};
 pub use payloads::time::SetTime;
 pub use payloads::vouchers::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 pub use payloads::waitlist::{

@@ -125,6 +125,7 @@ pub enum Reply {
     Lines(Box<[(OrderId, u16)]>),
     Scheme(Arc<Scheme>),
     Membership(crate::ids::MembershipId),
+    Termination(crate::ids::TerminationId),
 }
 
 /// A type that a rule returns. It maps to one or more variants of [`Reply`].
@@ -184,6 +185,7 @@ reply_types! {
     Arc<Package>: [value] = [Package(value)];
     Arc<Extra>: [value] = [Extra(value)];
     crate::ids::MembershipId: [value] = [Membership(value)];
+    crate::ids::TerminationId: [value] = [Termination(value)];
     Arc<Fund>: [value] = [Fund(value)];
     Arc<Scheme>: [value] = [Scheme(value)];
     Box<[(OrderId, u16)]>: [value] = [Lines(value)];

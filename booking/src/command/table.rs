@@ -34,6 +34,7 @@ use crate::finance::books::tills::Till;
 use crate::finance::donations::{self, Fund};
 use crate::finance::gift_vouchers::{self, Gift, gift_changes, shop, withdrawal};
 use crate::finance::tasks::{self, Task};
+use crate::finance::terminations;
 use crate::finance::{bank_transfers, books, lost_sales, merchants, payments, refunds};
 use crate::identity::audit::drafts::{self, account_entry, entry};
 use crate::identity::audit::{self, Action as A, AuditLog};
@@ -53,8 +54,8 @@ use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, FRONT_OF_HOUSE, HOLD_CHANGES,
     HOLDER_TRANSFERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT, ONE_LINK,
-    ORDER_LINES, PACKAGES, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS, SENDING_PAUSES,
-    SET_TIME, SHOWTIME_CHANGES, UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
+    ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS,
+    SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS, UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::extras::{self, Extra};
@@ -1475,5 +1476,25 @@ commands! {
         since: ONE_LINK, priority: New, weight: ALONE,
         audit: customers::mailed_links::audit(c),
         lost: Repeated(T::Access),
+    }
+    /// Records how far the clock at the house is ahead of UTC.
+    214 SetUtcOffset(SetUtcOffset) -> () {
+        rule: organizations::set_utc_offset(state, cx, c)?,
+        since: PERIODS, priority: InProgress, weight: 1,
+        audit: None,
+        lost: Harmless,
+    }
+    /// Records and acknowledges a notice of withdrawal or cancellation.
+    215 DeclareTermination(Box<DeclareTermination>) -> crate::ids::TerminationId {
+        rule: terminations::declare(state, cx, actor, c)?,
+        since: TERMINATIONS, priority: New, weight: 64,
+        audit: None,
+        lost: Repeated(T::OrderDetails),
+    }
+    216 ChangeTermination(Box<ChangeTermination>) -> () {
+        rule: terminations::change(state, cx, actor, c)?,
+        since: TERMINATIONS, priority: InProgress, weight: 64,
+        audit: entry(c.organization?, A::TerminationChanged, c.id),
+        lost: Counted(T::OrderDetails),
     }
 }

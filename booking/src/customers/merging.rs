@@ -10,6 +10,7 @@ use super::{
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::text;
 use crate::ids::CustomerId;
+use crate::selling::memberships::periods::{self, Cause};
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
 
@@ -64,6 +65,7 @@ pub(super) fn merge(state: &mut State, cx: &mut Context, kept: &Customer, other:
     if let Some(household) = household {
         household::settle(state, cx, kept.organization, household);
     }
+    periods::settle(state, cx, kept.id, Cause::Merge);
     Ok(())
 }
 
@@ -80,7 +82,7 @@ fn keep_shared_emails(state: &mut State, cx: &mut Context, kept: CustomerId) {
         if !lost.emails.is_empty() {
             update(state, cx, kept, |kept| drop(kept.details.absorb(&lost)));
             update(state, cx, record.id, |record| {
-                drop(record.maintenance.merged.as_mut().map(|merge| merge.added.absorb(&lost)))
+                drop(record.maintenance.merged.as_mut().map(|merge| merge.added.absorb(&lost)));
             });
         }
     }
@@ -108,6 +110,9 @@ pub(super) fn undo(state: &mut State, cx: &mut Context, kept: &Customer, other: 
     keep_shared_emails(state, cx, kept.id);
     former_emails::give_back(state, cx, kept.id, other, merge.index);
     household::separate(state, cx, [kept.id, other], merge.added.profile.household.is_some());
+    for id in [kept.id, other] {
+        periods::settle(state, cx, id, Cause::UndoneMerge);
+    }
     if merge.has_updated_bookings.is_some() {
         bookings::separate(state, cx, [kept.id, other], merge.at_ms);
     }

@@ -1,5 +1,5 @@
 //! Funds, and donations to them. A donation is a line of an order. It bears no fee and no VAT, is not part of the
-//! takings, and is on no invoice.
+//! takings, and is on no invoice. A chargeback takes an order's donations first, because nobody owes a donation.
 
 use std::sync::Arc;
 
@@ -7,6 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{SetFund, text};
+use crate::finance::books::items::ItemKind;
+use crate::finance::books::ledger::{Posting, PostingId};
 use crate::finance::books::require_organization;
 use crate::finance::refunds::split::RefundSplit;
 use crate::ids::{FundId, OrganizationId, RefundId};
@@ -120,5 +122,44 @@ impl State {
     pub fn funds_of(&self, organization: OrganizationId) -> impl Iterator<Item = &Arc<Fund>> {
         let range = (organization, FundId(0))..=(organization, FundId(u128::MAX));
         self.funds.all.index().0.range(range).filter_map(|((_, id), ())| self.fund(*id))
+    }
+}
+
+impl State {
+    /// What an order has given to each fund, less refunds and chargebacks, in minor units.
+    pub fn donated(&self, order: &Order) -> Vec<(FundId, i64)> {
+        let (mut given, mut charged_back) = (Vec::new(), None);
+        for (nth, line) in (0..).zip(order.stored_lines()).filter(|_| order.was_paid()) {
+            let Product::Donation { fund, .. } = line.product else { continue };
+            let refunded = order.refunds.iter().flat_map(|refund| order.refunded_lines(refund));
+            let kept = line.price - refunded.filter(|one| one.line == nth).map(|one| one.amount).sum::<i64>();
+            let open = charged_back.get_or_insert_with(|| self.open_chargeback(order.id));
+            let lost = kept.min(*open);
+            *open -= lost;
+            given.extend((kept > lost).then_some((fund, kept - lost)));
+        }
+        given
+    }
+
+    /// How much a posting adds to the charged-back part of its order's donations, in minor units.
+    pub(crate) fn charged_back_donations(&self, id: PostingId, posting: &Posting) -> i64 {
+        let is_donation = |kind| kind == ItemKind::Donation;
+        let order = posting.kind.order().and_then(|id| self.order(id));
+        let Some(order) = order.filter(|order| order.stored_lines().iter().any(|line| is_donation(line.kind()))) else {
+            return 0;
+        };
+        let (mut counts, mut open, mut given, mut before) = (false, 0, 0, 0);
+        for (other_id, other) in self.postings_of(order.id) {
+            let items = self.posting_items(other.kind).into_iter();
+            given += items.filter(|item| is_donation(item.kind)).map(|item| item.gross).sum::<i64>();
+            open += other.uncovered_chargeback();
+            counts |= other.reduces_donations.is_some();
+            let after = if counts { open.min(given).max(0) } else { 0 };
+            if other_id == id {
+                return after - before;
+            }
+            before = after;
+        }
+        0
     }
 }

@@ -5,6 +5,7 @@
 //! - `merchants/`: organizations' own Stripe accounts, and disputes
 //! - `bank_transfers/`: orders that await a bank transfer, and the credits that pay them
 //! - `donations`: funds, and what is given to them
+//! - `terminations/`: notices of withdrawal and cancellation
 //! - `gift_vouchers/`: selling, spending and changing gift vouchers
 //! - `books/`: the ledger, tills, invoices, reports and the month end
 //! - `lost_sales/`: sales that a restored cluster has forgotten
@@ -21,3 +22,4 @@ pub mod money;
 pub mod payments;
 pub mod refunds;
 pub mod tasks;
+pub mod terminations;

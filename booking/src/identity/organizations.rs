@@ -10,7 +10,7 @@ use crate::catalogue::prices::PriceDefaults;
 use crate::catalogue::prices::check::{check_fees, check_taxes};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource};
-use crate::command::{CreateOrganization, RotateTicketKey, SetPriceDefaults, UpdateOrganization, text};
+use crate::command::{CreateOrganization, RotateTicketKey, SetPriceDefaults, SetUtcOffset, UpdateOrganization, text};
 use crate::identity::brand::{Brand, Seller};
 use crate::ids::OrganizationId;
 use crate::state::{Context, State};
@@ -30,6 +30,8 @@ pub struct Organization {
     /// Present if payments on site are taken at another cash register; see `books::register`.
     pub uses_other_register: Added<(), 9>,
     pub price_defaults: Added<Box<PriceDefaults>, 10>,
+    /// How far the clock at the house is ahead of UTC now. The leader keeps it up to date if there are members.
+    pub utc_offset_s: Added<i32, 12>,
 }
 
 impl Organization {
@@ -60,6 +62,7 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateOrganization
         version: cx.at.index,
         uses_other_register: Added(None),
         price_defaults: Added(None),
+        utc_offset_s: Added(None),
     };
     state.organizations.all.insert(&mut cx.journal, c.id, Arc::new(organization));
     cx.changes.push(Change::OrganizationChanged(c.id));
@@ -72,6 +75,13 @@ pub(crate) fn set_price_defaults(state: &mut State, cx: &mut Context, c: &SetPri
     check_taxes(&c.defaults.taxes)?;
     let defaults = Box::new(c.defaults.clone());
     state.organizations.all.update(&mut cx.journal, c.organization, |own| *own.price_defaults = Some(defaults));
+    Ok(())
+}
+
+pub(crate) fn set_utc_offset(state: &mut State, cx: &mut Context, c: &SetUtcOffset) -> Result<(), Rejection> {
+    state.organization(c.organization).ok_or(Rejection::NotFound(Resource::Organization))?;
+    text::between("offset in seconds", c.offset_s, -86_400, 86_400)?;
+    state.organizations.all.update(&mut cx.journal, c.organization, |own| *own.utc_offset_s = Some(c.offset_s));
     Ok(())
 }
 

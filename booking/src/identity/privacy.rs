@@ -14,7 +14,7 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::reply::{Erased, Reply};
 use crate::command::{Actor, EraseBuyer, LeaveWaitlist, SetRetention, text};
 use crate::customers::erasure;
-use crate::finance::lost_sales;
+use crate::finance::{lost_sales, terminations};
 use crate::identity::accounts::known_devices;
 use crate::ids::{CustomerId, EntryId, OrderId, OrganizationId, ShowtimeId};
 use crate::messages::contacts::{self, ContactId};
@@ -129,7 +129,8 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
     Ok(Erased { upto: None })
 }
 
-/// Erases a person from all their waitlist entries, including finished ones, and removes every message to `email`.
+/// Erases a person from all their waitlist entries, including finished ones. Removes their notices of termination, and
+/// every message to `email`.
 pub(crate) fn erase_entries(
     state: &mut State,
     cx: &mut Context,
@@ -145,6 +146,7 @@ pub(crate) fn erase_entries(
         leave_anonymously(state, cx, organization, *id)?;
         contacts::updates::remove(state, cx, ContactId::Entry(*id));
     }
+    terminations::erase(state, cx, organization, is_theirs);
     messages::erase_address(state, cx, organization, email, &entries);
     Ok(())
 }

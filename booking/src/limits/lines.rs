@@ -26,3 +26,10 @@ pub const MEMBERSHIPS_PER_TICK_MAX: usize = 200;
 pub const IMPORTED_MEMBERS_MAX: usize = 500;
 /// How many of the newest messages are searched for the links that a member has been sent already.
 pub const MEMBER_LINKS_SCANNED_MAX: usize = 2_000;
+
+/// Notices of withdrawal or cancellation in one organization, with those that have been dealt with.
+pub const TERMINATIONS_MAX: usize = 20_000;
+/// From one e-mail address in 24 hours.
+pub const TERMINATIONS_PER_DAY_MAX: usize = 10;
+/// How long a notice of withdrawal or cancellation is kept after it has been dealt with.
+pub const TERMINATION_KEPT_MS: u64 = 365 * DAY_MS;

@@ -13,7 +13,9 @@ use crate::finance::books::schedule::ScheduledReport;
 use crate::finance::gift_vouchers::withdrawal::WithdrawalMessage;
 use crate::identity::accounts::LinkPurpose;
 use crate::identity::accounts::known_devices::SignInMessage;
-use crate::ids::{EntryId, LinkId, OrderId, OrganizationId, RefundId, SeasonTicketId, ShowtimeId, TicketId};
+use crate::ids::{
+    EntryId, LinkId, OrderId, OrganizationId, RefundId, SeasonTicketId, ShowtimeId, TerminationId, TicketId,
+};
 use crate::messages::contacts::{Channel, ContactId};
 use crate::messages::mailings::MailingItem;
 use crate::selling::memberships::notices::{MemberMessage, MemberNews};
@@ -99,6 +101,8 @@ pub enum MessageKind {
     Confirmation(OrderId),
     Member(Box<MemberMessage>),
     SignIn(Box<SignInMessage>),
+    /// Acknowledges a notice of withdrawal or cancellation, and says what has become of it.
+    Termination(Box<(OrganizationId, TerminationId)>),
 }
 
 #[derive(Clone, Copy)]
@@ -176,6 +180,7 @@ impl MessageKind {
             Self::Confirmation(order) => row("confirmation", Buyer(*order), None, &[]),
             Self::Gift(order) => row("gift_voucher", Buyer(*order), None, &[]),
             Self::Withdrawal(order, _) => row("withdrawal", Buyer(*order), None, &[]),
+            Self::Termination(m) => row("withdrawal", Organization(m.0), None, &[]),
             Self::Invoice(order, _) | Self::InvoiceDue(order, _) => row("invoice", Buyer(*order), None, &[]),
             Self::Waitlist(id, W::Confirm) => row("waitlist", Entry(*id), O::WaitlistConfirm, &[]),
             Self::Waitlist(id, W::Joined) => row("waitlist", Entry(*id), O::WaitlistJoined, &[]),

@@ -127,6 +127,7 @@ pub struct State {
     pub(crate) extras: extras::Extras,
     pub(crate) funds: crate::finance::donations::Funds,
     pub(crate) memberships: crate::selling::memberships::Memberships,
+    pub(crate) terminations: crate::finance::terminations::Terminations,
     pub(crate) customers: customers::Customers,
     pub(crate) vouchers: promo_codes::Vouchers,
     pub(crate) imports: imports::Imports,

@@ -57,6 +57,7 @@ impl State {
             .chain(credits::next_ms(self))
             .chain(memberships::notices::next_ms(self))
             .chain(calls::next_ms(self))
+            .chain(crate::finance::terminations::next_ms(self))
             .chain(blocks::release::next_ms(self));
         deadline
             .into_iter()

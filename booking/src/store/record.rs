@@ -319,4 +319,5 @@ records! {
     Scheme(id: SchemeId) => memberships: crate::selling::memberships::schemes::Scheme,
     Membership(id: MembershipId) => memberships: crate::selling::memberships::Membership,
     Call(showtime: ShowtimeId, party: crate::selling::calls::Party) => calls: crate::selling::calls::Call,
+    Termination(id: crate::ids::TerminationId) => terminations: crate::finance::terminations::Termination,
 }

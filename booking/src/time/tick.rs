@@ -34,6 +34,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
             privacy::tick(state, cx);
             memberships::notices::tick(state, cx);
             calls::tick(state, cx);
+            crate::finance::terminations::tick(state, cx);
             blocks::release::tick(state, cx);
         }
         example::removal::tick(state, cx);

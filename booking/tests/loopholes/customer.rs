@@ -240,6 +240,8 @@ impl Customer {
                     id,
                     scheme,
                     is_gift: false,
+                    message: Added(None),
+                    starts_on_request: Added(None),
                 }));
                 let gift = matches!(made, Move::BuyWithVoucher(_))
                     .then(|| (GiftPurchase { gift: next.new_gift(), message: "".into() }, VOUCHER_VALUE));

@@ -81,7 +81,11 @@ impl Move {
 }
 
 /// The commands that a customer can send, but that no move does, with the reason.
-pub(crate) const EXCUSED: [(&str, &str); 8] = [
+pub(crate) const EXCUSED: [(&str, &str); 9] = [
+    (
+        "it withdraws and cancels as the moves do, and `rules` tests that it sets a membership's savings off",
+        "DeclareTermination ChangeTermination",
+    ),
     ("it prices its places as a new hold does", "ChangeHold"),
     ("it sells the same gift voucher as `PlaceOrder` does", "OrderGift"),
     ("it only moves a ticket between people who have not paid for it", "TransferHeldTicket"),
@@ -126,5 +130,4 @@ pub(crate) const NOT_BY_CUSTOMERS: &str = "\
     ArchiveRecords ArchiveOrders RecallOrders WriteOffChargeback UndoMerge RepeatLost GiveUpSegment \
     EditCustomerAndBookings ReportExport CreatePackage UpdatePackage DeletePackage SetSeasonTicket \
     ChangeRenewal ImportSubscribers MoveRights SetExtra SetFund CollectExtras SetScheme GrantMembership \
-    ChangeMembership ImportMembers SetRung SetPickup \
-    ReplaceLinks";
+    ChangeMembership ImportMembers SetRung SetPickup ReplaceLinks SetUtcOffset";

@@ -3,7 +3,7 @@
 use booking::identity::audit::{Action, AuditEntry, AuditEntryId, Origin};
 use booking::identity::openid::clients::is_safe_redirect_uri;
 use booking::ids::{HoldId, KeyId, OrderId, OrganizationId, compose, time_from_text};
-use booking::selling::memberships::months_after;
+use booking::selling::memberships::periods::end_after_months;
 use booking::store::digest::Digest;
 use booking::{Actor, Added};
 use jiff::Timestamp;
@@ -114,9 +114,16 @@ fn only_safe_redirect_uris_are_accepted() {
 }
 
 #[test]
-fn a_period_ends_at_midnight_and_a_renewal_adds_no_day() {
+fn a_period_ends_at_midnight_and_a_short_month_costs_no_day() {
     let ms = |time: &str| time.parse::<Timestamp>().unwrap().as_millisecond().cast_unsigned();
-    assert_eq!(months_after(ms("2027-01-02T09:30Z"), 12), ms("2028-01-03T00:00Z"));
-    assert_eq!(months_after(ms("2028-01-03T00:00Z"), 12), ms("2029-01-03T00:00Z"));
-    assert_eq!(months_after(ms("2027-01-31T09:30Z"), 1), ms("2027-03-01T00:00Z"));
+    for (start, months, end) in [
+        ("2027-01-02T09:30Z", 12, "2028-01-03T00:00Z"),
+        ("2028-01-03T00:00Z", 12, "2029-01-03T00:00Z"),
+        ("2027-01-31T09:30Z", 1, "2027-03-01T00:00Z"),
+        ("2031-01-31T00:00Z", 1, "2031-03-01T00:00Z"),
+        ("2031-03-01T00:00Z", 1, "2031-04-01T00:00Z"),
+        ("2028-02-29T00:00Z", 12, "2029-03-01T00:00Z"),
+    ] {
+        assert_eq!(end_after_months(ms(start), months), ms(end), "{months} months from {start}");
+    }
 }

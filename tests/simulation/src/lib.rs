@@ -15,6 +15,7 @@
 //! - `cashier`: a till, gift vouchers and bank transfers.
 //! - `queue`: the queue for an on-sale.
 //! - `subscribers`: a package that races single sales for its seats.
+//! - `friends`: memberships and donations.
 //! - `waitlist`: people who wait for released seats.
 //! - `accounts`: sessions and OAuth grants.
 //! - `credentials`: second factors, passkeys and API keys.
@@ -47,6 +48,7 @@ mod credentials;
 mod disk;
 mod faults;
 mod fixture;
+mod friends;
 mod machines;
 mod members;
 mod network;

@@ -257,6 +257,7 @@ impl Oracle {
                 | Reply::Fund(_)
                 | Reply::Scheme(_)
                 | Reply::Membership(_)
+                | Reply::Termination(_)
                 | Reply::Lines(_)
                 | Reply::Credit(_),
             )

@@ -17,6 +17,7 @@ use crate::buyers::{self, Client, Workload};
 use crate::cashier::Cashier;
 use crate::credentials::CredentialsClient;
 use crate::faults::FaultInjector;
+use crate::friends::FriendsClient;
 use crate::machines::{Machines, NEW_RULES, OLD_RULES};
 use crate::network::address;
 use crate::provider::SimProvider;
@@ -115,6 +116,7 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: 
         machines.tasks.spawn(QueueClient::new(&workload, Rng::new(options.seed, 5_000)).run());
         machines.tasks.spawn(Cashier::new(&workload, Rng::new(options.seed, 6_000)).run());
         machines.tasks.spawn(SubscriberClient::new(&workload, Rng::new(options.seed, 9_000)).run());
+        machines.tasks.spawn(FriendsClient::new(&workload, Rng::new(options.seed, 10_000)).run());
         machines.tasks.spawn(archive::damage_files(
             Arc::clone(machines),
             Arc::clone(&workload),

@@ -74,6 +74,8 @@ fn queues_hold_changes_and_the_books_hold_under_faults() {
         "races won by a package",
         "races lost by a package",
         "packages sold",
+        "memberships ordered",
+        "lines refunded",
         "tills closed",
         "postings corrected",
         "gift vouchers changed",

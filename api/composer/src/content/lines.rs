@@ -37,7 +37,7 @@ impl OrderContext<'_> {
         sold.map(|line| (self.line_name(line, line.quantity), line.total())).collect()
     }
 
-    /// One card for each showtime at which there is something to collect, and one for each gift membership.
+    /// One card for each showtime at which there is something to collect, and those about memberships.
     pub(super) fn line_cards(&self) -> Vec<Card> {
         let card = |id| {
             let details = self.state.showtime(id).map(|showtime| (showtime.event, &showtime.details));
@@ -50,7 +50,8 @@ impl OrderContext<'_> {
             let lines = [vec![when], names, vec![self.texts.lines.collect.to_owned()]].concat();
             (lines.len() > 2).then(|| Card { title, lines, ..Card::default() })
         };
-        self.order.showtimes().into_iter().filter_map(card).chain(self.gift_membership_cards()).collect()
+        let memberships = self.gift_membership_cards().chain(self.membership_withdrawal_card());
+        self.order.showtimes().into_iter().filter_map(card).chain(memberships).collect()
     }
 
     /// The receipt for an order without tickets.

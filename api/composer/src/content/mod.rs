@@ -9,7 +9,7 @@
 //! - `lines`, `memberships`: extras and donations; a member's card, reminder and link
 //! - `credit`: what is left on gift vouchers
 //! - `order_list`: the tickets and credit that somebody has asked for
-//! - `withdrawal`: withdrawing from the purchase of a gift voucher
+//! - `terminations`, `withdrawal`: notices of withdrawal and cancellation; the right to withdraw from a gift voucher
 //! - `consent`: confirming consent to marketing
 //! - `mailings`: e-mails to all ticket holders of a showtime
 //! - `season_tickets`, `renewal`: subscriptions, and the same seats in the next season
@@ -39,6 +39,7 @@ mod report;
 mod reservations;
 mod sale_alerts;
 mod season_tickets;
+mod terminations;
 mod tickets;
 mod unsubscribe;
 mod visit;
@@ -206,6 +207,7 @@ impl EmailContent {
             MessageKind::SeatRight(about) => renewal::content(composer, state, (about, to), links, now_ms),
             MessageKind::Member(about) => memberships::content(composer, state, (about, to), links),
             MessageKind::SubscriptionCancelled(_, id) => order(&|o| o.subscription_cancelled(*id, message)),
+            MessageKind::Termination(about) => terminations::content(composer, state, about.1, links),
             MessageKind::Report(report) => report::content(composer, state, report),
             MessageKind::IbanChanged(change) => owners::iban(composer, state, change, to),
             MessageKind::SettingChanged(change) => owners::setting(composer, state, change, to),

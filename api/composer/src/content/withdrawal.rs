@@ -1,11 +1,21 @@
 //! The e-mails about withdrawing from the purchase of a gift voucher.
 
+use booking::State;
 use booking::finance::gift_vouchers::withdrawal::WithdrawalMessage;
 use booking::finance::money::Money;
+use booking::ids::OrganizationId;
 use booking::selling::orders::Order;
+use documents::format::Formatter;
 use translations::fill;
 
 use super::{Card, EmailContent, OrderContext};
+
+/// There is no performance, so times are those of the organization's first venue, and name their zone.
+pub(super) fn format_local_time(state: &State, organization: OrganizationId, formatter: Formatter, ms: u64) -> String {
+    let venue = state.venues().find(|venue| venue.organization == organization);
+    let zone = venue.map_or("UTC", |venue| &*venue.details.zone);
+    format!("{} ({zone})", formatter.format_time_in_zone(ms, zone))
+}
 
 impl OrderContext<'_> {
     pub(super) fn withdrawal(&self, kind: WithdrawalMessage, to: &str) -> Option<EmailContent> {
@@ -26,11 +36,8 @@ impl OrderContext<'_> {
         self.link(&format!("/withdraw?order={}", order.id), || self.composer.signer.order_token(order))
     }
 
-    /// A voucher has no performance, so times are those of the organization's first venue, and name their zone.
     fn format_local_time(&self, ms: u64) -> String {
-        let venue = self.state.venues().find(|venue| venue.organization == self.order.organization);
-        let zone = venue.map_or("UTC", |venue| &*venue.details.zone);
-        format!("{} ({zone})", self.formatter.format_time_in_zone(ms, zone))
+        format_local_time(self.state, self.order.organization, self.formatter, ms)
     }
 
     fn contract_card(&self, order: &Order) -> Card {

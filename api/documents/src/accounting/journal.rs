@@ -136,6 +136,7 @@ impl<'a> Journal<'a> {
             Account::Imported => self.locale.texts.month.imported,
             Account::Rounding => texts.cash_rounding,
             Account::RefundsDue => texts.refunds_due,
+            Account::Chargebacks if matches!(kind, PostingKind::Refund(..)) => self.locale.texts.month.chargebacks,
             Account::Movements
             | Account::Floats
             | Account::CashDifferences

@@ -94,6 +94,7 @@ fn summary_rows(figures: &MonthFigures, zone: &str, locale: Locale) -> Vec<(Stri
     }
     let details = figures.details.unwrap_or_default();
     for (heading, amount) in [
+        (month.prepaid_memberships, figures.prepaid_memberships.unwrap_or(0)),
         (texts.donations, figures.donations.unwrap_or(0)),
         (month.levies, details.levies),
         (month.imported, details.imported),

@@ -38,6 +38,11 @@ fn date(name: &str, namespace: &str, ms: u64, zone: &str) -> String {
     group(name, &[element(&format!("{namespace}:DateTimeString format=\"102\""), &[format_time(ms, zone, "%Y%m%d")])])
 }
 
+/// When a line's supply begins and ends; `None` for a membership that has not been started.
+fn supply_ms(line: &InvoiceLine) -> Option<[u64; 2]> {
+    line.membership.map_or(Some([line.starts_at_ms; 2]), |membership| membership.days_ms)
+}
+
 /// The VAT category: standard rated, or exempt at 0 %.
 fn category(rate: u32) -> String {
     text("CategoryCode", if rate == 0 { "E" } else { "S" })
@@ -91,10 +96,11 @@ impl Writer<'_> {
         let price = text("ChargeAmount", &format!("{}.{:0width$}", price / unit, price % unit));
         let description = labels::line_description(locale(self.invoice), line);
         let name = if description.trim().is_empty() { title(self.invoice) } else { description };
-        let day = |name| date(name, "udt", line.starts_at_ms, &line.zone);
+        let day = |name, ms| date(name, "udt", ms, &line.zone);
+        let period = supply_ms(line).map(|[first, last]| [day("StartDateTime", first), day("EndDateTime", last)]);
         let settlement = [
             group("ApplicableTradeTax", &[text("TypeCode", "VAT"), category(line.rate), percent(line.rate)]),
-            group("BillingSpecifiedPeriod", &[day("StartDateTime"), day("EndDateTime")]),
+            group("BillingSpecifiedPeriod", &period.unwrap_or_default()),
             group("SpecifiedTradeSettlementLineMonetarySummation", &[self.amount("LineTotalAmount", net)]),
         ];
         let item = [
@@ -119,10 +125,11 @@ impl Writer<'_> {
         group("ApplicableHeaderTradeAgreement", &content)
     }
 
-    /// The service is complete with the last performance.
+    /// The service is complete with the last performance, or the last day of a membership.
     fn delivery(&self) -> String {
-        let last = self.invoice.lines.iter().max_by_key(|line| line.starts_at_ms);
-        let day = last.map(|line| date("OccurrenceDateTime", "udt", line.starts_at_ms, &line.zone));
+        let end_ms = |line: &InvoiceLine| supply_ms(line).map_or(line.starts_at_ms, |[_, last]| last);
+        let last = self.invoice.lines.iter().max_by_key(|line| end_ms(line));
+        let day = last.map(|line| date("OccurrenceDateTime", "udt", end_ms(line), &line.zone));
         group("ApplicableHeaderTradeDelivery", &[group("ActualDeliverySupplyChainEvent", day.as_slice())])
     }
 

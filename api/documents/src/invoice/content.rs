@@ -88,7 +88,8 @@ impl Content<'_> {
         let lines = self.invoice.lines.iter().zip(self.invoice.line_nets()).map(|(line, net)| {
             let starts = format_time(line.starts_at_ms, &line.zone, &pattern);
             let suffix = time::ambiguous_time_suffix(line.starts_at_ms, &line.zone);
-            let text = format!("{}\n{starts}{suffix}", labels::line_description(self.locale, line));
+            let when = labels::line_period(self.locale, line).unwrap_or_else(|| format!("{starts}{suffix}"));
+            let text = format!("{}\n{when}", labels::line_description(self.locale, line));
             let [price, net, gross] =
                 [line.gross.checked_div(line.quantity).unwrap_or(0), net, line.gross].map(|it| self.amount(it));
             (text, vec![line.quantity.to_string(), price, self.locale.rate(line.rate), net, gross])

@@ -97,6 +97,7 @@ mod tests {
             gross: 387_000,
             rate: 1_300,
             details: Added(None),
+            membership: Added(None),
         };
         let settings = InvoiceSettings {
             seller: party.clone(),

@@ -6,15 +6,13 @@ use booking::finance::money::Currency;
 use booking::ids::OrganizationId;
 use booking::{State, rules_version};
 use documents::money::decimal_places;
-use documents::time;
-use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::columns::{self, ColumnsJson, RoleJson};
 use super::doubts;
 use super::planning::{self, Line, LineBuilder};
-use crate::finance::books::accounting::settings_of;
+use crate::finance::books::accounting::zone_of;
 
 /// Keeps the response small when a file has many unreadable entries.
 const LISTED_UNREADABLE_MAX: usize = 100;
@@ -273,9 +271,4 @@ fn convert(
         ..ImportJson::default()
     };
     (lines, summary)
-}
-
-/// The time zone in which an organization's books count days.
-pub(super) fn zone_of(state: &State, organization: OrganizationId) -> TimeZone {
-    time::real_time_zone(&settings_of(state, organization).zone).unwrap_or(TimeZone::UTC)
 }

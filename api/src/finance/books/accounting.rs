@@ -9,6 +9,7 @@ use booking::finance::books::accounting::{AccountingSettings, Chart, DatevSettin
 use booking::ids::{OrganizationId, ShowtimeId};
 use documents::accounting::datev;
 use documents::time;
+use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -95,6 +96,11 @@ pub(crate) fn settings_of(state: &State, organization: OrganizationId) -> Accoun
     let first = state.showtimes_by_start(Some(organization), (0, ShowtimeId(0)), u64::MAX).next();
     let zone = closed.or(first.map(|showtime| &showtime.details.zone)).map_or("UTC", |zone| zone).into();
     AccountingSettings { zone, gift_tax_rate: None, datev: DatevSettings::default() }
+}
+
+/// The time zone in which an organization counts days.
+pub(crate) fn zone_of(state: &State, organization: OrganizationId) -> TimeZone {
+    time::real_time_zone(&settings_of(state, organization).zone).unwrap_or(TimeZone::UTC)
 }
 
 #[utoipa::path(get, path = "/api/v1/accounting-settings", tag = "Desk and books", summary = "Get the accounting settings",

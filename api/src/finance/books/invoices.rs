@@ -160,8 +160,12 @@ impl InvoiceBody {
 #[schema(as = InvoiceLine)]
 struct LineJson<'a> {
     text: String,
+    /// Of the performance. For a membership, when it was ordered.
     starts_at: Time,
     zone: &'a str,
+    /// A membership's period, as it is printed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    period: Option<String>,
     quantity: i64,
     gross: i64,
     rate: u32,
@@ -231,6 +235,7 @@ pub(crate) fn invoice_json(invoice: &Invoice) -> InvoiceJson<'_> {
         text: labels::line_description(locale, line),
         starts_at: Time(line.starts_at_ms),
         zone: &line.zone,
+        period: labels::line_period(locale, line),
         quantity: line.quantity,
         gross: line.gross,
         rate: line.rate,

@@ -217,7 +217,7 @@ struct MonthSection {
     currency: Currency,
     /// Money received minus money paid back or charged back, with tax and without donations.
     takings: i64,
-    /// Without tax: tickets and extras for the performances that have begun, and fees.
+    /// Without tax: tickets and extras for the performances that have begun, fees and memberships.
     earned: i64,
     tax: i64,
     methods: Vec<FlowJson>,
@@ -228,7 +228,11 @@ struct MonthSection {
     extras: Vec<TaxJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     memberships: Vec<TaxJson>,
-    /// Less those refunded; absent if there were none.
+    /// Without tax: the part of all memberships sold so far that is for days after this month. `earned` has counted it
+    /// in the month of the sale.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    prepaid_memberships: Option<i64>,
+    /// Less those refunded or charged back; absent if there were none.
     #[serde(skip_serializing_if = "Option::is_none")]
     donations: Option<i64>,
     /// Gift vouchers that are taxed when sold: those sold minus those spent.
@@ -279,6 +283,7 @@ impl MonthSection {
             fees: taxes(&figures.fees),
             extras: taxes(figures.extras()),
             memberships: taxes(figures.memberships()),
+            prepaid_memberships: *figures.prepaid_memberships,
             donations: *figures.donations,
             taxed_gift_vouchers: taxes(&figures.taxed_gifts),
             deferred_revenue: figures.deferred.into(),

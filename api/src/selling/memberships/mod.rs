@@ -4,7 +4,9 @@
 //! - `schemes`, `imports`: what can be joined, and members from another system
 //! - `proof`, `own`: who a request is for, and what members do by themselves
 //! - `view`: memberships as JSON
+//! - `house_time`: when it is midnight at the house
 
+pub(crate) mod house_time;
 pub(crate) mod imports;
 pub(crate) mod own;
 pub(crate) mod proof;
@@ -106,7 +108,7 @@ pub(crate) async fn read(
     let state = app.read(request.consistency(Consistency::Linearizable)?).await?;
     let found = state.membership(id).filter(|one| one.organization == organization);
     let json = MembershipJson::new(&state, found.ok_or_else(|| Kind::NotFound.problem())?, app.now_ms());
-    Ok(state.ok(&json)?.with_body_etag())
+    Ok(state.ok(&json.with_qr_svg())?.with_body_etag())
 }
 
 /// Exactly one of these.
@@ -116,7 +118,7 @@ pub(crate) async fn read(
 pub(crate) struct ChangeBody {
     /// True ends it without a refund, and false undoes that.
     ended: Option<bool>,
-    /// Another last day.
+    /// Another last day. The customer's later periods in the scheme move with it.
     #[schema(format = Date)]
     valid_until: Option<String>,
     /// Activates a gift for this customer, or moves the membership to them.

@@ -10,6 +10,7 @@ use booking::selling::memberships::MembershipState;
 use booking::selling::memberships::benefits::{Beneficiary, Entitlement};
 use booking::selling::packages::SeasonTicketState;
 use booking::selling::presales;
+use documents::qr::QrMatrix;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -17,13 +18,14 @@ use super::proof::{self, MemberHeader, Named};
 use super::schemes::SchemeJson;
 use super::view::MembershipJson;
 use crate::app::App;
+use crate::catalogue::programme::base_url;
 use crate::catalogue::visibility;
 use crate::customers::household::{self, NamedJson};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
-use crate::json::people::{self, BuyerJson, IfNameDiffers};
+use crate::json::people::{self, BuyerJson};
 use crate::json::prices::{self, TierJson, TierPricesJson};
 use crate::json::time::Time;
 use crate::selling::promo_codes::DiscountJson;
@@ -111,7 +113,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
         household: others.filter_map(|id| NamedJson::for_address(&state, id, &email)).collect(),
         name: state.own_details(customer, &email).map(|details| details.name.into()).unwrap_or_default(),
         email: email.into(),
-        memberships: own.iter().map(|one| MembershipJson::new(&state, one, app.now_ms())).collect(),
+        memberships: own.iter().map(|one| MembershipJson::new(&state, one, app.now_ms()).with_qr_svg()).collect(),
         schemes: schemes.map(|scheme| SchemeJson::new(scheme)).collect(),
         packages: seats.map(|one| one.seat.package).collect(),
     };
@@ -224,6 +226,11 @@ struct GiftJson {
     months: u16,
     /// False once it has been activated or refunded.
     open: bool,
+    /// The buyer's greeting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    message: Option<String>,
+    /// The gift's link as a QR code, in SVG, for printing.
+    qr_svg: String,
 }
 
 #[utoipa::path(post, path = "/api/v1/gift-membership-activations", tag = "Memberships", summary = "Activate a gift membership",
@@ -236,18 +243,29 @@ pub(crate) async fn activate(AxumState(app): AxumState<App>, request: WriteReque
     let id = id.ok_or_else(|| Kind::TokenInvalid.detail("this link is incomplete"))?;
     app.cluster.linearizable().await?;
     let organization = app.must_find(|state| Some(state.membership(id)?.organization)).await?;
+    let link = QrMatrix::encode(&format!("{}/member#{token}", base_url(&app)));
+    let qr_svg = link.map(|matrix| matrix.svg()).unwrap_or_default();
     let json = || {
         app.find_written(|state| {
             let membership = state.membership(id)?;
             let scheme = SchemeJson::new(state.scheme(membership.scheme)?);
-            Some(GiftJson { scheme, months: membership.months, open: membership.state == MembershipState::Gift })
+            let (open, message) = (membership.state == MembershipState::Gift, state.gift_message(membership));
+            Some(GiftJson {
+                scheme,
+                months: membership.months,
+                open,
+                message: message.map(str::to_owned),
+                qr_svg: qr_svg.clone(),
+            })
         })
     };
     let Some(member) = member else { return ApiResponse::ok(&json()?) };
     request.limit_message_rate(&app)?;
-    let (asks, member) = (member.if_name_differs == Some(IfNameDiffers::Ask), people::parse_buyer(&member)?);
-    if asks && json()?.open {
-        household::ask_who(&app.cluster.state(), &request.caller, organization, &member)?;
+    let (answer, member) = (member.if_name_differs, people::parse_buyer(&member)?);
+    if let Some(answer) = answer
+        && json()?.open
+    {
+        household::ask_who(&app.cluster.state(), &request.caller, organization, (&member, answer))?;
     }
     let written = app.write(&request, organization, ActivateMembership { id, member }).await?;
     written.ok(&json()?)

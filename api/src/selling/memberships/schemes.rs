@@ -169,6 +169,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     let details = request.json::<SchemeBody>()?.into_details(&app)?;
     let command = SetScheme { id: app.mint(SchemeId::mint), organization, expected: None, details };
     let written = app.write(&request, organization, command).await?;
+    super::house_time::update(&app).await;
     Ok(written.created(&SchemeJson::new(&written.reply))?.version(written.reply.version))
 }
 

@@ -3,24 +3,34 @@
 use booking::State;
 use booking::ids::{CustomerId, MembershipId, OrderId, SchemeId, ShowtimeId};
 use booking::limits::DAY_MS;
+use booking::selling::memberships::periods::Phase;
 use booking::selling::memberships::{Membership, MembershipOrigin, MembershipState};
 use booking::selling::orders::{Order, Ticket};
-use jiff::Timestamp;
+use documents::qr::QrMatrix;
+use documents::time;
 use jiff::civil::Date;
-use jiff::tz::Offset;
+use jiff::tz::{Offset, TimeZone};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::finance::books::accounting::zone_of;
 use crate::http::problem::Problem;
 use crate::json::time::Time;
 
-/// The last day of a period that ends at midnight in UTC.
-fn last_day(ends_at_ms: u64) -> Option<String> {
-    let last = Timestamp::from_millisecond(i64::try_from(ends_at_ms.checked_sub(1)?).ok()?).ok()?;
-    Some(Offset::UTC.to_datetime(last).date().to_string())
+fn day(house_ms: u64) -> String {
+    time::date_of(house_ms, &TimeZone::UTC).to_string()
 }
 
-/// The midnight in UTC that ends a day.
+/// When a membership begins, in Unix ms.
+fn starts_at_ms(state: &State, membership: &Membership) -> u64 {
+    let in_zone = || {
+        let at_house = Offset::UTC.to_datetime(time::timestamp(membership.starts_at_ms));
+        u64::try_from(zone_of(state, membership.organization).to_timestamp(at_house).ok()?.as_millisecond()).ok()
+    };
+    membership.period.and_then(|_| in_zone()).unwrap_or(membership.starts_at_ms)
+}
+
+/// The midnight that ends a day, in house time.
 pub(super) fn end_of_day(text: &str) -> Result<u64, Problem> {
     let start = text.trim().parse::<Date>().ok().and_then(|day| Offset::UTC.to_timestamp(day.into()).ok());
     let start_ms = start.and_then(|start| u64::try_from(start.as_millisecond()).ok());
@@ -72,7 +82,11 @@ pub(crate) struct MembershipJson {
     number: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     starts_at: Option<Time>,
-    /// Its last day, which ends at midnight in UTC.
+    /// Its first day. A period moves when an earlier one in the same scheme is refunded, ended, changed or merged.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    valid_from: Option<String>,
+    /// Its last day, which ends at midnight in the time zone of the accounting settings.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date)]
     valid_until: Option<String>,
@@ -85,6 +99,9 @@ pub(crate) struct MembershipJson {
     order: Option<OrderId>,
     /// The tickets that have its benefits, held ones too, until their orders are archived.
     uses: Vec<UseJson>,
+    /// The number as a QR code, in SVG. Not in lists, apart from a member's own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    qr_svg: Option<String>,
 }
 
 impl MembershipJson {
@@ -110,30 +127,37 @@ impl MembershipJson {
             id: membership.id,
             scheme: membership.scheme,
             scheme_name: state.scheme_name(membership.scheme).to_owned(),
-            state: StateJson::of(membership, now_ms),
+            state: StateJson::of(membership.state, state.phase(membership, now_ms)),
             customer: customer.map(|customer| customer.id),
             name: customer.map(|customer| customer.details.name.to_string()).unwrap_or_default(),
             number: membership.number.to_string(),
-            starts_at: (membership.ends_at_ms > 0).then_some(Time(membership.starts_at_ms)),
-            valid_until: last_day(membership.ends_at_ms),
+            starts_at: (membership.ends_at_ms > 0).then(|| Time(starts_at_ms(state, membership))),
+            valid_from: membership.days_ms().map(|[first_ms, _]| day(first_ms)),
+            valid_until: membership.days_ms().map(|[_, last_ms]| day(last_ms)),
             renewed: state.is_renewed(membership),
             origin,
             order,
             uses: state.uses_of_membership(membership.id).into_iter().filter_map(used).collect(),
+            qr_svg: None,
         }
+    }
+
+    pub(super) fn with_qr_svg(self) -> Self {
+        let code = Some(self.number.as_str()).filter(|number| !number.is_empty()).and_then(QrMatrix::encode);
+        Self { qr_svg: code.map(|matrix| matrix.svg()), ..self }
     }
 }
 
 impl StateJson {
-    const fn of(membership: &Membership, now_ms: u64) -> Self {
-        match membership.state {
-            MembershipState::Pending => Self::Pending,
-            MembershipState::Gift => Self::Gift,
-            MembershipState::Active if now_ms < membership.starts_at_ms => Self::Upcoming,
-            MembershipState::Active if now_ms < membership.ends_at_ms => Self::Active,
-            MembershipState::Active => Self::Lapsed,
-            MembershipState::Ended(_) => Self::Ended,
-            MembershipState::Refunded(_) => Self::Refunded,
+    const fn of(state: MembershipState, phase: Phase) -> Self {
+        match (state, phase) {
+            (MembershipState::Pending, _) => Self::Pending,
+            (MembershipState::Gift, _) => Self::Gift,
+            (MembershipState::Active, Phase::Upcoming) => Self::Upcoming,
+            (MembershipState::Active, Phase::Running) => Self::Active,
+            (MembershipState::Active, Phase::Lapsed) => Self::Lapsed,
+            (MembershipState::Ended(_), _) => Self::Ended,
+            (MembershipState::Refunded(_), _) => Self::Refunded,
         }
     }
 }
@@ -154,7 +178,7 @@ pub(crate) struct BadgeJson {
 impl BadgeJson {
     pub(crate) fn of_customer(state: &State, customer: CustomerId, now_ms: u64) -> Vec<Self> {
         let badge = |running: &std::sync::Arc<Membership>| {
-            let valid_until = last_day(state.last_membership(customer, running.scheme)?.ends_at_ms)?;
+            let [_, valid_until] = state.last_membership(customer, running.scheme)?.days_ms()?.map(day);
             let name = state.scheme_name(running.scheme).to_owned();
             Some(Self { scheme: running.scheme, name, number: running.number.to_string(), valid_until })
         };
@@ -194,4 +218,7 @@ pub(crate) struct BoughtMembershipJson {
     /// Until a gift has been activated: the link that does it. Staff and programs see it only with the scope `sell`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) gift_url: Option<String>,
+    /// The buyer's greeting to the recipient of a gift.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) message: Option<String>,
 }

@@ -98,6 +98,7 @@ impl LineJson {
                 id: None,
                 gift_open: None,
                 gift_url: None,
+                message: sold.message.as_deref().map(str::to_owned),
             }),
         }
     }

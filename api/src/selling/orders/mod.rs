@@ -208,8 +208,8 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
     }
-    if body.buyer.if_name_differs == Some(IfNameDiffers::Ask) {
-        ask_who(&app, &request.caller, &order).await?;
+    if let Some(answer) = body.buyer.if_name_differs {
+        ask_who(&app, &request.caller, &order, answer).await?;
     }
     costs::check(&app, &request, &order, is_free).await?;
     let result = app.propose(&request, tenant, order).await?;
@@ -225,7 +225,7 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
 }
 
 /// Asks who is meant, if the order has something that belongs to a person and does not name the customer.
-async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder) -> Result<(), Problem> {
+async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder, answer: IfNameDiffers) -> Result<(), Problem> {
     let mut own = order.lines.iter().flat_map(|lines| &lines.memberships).filter(|one| !one.is_gift);
     let scheme = own.next().map(|one| one.scheme);
     // A renewal has its customer already.
@@ -240,7 +240,7 @@ async fn ask_who(app: &App, caller: &Caller, order: &PlaceOrder) -> Result<(), P
         return Ok(());
     };
     app.cluster.linearizable().await?;
-    household::ask_who(&app.cluster.state(), caller, organization, &order.buyer)
+    household::ask_who(&app.cluster.state(), caller, organization, (&order.buyer, answer))
 }
 
 /// Waits until the provider has created the payment page, or for [`PAYMENT_PAGE_TIMEOUT`], and returns the order as it

@@ -79,6 +79,14 @@ pub(super) struct MembershipBody {
     /// A gift is not for the buyer, who gets a link to pass on.
     #[serde(default)]
     gift: bool,
+    /// A greeting to the recipient of a gift.
+    #[serde(default)]
+    #[schema(max_length = 500)]
+    message: String,
+    /// The buyer has asked for the benefits to start at once, and has been told that what they save is set off if they
+    /// withdraw. Without this, the benefits start as well, but such a withdrawal waits for staff.
+    #[serde(default)]
+    start_requested: bool,
 }
 
 pub(super) struct LinesBody {
@@ -144,6 +152,8 @@ impl LinesBody {
                 (Seller::Known(organization, currency), Some(currency))
             }
         };
+        // Joining must go on during an upgrade.
+        let has_terminations = state.follows(booking::rules_version::TERMINATIONS);
         drop(state);
         let purchase = |body: &GiftBody| GiftPurchase {
             gift: gift_vouchers::new_gift(app, None),
@@ -155,7 +165,16 @@ impl LinesBody {
             id: app.mint(MembershipId::mint),
             scheme: one.scheme,
             is_gift: one.gift,
+            message: booking::Added(Some(one.message.trim()).filter(|text| !text.is_empty()).map(Box::from)),
+            starts_on_request: booking::Added((one.start_requested && has_terminations).then_some(())),
         };
+        if let Some(nth) = memberships.iter().position(|one| !one.gift && !one.message.trim().is_empty()) {
+            return Err(Problem::malformed(
+                "body",
+                &format!("/memberships/{nth}/message"),
+                "only a gift has a message",
+            ));
+        }
         let memberships = memberships.iter().map(new).collect();
         Ok((Some(NewLines { extras, donations, gift, adds_to, currency, memberships }), seller))
     }

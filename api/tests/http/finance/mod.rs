@@ -11,4 +11,5 @@ pub(crate) mod merchants;
 pub(crate) mod months;
 pub(crate) mod payments;
 pub(crate) mod repayments;
+mod terminations;
 pub(crate) mod transfers;

@@ -49,6 +49,8 @@ async fn the_desk_asks_who_is_meant_and_the_husband_gets_his_own_membership() {
     assert_eq!([periods(&node, &her).await, periods(&node, him).await], [1, 1]);
     assert_eq!(get(&node, &format!("customers/{her}")).await["household_members"][0]["id"], him);
     assert_eq!(sell(&node, joining.clone(), buyer("Dr. Käthe Schäfer", "ask")).await.expect(201)["customer"], her);
+    let unclear = sell(&node, joining.clone(), buyer("H. Schäfer", "same_person")).await.expect(409);
+    assert_eq!(unclear["reason"], "name-needed");
     assert_eq!(sell(&node, joining, json!({"name": "Oma", "email": HOME})).await.expect(201)["customer"], her);
     for (text, count) in [(HOME, 2), ("17", 1)] {
         let found = get(&node, &format!("customers?q={text}")).await["items"].take();
@@ -169,4 +171,18 @@ async fn erasing_one_or_deleting_their_account_leaves_the_other() {
             (1, &json!([HOME]), 1)
         );
     }
+}
+
+#[tokio::test]
+async fn a_download_has_nothing_of_the_partners_membership() {
+    let node = &Node::start().await;
+    let friends = create_friends(node).await;
+    let her = super::memberships::grant(node, &friends, "home@example.org").await;
+    let otto = json!({"name": "Otto", "emails": ["home@example.org"], "household": her});
+    let him = id(&call(node, "POST", "customers", &otto).await.expect(201));
+    call(node, "POST", "memberships", &json!({"scheme": friends, "customer": him})).await.expect(201);
+    let hers = get(node, &format!("memberships?customer={her}")).await["items"][0]["number"].take();
+    let file = get(node, &format!("customers/{him}/data")).await;
+    assert_eq!(file["messages"].as_array().unwrap().len(), 1);
+    assert!(!file.to_string().contains(hers.as_str().unwrap()), "{file}");
 }

@@ -2,6 +2,10 @@
 
 use std::sync::Arc;
 
+use documents::qr::QrMatrix;
+use jiff::Timestamp;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use raft::SystemClock;
 use serde_json::{Value, json};
 
@@ -94,6 +98,7 @@ async fn somebody_joins_books_in_the_presale_and_is_known_at_the_door() {
     let scan = node.staff("POST", &format!("{path}/scans"), &json!({"ticket": ticket})).await.expect(200);
     assert_eq!(scan["memberships"], json!(["Friends"]));
     let number = membership["number"].as_str().unwrap();
+    assert_eq!(membership["qr_svg"], QrMatrix::encode(number).unwrap().svg());
     for (query, count) in [
         (format!("scheme={friends}"), 1),
         (format!("q={number}"), 1),
@@ -141,7 +146,7 @@ async fn only_an_account_a_link_or_staff_can_name_a_member() {
 #[tokio::test]
 async fn a_gift_is_bought_without_tickets_and_activated_by_its_link() {
     let (shop, friends) = in_presale().await;
-    let (node, memberships) = (&shop.node, json!([{"scheme": friends, "gift": true}]));
+    let (node, memberships) = (&shop.node, json!([{"scheme": friends, "gift": true, "message": " For you "}]));
     let options = node.buyer("POST", "/api/v1/payment-options", &json!({"memberships": memberships})).await.expect(200);
     assert_eq!(options["total"]["amount"], 3_000);
     let body = json!({"memberships": memberships, "buyer": {"name": "Ada", "email": "ada@example.com"}, "payment": {"method": "mock"}});
@@ -153,7 +158,11 @@ async fn a_gift_is_bought_without_tickets_and_activated_by_its_link() {
     assert!(url.as_str().unwrap().ends_with(&token));
 
     let activate = async |body: Value| node.buyer("POST", "/api/v1/gift-membership-activations", &body).await;
-    assert_eq!(activate(json!({"token": token})).await.expect(200)["open"], true);
+    let gift = activate(json!({"token": token})).await.expect(200);
+    assert_eq!(json!([gift["open"], gift["message"]]), json!([true, "For you"]));
+    assert_eq!(gift["qr_svg"], QrMatrix::encode(url.as_str().unwrap()).unwrap().svg());
+    let own = json!({"memberships": [{"scheme": friends, "message": "For me"}]});
+    node.buyer("POST", "/api/v1/payment-options", &own).await.expect(400);
     let member = json!({"token": token, "member": {"name": "Cy", "email": "cy@example.org", "language": "de"}});
     assert_eq!(activate(member.clone()).await.expect(200)["open"], false);
     assert_eq!(activate(member).await.problem(409, "conflict")["reason"], "gift-membership-used");
@@ -203,4 +212,54 @@ async fn a_scheme_says_whether_its_vat_rate_was_chosen() {
     let upgrading = &Node::start_with_rules(11, Arc::new(SystemClock), |_| ()).await;
     let exempt = json!({"name": "Friends", "vat_rate": 0});
     assert_eq!(call(upgrading, "POST", "membership-schemes", &exempt).await.expect(201)["vat_rate_chosen"], false);
+}
+
+#[tokio::test]
+async fn days_are_counted_at_the_house_and_a_merge_shows_the_periods_that_move() {
+    let node = &Node::start().await;
+    let mut settings = get(node, "accounting-settings").await;
+    let hour = Timestamp::now().to_zoned(TimeZone::UTC).hour();
+    // The house's date then differs from that in UTC, and does not change during the test.
+    settings["time_zone"] = json!(if hour < 10 { "Pacific/Pago_Pago" } else { "Pacific/Kiritimati" });
+    call(node, "PUT", "accounting-settings", &settings).await.expect(200);
+    let friends = create_friends(node).await;
+    let (ida, voss) = (grant(node, &friends, "ida@example.org").await, grant(node, &friends, "voss@example.org").await);
+    let first = get(node, &format!("memberships?customer={ida}")).await["items"][0].take();
+    let started: Timestamp = first["starts_at"].as_str().unwrap().parse().unwrap();
+    assert!(Timestamp::now().duration_since(started).abs().as_secs() < 600, "{started}");
+    let today = started.in_tz(settings["time_zone"].as_str().unwrap()).unwrap().date();
+    assert_eq!(json!([first["state"], first["valid_from"]]), json!(["active", today.to_string()]));
+
+    let merge = format!("customers/{ida}/merges/{voss}");
+    let moved = get(node, &format!("{merge}/preview")).await["moved_memberships"].take();
+    let next_day = first["valid_until"].as_str().unwrap().parse::<Date>().unwrap().tomorrow().unwrap();
+    assert_eq!(json!([moved[0]["valid_from"], moved[1]]), json!([next_day.to_string(), null]));
+    call(node, "PUT", &merge, &Value::Null).await.expect(200);
+    let second = get(node, &format!("memberships/{}", id(&moved[0]))).await;
+    assert_eq!(json!([second["state"], second["valid_until"]]), json!(["upcoming", moved[0]["valid_until"]]));
+}
+
+#[tokio::test]
+async fn a_fund_has_a_total_and_a_list_of_donors() {
+    let shop = Shop::start(Arc::new(SystemClock)).await;
+    let node = &shop.node;
+    let fund = id(&call(node, "POST", "funds", &json!({"name": "Roof"})).await.expect(201));
+    let bea = json!({"name": "Bea", "emails": ["bea@example.org"], "postal_address": "1 High Street"});
+    for customer in [bea, json!({"name": "Cy", "emails": ["cy@example.org"]})] {
+        call(node, "POST", "customers", &customer).await.expect(201);
+    }
+    for (email, amount, is_paid) in [("bea", 500, true), ("bea", 2_000, true), ("cy", 700, false)] {
+        let body = json!({"donations": [{"fund": fund, "amount": amount}], "payment": {"method": "mock"},
+            "buyer": {"name": "Bea", "email": format!("{email}@example.org")}});
+        let order = node.buyer("POST", "/api/v1/donation-orders", &body).await.expect(201);
+        if is_paid {
+            shop.send_webhook(&order, "captured").await.expect(200);
+        }
+    }
+    let donated = json!([{"amount": 2_500, "currency": "EUR"}]);
+    assert_eq!(get(node, "fund-totals").await["items"], json!([{"fund": fund, "donated": donated, "donors": 1}]));
+    let file = call(node, "GET", &format!("customer-export?fund={fund}"), &Value::Null).await;
+    let file = String::from_utf8_lossy(&file.body);
+    let [headings, row] = file.lines().collect::<Vec<_>>()[..] else { panic!("{file}") };
+    assert!(headings.ends_with("Donated") && row.contains("1 High Street") && row.ends_with("25.00"), "{file}");
 }

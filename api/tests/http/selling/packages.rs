@@ -13,11 +13,11 @@ use crate::support::{Fixture, Node, TestResponse, id, showtime};
 
 const NONE: &Value = &Value::Null;
 
-pub(super) async fn call(node: &Node, method: &str, path: &str, body: &Value) -> TestResponse {
+pub(crate) async fn call(node: &Node, method: &str, path: &str, body: &Value) -> TestResponse {
     node.staff(method, &format!("/api/v1/{path}"), body).await
 }
 
-pub(super) async fn get(node: &Node, path: &str) -> Value {
+pub(crate) async fn get(node: &Node, path: &str) -> Value {
     call(node, "GET", path, NONE).await.expect(200)
 }
 

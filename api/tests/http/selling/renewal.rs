@@ -184,6 +184,11 @@ async fn a_subscriber_is_rolled_over_invited_and_keeps_the_seats_with_only_a_cod
         "{text}"
     );
     assert_eq!(get(node, &format!("season-tickets?order={}", id(&old))).await["items"][0]["renewal"]["code"], code);
+    let (mails, link) = (notices(node, "").await, format!("/o/{}#", id(&old)));
+    let token = mails.iter().find_map(|(_, text)| text.split_once(&link)?.1.split_whitespace().next()).unwrap();
+    let path = format!("/api/v1/season-tickets?order={}", id(&old));
+    let forwarded = node.with_token(token, "GET", &path, NONE).await.expect(200)["items"][0]["renewal"].take();
+    assert_eq!(json!([forwarded["state"], forwarded["code"]]), json!(["open", ""]));
     let typed = json!({"code": code.to_lowercase().replace('-', "").replace('0', "O")});
     let own = house.with_code(&typed, "GET", "seat-rights", NONE).await.expect(200)["items"][0].take();
     assert_eq!(
@@ -316,6 +321,11 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
         json!([preview["evenings"], preview["refund"]["amount"], preview["ended_saving"]["amount"]]),
         json!([1, 6_000 - 4_650, 4_650 - 3_000])
     );
+    let organization = get(node, &format!("orders/{}", id(&order))).await["organization"].take();
+    let notice = json!({"organization": organization, "kind": "cancellation", "contract": "subscription", "ends": "now",
+        "name": "A", "email": "ada@example.org", "reference": own["booking_reference"], "preview": true});
+    let effect = node.with_token(token, "POST", "/api/v1/terminations", &notice).await.expect(200)["effect"].take();
+    assert_eq!(effect, json!({"refund": preview["refund"], "set_off": preview["ended_saving"]}));
     assert_eq!(node.with_token(token, "POST", &path, &json!({"at": "now"})).await.expect(200), preview);
     assert_eq!(house.right("ada").await["state"], "cancelled");
     let refund = get(node, &format!("orders/{}", id(&order))).await["refunds"][0].take();

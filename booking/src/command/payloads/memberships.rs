@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId, ShowtimeId};
 use crate::selling::memberships::schemes::SchemeDetails;
 use crate::selling::memberships::staff::ImportedMember;
@@ -17,11 +18,13 @@ pub struct SetScheme {
 }
 
 /// A membership that an order buys.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewMembership {
     pub id: MembershipId,
     pub scheme: SchemeId,
     pub is_gift: bool,
+    pub message: Added<Box<str>, 12>,
+    pub starts_on_request: Added<(), 12>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,4 +78,10 @@ pub struct SendMemberLink {
     pub language: Option<Box<str>>,
     /// Where the link leads.
     pub showtime: Option<ShowtimeId>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SetUtcOffset {
+    pub organization: OrganizationId,
+    pub offset_s: i32,
 }

@@ -31,6 +31,7 @@ pub(super) mod packages;
 pub(super) mod privacy;
 pub(super) mod queues;
 pub(super) mod renewal;
+pub(super) mod terminations;
 pub(super) mod time;
 pub(super) mod vouchers;
 pub(super) mod waitlist;

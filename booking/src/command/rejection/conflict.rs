@@ -313,4 +313,6 @@ reasons! {
     HouseholdFull { max: usize } => "a household can have up to {max} customers",
     OtherHousehold => "these customers are in different households: take one of them out first",
     SharedAddress => "several customers share this e-mail address: choose one of them",
+    TerminationNeedsStaff => "this notice cannot be carried out automatically: staff have to deal with it",
+    TooManyTerminations => "too many notices have been sent: write to the organization instead",
 }

@@ -71,6 +71,7 @@ pub enum Resource {
     OrderLine,
     Scheme,
     Membership,
+    Termination,
 }
 
 /// Why a rule rejected a command. Append-only.

@@ -20,10 +20,10 @@ use crate::finance::refunds::{RefundState, paying_back, reports};
 use crate::ids::{GiftId, OrderId, RefundId};
 use crate::messages::{self, MessageKind};
 use crate::operations::archive::ArchiveKey;
-use crate::rules_version;
 use crate::selling::orders::{Order, OrderStep, add_step, change};
 use crate::state::{Context, State};
 use crate::store::table::Stored;
+use crate::{Added, rules_version};
 
 /// The sum of some disputes about the payment that the provider knows by `paid`, in minor units of its currency.
 fn sum_of_disputes(state: &State, paid: &Order, counts: fn(DisputeState) -> bool) -> i64 {
@@ -56,7 +56,8 @@ pub(crate) fn post_chargeback(state: &mut State, cx: &mut Context, order: &Order
     order_postings::post_order(state, cx, id, None);
     let tenders = [Tender { method: Method::Online, amount: -amount, reference: reference.into(), gift: None }].into();
     let posting = Posting::new(PostingKind::Chargeback(id), Actor::Node, order.total.currency);
-    post(state, cx, order.organization, cx.now_ms, Posting { tenders, ..posting });
+    let reduces_donations = Added(state.follows(rules_version::DONATION_CHARGEBACKS).then_some(()));
+    post(state, cx, order.organization, cx.now_ms, Posting { tenders, reduces_donations, ..posting });
 }
 
 /// Posts the disputes that were lost before chargebacks were posted. Staff had to record those as refunds that went
@@ -230,6 +231,12 @@ fn settle_failed_refunds(state: &mut State, cx: &mut Context, id: OrderId) {
 }
 
 impl Posting {
+    /// What it adds to the part of its order's chargebacks that has been neither set off nor repaid.
+    pub(crate) fn uncovered_chargeback(&self) -> i64 {
+        let counts = matches!(self.kind, PostingKind::Chargeback(_) | PostingKind::ChargebackSetOff(..));
+        if counts { -self.own_account_amount() } else { 0 }
+    }
+
     /// The amount of a posting that [`bill`] has made, or 0.
     pub(super) fn billed_chargeback(&self) -> i64 {
         if matches!(self.kind, PostingKind::Chargeback(_)) { self.by_method(Method::Invoice) } else { 0 }
@@ -244,10 +251,7 @@ impl State {
 
     /// Like [`Self::open_chargeback`], but negative if an appeal has won back what was set off.
     pub(super) fn uncovered_chargeback(&self, order: OrderId) -> i64 {
-        let postings = self.postings_of(order).map(|(_, posting)| posting);
-        let own = postings
-            .filter(|posting| matches!(posting.kind, PostingKind::Chargeback(_) | PostingKind::ChargebackSetOff(..)));
-        own.map(|posting| -posting.own_account_amount()).sum()
+        self.postings_of(order).map(|(_, posting)| posting.uncovered_chargeback()).sum()
     }
 
     /// The part of a refund that a chargeback had already returned, in minor units.

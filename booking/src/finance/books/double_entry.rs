@@ -103,8 +103,15 @@ impl State {
             let taxed = is_takings.then_some(TaxSum { rate: item.rate, gross: item.gross, tax: item.tax });
             lines.push(EntryLine { item: Some(item), taxed, ..plain(account, -item.gross) });
         }
-        let opposite = Account::opposite(posting.kind).map(|account| (account, posting.own_account_amount()));
-        let others = [(Account::Rounding, posting.rounding), (Account::RefundsDue, posting.owed)];
+        let opposite = Account::opposite(posting.kind).filter(|account| *account != Account::Chargebacks);
+        let opposite = opposite.map(|account| (account, posting.own_account_amount()));
+        let donations = self.charged_back_donations(id, posting);
+        let others = [
+            (Account::Rounding, posting.rounding),
+            (Account::RefundsDue, posting.owed),
+            (Account::Donations, -donations),
+            (Account::Chargebacks, donations - posting.uncovered_chargeback()),
+        ];
         let others = others.into_iter().chain(opposite).filter(|(_, amount)| *amount != 0);
         lines.extend(others.map(|(account, amount)| plain(account, -amount)));
         lines

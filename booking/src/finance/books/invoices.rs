@@ -20,6 +20,7 @@ use crate::finance::refunds::{Refund, RefundState, find};
 use crate::ids::{OrderId, OrganizationId, ShowtimeId};
 use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
+use crate::selling::memberships::accounting::InvoicedMembership;
 use crate::selling::orders::Order;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -97,6 +98,7 @@ pub struct InvoiceLine {
     pub rate: u32,
     /// Missing on invoices that were issued under older rules, and on their credit notes.
     pub details: Added<LineDetails, 10>,
+    pub membership: Added<InvoicedMembership, 12>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -128,7 +130,10 @@ impl InvoiceLine {
             (&line.kind, line.is_fee, line.rate, line.details) == (&self.kind, self.is_fee, self.rate, self.details)
                 && line.has_price_of(&self)
         });
-        let closest = same.max_by_key(|line| (line.starts_at_ms == self.starts_at_ms, line.title == self.title));
+        let is_gift = |line: &Self| line.membership.map(|one| one.is_gift);
+        let closest = same.max_by_key(|line| {
+            (is_gift(line) == is_gift(&self), line.starts_at_ms == self.starts_at_ms, line.title == self.title)
+        });
         closest.map(|line| Self { quantity: self.quantity, gross: self.gross, ..line.clone() }).unwrap_or(self)
     }
 }
@@ -264,7 +269,7 @@ pub(crate) fn line(state: &State, order: &Order, item: &Item) -> InvoiceLine {
     });
     let names: Vec<&str> = names.into_iter().flatten().filter(|name| !name.is_empty()).collect();
     let event = showtime.and_then(|showtime| state.event(showtime.event));
-    // A membership has no showtime, so it is supplied when it is sold.
+    // A membership has no showtime, and perhaps no period yet.
     let sold_at_ms = if item.kind == ItemKind::Membership { order.placed_at_ms } else { 0 };
     InvoiceLine {
         title: event.map(|event| event.details.title.clone()).unwrap_or_default(),
@@ -276,6 +281,7 @@ pub(crate) fn line(state: &State, order: &Order, item: &Item) -> InvoiceLine {
         gross: item.gross,
         rate: item.rate,
         details: Added(None),
+        membership: Added(item.order_line(order).and_then(|line| InvoicedMembership::of(state, line))),
     }
 }
 

@@ -109,7 +109,9 @@ impl Item {
 
     /// `quantity` of an order line, for `gross` in all.
     fn of_line(index: u16, line: &OrderLine, quantity: i64, gross: i64) -> Self {
-        let (rate, tax) = (line.vat_rate, included_tax(line.price, line.vat_rate) * quantity);
+        // A refund may leave out a part of the price, which keeps its tax.
+        let (rate, kept) = (line.vat_rate, gross - line.price * quantity);
+        let tax = included_tax(line.price, rate) * quantity + included_tax(kept, rate);
         let plain = Self::fees(0, None, quantity, TaxedAmount { rate, vat_rate: rate, ..TaxedAmount::default() });
         Self { kind: line.kind(), source: Source::Line(index), gross, tax, ..plain }
     }

@@ -206,6 +206,8 @@ pub struct Posting {
     /// The increase in the debt to the buyer.
     pub owed: i64,
     pub correction: Added<Box<Correction>, 9>,
+    /// On a chargeback: from here on, what the order's chargebacks leave open is taken out of its donations.
+    pub reduces_donations: Added<(), 12>,
 }
 
 /// Links a posting to the earlier one that it corrects. Except for [`PostingKind::MethodChanged`], a correction is a
@@ -219,7 +221,8 @@ pub struct Correction {
 impl Posting {
     /// A posting that moves no money and counts in no till.
     pub(crate) fn new(kind: PostingKind, by: Actor, currency: Currency) -> Self {
-        Self { kind, by, till: None, currency, tenders: Box::default(), rounding: 0, owed: 0, correction: Added(None) }
+        let (till, tenders, correction, reduces_donations) = Default::default();
+        Self { kind, by, till, currency, tenders, rounding: 0, owed: 0, correction, reduces_donations }
     }
 
     /// The tenders, each with the sign with which it counts in a [`tills::Flow`]. A tender that takes back an earlier

@@ -98,10 +98,12 @@ pub struct MonthFigures {
     pub details: Added<MonthDetails, 10>,
     /// Like `tickets`. This and `donations` are missing in months without any.
     pub extras: Added<Vec<TaxSum>, 11>,
-    /// Less those refunded.
+    /// Less those refunded or charged back.
     pub donations: Added<i64, 11>,
     /// Like `extras`.
     pub memberships: Added<Vec<TaxSum>, 11>,
+    /// Without tax: what has been paid for memberships' days after the end of the month. Missing if nothing.
+    pub prepaid_memberships: Added<i64, 12>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -312,6 +314,9 @@ impl State {
             ledger.add(state, posting);
         });
         let deferred = self.deferred_revenue(organization, &period);
+        for (currency, amount) in self.prepaid_memberships(organization, period.ends_at_ms) {
+            *sections.entry(currency).or_default().prepaid_memberships = Some(amount);
+        }
         self.add_closings_and_payouts(organization, &period, &mut sections);
         checks.reconciliation =
             Added(has_details.then(|| reconciliation::compare(self, organization, &period, &ledger, &mut sections)));

@@ -12,7 +12,7 @@ use crate::finance::payments;
 use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{self, Fees, NewRefund};
 use crate::identity::accounts::check_email;
-use crate::ids::GiftId;
+use crate::ids::{GiftId, RefundId};
 use crate::limits::{self, DAY_MS};
 use crate::messages::{self, MessageKind};
 use crate::selling::orders::{Order, OrderState, OrderStep, add_step, change};
@@ -88,7 +88,11 @@ impl Order {
     /// The midnight UTC at which the right of withdrawal ends. `None` without that right, and until the voucher is
     /// delivered.
     pub fn withdrawal_ends_at_ms(&self) -> Option<u64> {
-        self.withdrawable_gift()?;
+        self.withdrawable_gift().and_then(|_| self.withdrawal_period_end_ms())
+    }
+
+    /// The same, whether or not the order has anything that can be withdrawn from.
+    pub(crate) fn withdrawal_period_end_ms(&self) -> Option<u64> {
         self.time_of_step(&OrderStep::Paid).map(period_end_ms)
     }
 }
@@ -152,17 +156,30 @@ pub(crate) fn withdraw(
         WithdrawalStatus::Reserved => return Err(Conflict::GiftReserved.into()),
         WithdrawalStatus::Spent => return Err(Conflict::GiftInUse.into()),
     }
+    end_order(state, cx, actor, &order, c.refund, Some(MessageKind::Withdrawal(order.id, WithdrawalMessage::Received)))
+}
+
+/// Carries out a withdrawal that is open.
+pub(crate) fn end_order(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    order: &Order,
+    refund: RefundId,
+    acknowledgement: Option<MessageKind>,
+) -> Result<Arc<Order>, Rejection> {
     change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, OrderStep::Withdrawn));
-    messages::orders::notify_buyer(state, cx, order.id, MessageKind::Withdrawal(order.id, WithdrawalMessage::Received));
+    if let Some(kind) = acknowledgement {
+        messages::orders::notify_buyer(state, cx, order.id, kind);
+    }
     if order.state == OrderState::Pending {
-        let cancel =
-            CancelOrder { order: c.order, organization: c.organization, refund: c.refund, reason: Box::default() };
+        let cancel = CancelOrder { order: order.id, organization: None, refund, reason: Box::default() };
         return payments::reports::cancel(state, cx, actor, &cancel);
     }
-    let gift = order.gift_line().and_then(|(nth, _)| LineRefund::rest_of(state, &order, nth));
-    let refund = NewRefund { id: c.refund, fees: Fees::Returned, reason: "", lines: Some(gift.as_slice()) };
-    refunds::start_refund(state, cx, actor, &order, &[], refund, None);
-    refunds::find(state, c.order, c.organization)
+    let gift = order.gift_line().and_then(|(nth, _)| LineRefund::rest_of(state, order, nth));
+    let refund = NewRefund { id: refund, fees: Fees::Returned, reason: "", lines: Some(gift.as_slice()) };
+    refunds::start_refund(state, cx, actor, order, &[], refund, None);
+    refunds::find(state, order.id, None)
 }
 
 /// Sends one e-mail for each organization from which the address can still withdraw. The reply does not reveal whether

@@ -196,9 +196,9 @@ fn as_it_was(state: &State, order: &Order, contents: &RefundContents) -> Option<
         let gift = order.gift_purchase().filter(|_| order.gift_line().is_some_and(|(own, _)| own == one.line));
         gift.is_some_and(|purchase| state.unreserved_gift_balance(purchase.gift.id) < one.amount)
     };
-    let is_left = |one: &LineRefund| LineRefund::new(state, order, one.line, one.quantity) == Some(*one);
-    (lines.iter().all(|one| is_left(one) && !is_reserved(one)) && lines.iter().map(|one| one.line).all_unique())
-        .then_some(())?;
+    (lines.iter().all(|one| one.is_possible(state, order) && !is_reserved(one))
+        && lines.iter().map(|one| one.line).all_unique())
+    .then_some(())?;
     let new = NewRefund { id: contents.id, fees: Fees::kept_if(contents.keeps_fees), reason: "", lines: Some(lines) };
     let amount = contents.donation.as_ref().map_or(contents.total, |line| line.price);
     let refund = refunds::with_amount(state, order, &tickets, new, returned, amount)?;

@@ -119,6 +119,8 @@ fn without_secrets(line: &OrderLine) -> OrderLine {
     let mut line = line.clone();
     if let Product::GiftVoucher(purchase) = &mut line.product {
         (purchase.gift.code, purchase.message) = Default::default();
+    } else if let Some(message) = line.gift_message_mut() {
+        *message = None;
     }
     line
 }

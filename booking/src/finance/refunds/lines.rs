@@ -18,7 +18,8 @@ pub struct LineRefund {
     /// The position of the line in its order.
     pub line: u16,
     pub quantity: u32,
-    /// In minor units. Of a gift voucher, only what has not been spent goes back.
+    /// In minor units. Of a gift voucher, only what has not been spent goes back. A withdrawal from a membership
+    /// leaves out what it has saved.
     pub amount: i64,
 }
 
@@ -30,6 +31,13 @@ impl LineRefund {
         let is_gift = found.kind() == ItemKind::GiftVoucher;
         let amount = if is_gift { state.unspent_purchase(order) } else { found.price * i64::from(quantity) };
         Some(Self { line, quantity, amount })
+    }
+
+    /// Whether the order could have this refund now.
+    pub(crate) fn is_possible(self, state: &State, order: &Order) -> bool {
+        let is_membership = order.memberships().any(|(line, _)| line == self.line);
+        Self::new(state, order, self.line, self.quantity)
+            .is_some_and(|whole| whole == self || (is_membership && (0..whole.amount).contains(&self.amount)))
     }
 
     pub(crate) fn rest_of(state: &State, order: &Order, line: u16) -> Option<Self> {

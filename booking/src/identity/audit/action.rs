@@ -274,4 +274,5 @@ actions! {
     MembershipEnded = "membership_ended",
     MembersImported = "members_imported",
     LinksReplaced = "links_replaced",
+    TerminationChanged = "termination_changed",
 }

@@ -56,6 +56,7 @@ impl State {
         if let (Some(ordered), Some(current)) = (order.gift_purchase_mut(), current.gift_purchase()) {
             ordered.message.clone_from(&current.message);
         }
+        order.copy_gift_messages(Some(current));
         for (ticket, current) in order.tickets.iter_mut().zip(&current.tickets) {
             *ticket = ticket.with_holder_of(current);
         }

@@ -9,13 +9,14 @@ use crate::command::rejection::{Conflict, Rejection};
 use crate::command::reply::Reply;
 use crate::command::{
     Actor, BackupChange, CancelSubscription, ChangeBackup, ChangeContact, ChangeCustomer, ChangeMerchant,
-    ChangeWebhook, Command, ContactChange, CustomerChange, EraseCustomer, FollowLink, ImportCustomers, MerchantChange,
-    Payload as _, RemovePasskey, RemoveSecondFactor, RepeatLost, Request, SetPassword, SetRole, WebhookChange,
+    ChangeWebhook, Command, ContactChange, CustomerChange, DeclareTermination, EraseCustomer, FollowLink,
+    ImportCustomers, MerchantChange, Payload as _, RemovePasskey, RemoveSecondFactor, RepeatLost, Request, SetPassword,
+    SetRole, WebhookChange,
 };
 use crate::finance::lost_sales::search;
 use crate::identity::accounts::{LinkPurpose, User};
 use crate::identity::audit;
-use crate::ids::CustomerId;
+use crate::ids::{CustomerId, time_of};
 use crate::state::{Context, State};
 
 use Loss::{Counted, Harmless, Repeated};
@@ -161,6 +162,10 @@ impl Command {
         } else if let Self::CancelSubscription(c) = self {
             // The search for lost sales finds its refund.
             vec![CancelSubscription { refund: None, ..**c }.into_command()]
+        } else if let Self::DeclareTermination(c) = self {
+            // It waits for staff, who see whether the search for lost sales has found its refund.
+            let received_at_ms = c.received_at_ms.or_else(|| Some(time_of(c.id.0)));
+            vec![DeclareTermination { refund: None, received_at_ms, ..DeclareTermination::clone(c) }.into_command()]
         } else if let Self::RemoveSecondFactor(c) = self {
             vec![RemoveSecondFactor { user: c.user, proof: None }.into_command()]
         } else {

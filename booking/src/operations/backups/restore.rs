@@ -130,6 +130,8 @@ pub(crate) fn check_open(state: &State, command: &Command) -> Result<(), Rejecti
             | Command::RefundShowtime(_)
             | Command::WithdrawOrder(_)
             | Command::CancelSubscription(_)
+            | Command::DeclareTermination(_)
+            | Command::ChangeTermination(_)
             | Command::DecideLostSale(_)
     );
     if refunds && state.replaced_by().is_some() {

@@ -18,7 +18,7 @@ use crate::finance::refunds::resale;
 use crate::selling::exchanges::OldTickets;
 use crate::selling::holds::{FromBlock, Hold, check_seats};
 use crate::selling::inventory::Inventory;
-use crate::selling::memberships::benefits::{Entitlement, Granting};
+use crate::selling::memberships::benefits::{Beneficiary, Entitlement, Granting};
 use crate::selling::orders::{Ticket, TicketPlace, terms};
 use crate::selling::promo_codes::redemption::Redemption;
 use crate::selling::{best_available, orphans};
@@ -102,6 +102,44 @@ pub(crate) fn price_as_hold(
         entitlements: &[],
     };
     Ok(chooser.choose_within_quotas(state, showtime, wanted, None)?.places)
+}
+
+/// The places of a waitlist's offer with somebody's benefits as a member. `None` if they have none, or if a returned
+/// place would then be too cheap.
+fn price_for_member(
+    state: &State,
+    showtime: &Showtime,
+    places: &PricedPlaces,
+    who: Beneficiary,
+    now_ms: u64,
+) -> Option<PricedPlaces> {
+    let entitlements = Some(state.entitlements(showtime, who, &[], now_ms)).filter(|all| !all.is_empty())?;
+    let (rules, plan, prices) = (state.meta().rules_version, state.plan(places.plan)?, &*showtime.details.prices);
+    let mut units: Vec<Unit> = places.units().collect();
+    Granting { rules, showtime, plan, prices, entitlements: &entitlements, is_open: &|_| true }
+        .apply(&mut units)
+        .ok()?;
+    price(&mut units.iter_mut().map(|unit| (unit, prices)).collect::<Vec<_>>());
+    let mut own = PricedPlaces::from_units(&units, places.prices, prices, places.currency, places.plan);
+    own.set_per_order(prices, PerOrder::default());
+    resale::check_prices(state, [(showtime.id, &own)]).is_ok().then_some(own)
+}
+
+/// Who an offer to an address is for, and its places at that person's price.
+pub(super) fn offer_to(
+    state: &State,
+    showtime: &Showtime,
+    email: &str,
+    places: PricedPlaces,
+    now_ms: u64,
+) -> (Beneficiary, PricedPlaces) {
+    let people = state.customers_by_email(showtime.organization, email);
+    let members = people.filter(|_| state.follows(rules_version::MEMBER_OFFERS)).filter_map(|customer| {
+        let who = Beneficiary { customer: Some(customer.id), joining: None };
+        Some((who, price_for_member(state, showtime, &places, who, now_ms)?))
+    });
+    let best = members.min_by_key(|(_, own)| own.total());
+    best.unwrap_or_else(|| (Beneficiary::default(), places))
 }
 
 /// Chooses places in a scratch inventory, for a showtime that is not stored.

@@ -372,20 +372,23 @@ pub(crate) fn price_offer(
     chooser.choose(wanted).map(|choice| choice.places)
 }
 
-/// Creates the hold for a waitlist offer. The caller updates the inventory.
+/// Creates the hold for a waitlist offer to a confirmed address, for whoever gains most there as a member. The caller
+/// updates the inventory.
 pub(crate) fn offer(
     state: &mut State,
     cx: &mut Context,
-    id: HoldId,
+    (id, email): (HoldId, &str),
     showtime: &Showtime,
     places: PricedPlaces,
     expires_at_ms: u64,
 ) -> Arc<Hold> {
+    let (who, places) = choice::offer_to(state, showtime, email, places, cx.now_ms);
     let hold = Hold {
         expires_at_ms,
         extensions_left: 0,
         latest_deadline_ms: expires_at_ms,
         idempotency_key: None,
+        beneficiary: who.stored(),
         ..Hold::new(state, cx, id, showtime, places)
     };
     insert(state, cx, hold)

@@ -6,11 +6,12 @@ use itertools::Itertools as _;
 use serde::{Deserialize, Serialize};
 
 use super::notices::{self, MemberNews};
+use super::periods::Phase;
 use super::uses::Allowances;
 use super::{Membership, MembershipOrigin, MembershipState, benefits, schemes};
 use crate::catalogue::prices::terms::MemberTerms;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
-use crate::command::{ActivateMembership, NewMembership};
+use crate::command::{ActivateMembership, NewMembership, text};
 use crate::customers::linking::{self, EnteredBy};
 use crate::finance::money::Currency;
 use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId};
@@ -19,14 +20,19 @@ use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::lines::{OrderLine, Product};
 use crate::selling::orders::{Buyer, Order, OrderPart, OrderState, placing};
 use crate::state::{Context, State};
+use crate::{Added, limits};
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct SoldMembership {
     pub id: MembershipId,
     pub scheme: SchemeId,
     pub months: u16,
     /// It names nobody. The buyer passes on a link, with which the recipient activates it.
     pub is_gift: bool,
+    /// The buyer's greeting to the recipient of a gift.
+    pub message: Added<Box<str>, 12>,
+    /// The buyer has asked for the benefits to start at once, knowing that a withdrawal sets off what they save.
+    pub starts_on_request: Added<(), 12>,
 }
 
 pub(crate) fn lines(
@@ -40,7 +46,8 @@ pub(crate) fn lines(
     {
         return Err(Violation::MembershipTwice.into());
     }
-    let line = |&NewMembership { id, scheme, is_gift }: &NewMembership| {
+    let line = |&NewMembership { id, scheme, is_gift, ref message, starts_on_request }: &NewMembership| {
+        text::at_most("message", message.as_deref().unwrap_or_default(), limits::REASON_CHARS_MAX)?;
         let found = schemes::find(state, organization, scheme)?;
         let (price, details) = (found.price_for(is_staff)?, &found.details);
         if price.currency != currency {
@@ -48,7 +55,14 @@ pub(crate) fn lines(
         } else if state.membership(id).is_some() {
             return Err(Conflict::MembershipIdTaken.into());
         }
-        let product = Product::Membership(SoldMembership { id, scheme, months: details.months, is_gift });
+        let product = Product::Membership(SoldMembership {
+            id,
+            scheme,
+            months: details.months,
+            is_gift,
+            message: message.clone(),
+            starts_on_request,
+        });
         Ok(OrderLine {
             product,
             name: details.name.clone(),
@@ -155,4 +169,22 @@ pub(crate) fn activate(state: &mut State, cx: &mut Context, c: &ActivateMembersh
     notices::notify(state, cx, &membership, &c.member.email, MemberNews::Card);
     membership.store(state, cx);
     Ok(())
+}
+
+impl State {
+    /// The memberships that an order has bought and that are not over.
+    pub(crate) fn live_memberships<'a>(&'a self, order: &'a Order) -> impl Iterator<Item = (u16, &'a Arc<Membership>)> {
+        let own = order.memberships().filter_map(|(line, sold)| Some((line, self.membership(sold.id)?)));
+        own.filter(|(_, one)| match one.state {
+            MembershipState::Active => self.phase(one, self.now_ms()) != Phase::Lapsed,
+            MembershipState::Pending | MembershipState::Gift => true,
+            MembershipState::Ended(_) | MembershipState::Refunded(_) => false,
+        })
+    }
+
+    pub fn gift_message(&self, membership: &Membership) -> Option<&str> {
+        let MembershipOrigin::Order(id) = membership.origin else { return None };
+        let (_, sold) = self.order(id)?.memberships().find(|(_, sold)| sold.id == membership.id)?;
+        sold.message.as_deref()
+    }
 }

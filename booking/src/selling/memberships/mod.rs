@@ -3,30 +3,34 @@
 //!
 //! - `schemes`: what can be joined
 //! - `mod`: the record of a membership, and starting it
+//! - `periods`: when each of a customer's memberships runs
 //! - `benefits`, `uses`: giving tickets a member's terms, and counting those against the allowance
 //! - `buying`: the order line, and the membership that follows its order
+//! - `accounting`: the period on an invoice, and what has been paid for later months
 //! - `staff`: granting, importing and changing memberships
 //! - `notices`: the card, the reminder, and the link that proves who somebody is
 
 use std::sync::Arc;
 
-use jiff::{Span, Timestamp, tz::Offset};
 use serde::{Deserialize, Serialize};
 
 use crate::ids::{CustomerId, MembershipId, OrderId, OrganizationId, SchemeId};
-use crate::limits::{self, DAY_MS};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::digest;
 use crate::store::table::{Index, Table, owner};
+use crate::{Added, limits, rules_version};
 
+pub mod accounting;
 pub mod benefits;
 pub mod buying;
 pub mod notices;
+pub mod periods;
 pub mod schemes;
 pub mod staff;
 pub mod uses;
 
+use periods::{Cause, Period};
 use schemes::Scheme;
 
 /// Append-only.
@@ -71,13 +75,14 @@ pub struct Membership {
     pub state: MembershipState,
     /// The length that was bought or granted.
     pub months: u16,
-    /// Both are 0 until it has been started.
+    /// In house time, or in UTC without a `period`. Both are 0 until it has been started.
     pub starts_at_ms: u64,
     pub ends_at_ms: u64,
     /// On the card. Empty until it has been started.
     pub number: Box<str>,
     pub language: Option<Box<str>>,
     pub next_step: Option<NextStep>,
+    pub period: Added<Period, 12>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -121,16 +126,6 @@ impl Index<Membership> for MembershipIndex {
     }
 }
 
-/// The first midnight in UTC that is at least `months` later, or earlier if they are negative.
-pub fn months_after(at_ms: u64, months: i32) -> u64 {
-    let later = || {
-        let day = Offset::UTC.to_datetime(Timestamp::from_millisecond(i64::try_from(at_ms).ok()?).ok()?);
-        let later = Offset::UTC.to_timestamp(day.checked_add(Span::new().try_months(months).ok()?).ok()?).ok()?;
-        u64::try_from(later.as_millisecond()).ok()
-    };
-    later().unwrap_or(at_ms).next_multiple_of(DAY_MS)
-}
-
 impl Membership {
     fn new(id: MembershipId, (organization, scheme): (OrganizationId, SchemeId), origin: MembershipOrigin) -> Self {
         let (customer, months, starts_at_ms, ends_at_ms, number, language, next_step) = Default::default();
@@ -148,11 +143,8 @@ impl Membership {
             number,
             language,
             next_step,
+            period: Added(None),
         }
-    }
-
-    pub fn is_running(&self, now_ms: u64) -> bool {
-        self.state == MembershipState::Active && (self.starts_at_ms..self.ends_at_ms).contains(&now_ms)
     }
 
     /// Whether it was stopped before its time. Tickets keep their price, but an exchange no longer hands on their
@@ -173,25 +165,43 @@ impl Membership {
         })
     }
 
-    /// Gives it to a customer, from the end of what they have in the scheme.
-    fn start(&mut self, state: &State, customer: CustomerId, now_ms: u64) {
-        let last = state.last_membership(customer, self.scheme).filter(|last| last.id != self.id);
-        self.starts_at_ms = last.map_or(now_ms, |last| last.ends_at_ms.max(now_ms));
-        self.ends_at_ms = months_after(self.starts_at_ms, self.months.into());
+    fn unused_number(&self, state: &State) -> Box<str> {
         let unused = |attempt: u32| {
             let number = (10_000_000 + digest::hash((self.id, attempt)) % 90_000_000).to_string();
             state.memberships_numbered(self.organization, &number).next().is_none().then(|| number.into())
         };
-        self.number =
-            last.map(|last| last.number.clone()).or_else(|| (0..u32::MAX).find_map(unused)).unwrap_or_default();
+        (0..u32::MAX).find_map(unused).unwrap_or_default()
+    }
+
+    /// Gives it to a customer, from the end of what they have in the scheme.
+    fn start(&mut self, state: &State, customer: CustomerId, now_ms: u64) {
+        let last = state.last_membership(customer, self.scheme).filter(|last| last.id != self.id);
+        let house_ms = state.house_ms(self.organization, now_ms);
+        self.starts_at_ms = last.map_or(house_ms, |last| last.ends_at_ms.max(house_ms));
+        *self.period = state.follows(rules_version::PERIODS).then(Period::default);
+        self.ends_at_ms = if self.period.is_some() {
+            periods::end_after_months(self.starts_at_ms, self.months)
+        } else {
+            periods::months_after(self.starts_at_ms, self.months.into())
+        };
+        self.number = last.map_or_else(|| self.unused_number(state), |last| last.number.clone());
         (self.customer, self.state, self.next_step) =
             (Some(customer), MembershipState::Active, Some(NextStep::Reminder));
     }
 
-    fn store(self, state: &mut State, cx: &mut Context) {
-        let before = state.membership(self.id).and_then(|before| before.customer);
-        cx.customers_left.extend(before.filter(|before| self.customer != Some(*before)));
+    fn put(self, state: &mut State, cx: &mut Context) {
         state.memberships.all.insert(&mut cx.journal, self.id, Arc::new(self));
+    }
+
+    /// Stores it, and lets the other periods of its present and its former customer follow.
+    fn store(self, state: &mut State, cx: &mut Context) {
+        let customer = self.customer;
+        let former = state.membership(self.id).and_then(|before| before.customer).filter(|id| customer != Some(*id));
+        cx.customers_left.extend(former);
+        self.put(state, cx);
+        for id in customer.into_iter().chain(former) {
+            periods::settle(state, cx, id, Cause::Change);
+        }
     }
 }
 
@@ -256,7 +266,7 @@ impl State {
     }
 
     pub fn running_memberships(&self, customer: CustomerId, now_ms: u64) -> impl Iterator<Item = &Arc<Membership>> {
-        self.memberships_of_customer(customer).filter(move |one| one.is_running(now_ms))
+        self.memberships_of_customer(customer).filter(move |one| self.is_running(one, now_ms))
     }
 
     /// The one that ends last, even if that was long ago.

@@ -102,6 +102,11 @@ pub(crate) fn remove_messages(state: &mut State, cx: &mut Context, customer: Cus
     }
 }
 
+/// A member who has cancelled is not asked to renew.
+pub(crate) fn stop_reminding(state: &mut State, cx: &mut Context, id: MembershipId) {
+    state.memberships.all.update(&mut cx.journal, id, |one| one.next_step = one.next_step.and(Some(NextStep::Release)));
+}
+
 /// After a restore, a membership may have been renewed without this cluster knowing it yet.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
     state.memberships.all.index().due.first().map(|((due_ms, _), ())| *due_ms).filter(|_| !state.are_sales_closed())
@@ -115,7 +120,7 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
         let mut membership = Membership::clone(found);
         if membership.next_step == Some(NextStep::Reminder) && !membership.is_withdrawn() {
             let can_renew = state.scheme(membership.scheme).is_some_and(|scheme| scheme.is_sold_online());
-            if can_renew && membership.is_running(cx.now_ms) && !state.is_renewed(&membership) {
+            if can_renew && state.is_running(&membership, cx.now_ms) && !state.is_renewed(&membership) {
                 notify(state, cx, &membership, "", MemberNews::Reminder);
             }
             membership.next_step = Some(NextStep::Release);
@@ -123,6 +128,6 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
             membership.next_step = None;
             cx.customers_left.extend(membership.customer);
         }
-        membership.store(state, cx);
+        membership.put(state, cx);
     }
 }

@@ -3,8 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::notices::{self, MemberNews};
+use super::periods::months_after;
 use super::schemes::{self, Scheme};
-use super::{Membership, MembershipOrigin, MembershipState, NextStep, months_after};
+use super::{Membership, MembershipOrigin, MembershipState, NextStep};
 use crate::Added;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{ChangeMembership, GrantMembership, ImportMembers, MembershipChange, text};
@@ -53,8 +54,10 @@ pub(crate) fn grant(state: &mut State, cx: &mut Context, c: &GrantMembership) ->
     }
     let mut membership = unstarted(c.id, scheme, MembershipOrigin::Staff, c.language.as_deref())?;
     membership.start(state, c.customer, cx.now_ms);
-    membership.ends_at_ms = c.ends_at_ms.unwrap_or(membership.ends_at_ms);
-    check_end(membership.starts_at_ms, membership.ends_at_ms)?;
+    if let Some(ends_at_ms) = c.ends_at_ms {
+        check_end(membership.starts_at_ms, ends_at_ms)?;
+        membership.end_at(ends_at_ms);
+    }
     notices::notify(state, cx, &membership, "", MemberNews::Card);
     membership.store(state, cx);
     Ok(c.id)
@@ -75,7 +78,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMembership) 
         (MembershipChange::End, Ended(_)) | (MembershipChange::Reinstate, Active | Gift) => return Ok(()),
         (MembershipChange::EndAt(ends_at_ms), Active) if membership.customer.is_some() => {
             check_end(membership.starts_at_ms, ends_at_ms)?;
-            membership.ends_at_ms = ends_at_ms;
+            membership.end_at(ends_at_ms);
             let is_ahead = cx.now_ms < membership.reminder_ms();
             membership.next_step = Some(if is_ahead { NextStep::Reminder } else { NextStep::Release });
         }
@@ -90,6 +93,9 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMembership) 
             // The old card must not find the new member.
             membership.start(state, customer, cx.now_ms);
             membership = Membership { customer: Some(customer), number: membership.number, ..before };
+            if let Some(period) = membership.period.as_mut() {
+                period.start_before_merge_ms = None;
+            }
         }
         (MembershipChange::SendCard, Active) => {
             let is_sent = notices::notify(state, cx, &membership, "", MemberNews::Card);
@@ -110,7 +116,8 @@ fn import_row(
     row: &ImportedMember,
 ) -> Result<RowOutcome, Rejection> {
     text::at_most("number", &row.number, limits::LABEL_CHARS_MAX)?;
-    check_end(cx.now_ms.min(row.ends_at_ms.saturating_sub(1)), row.ends_at_ms)?;
+    let house_ms = state.house_ms(scheme.organization, cx.now_ms);
+    check_end(house_ms.min(row.ends_at_ms.saturating_sub(1)), row.ends_at_ms)?;
     let id = MembershipId(derive_id(cx.now_ms, cx.at, nth));
     let mut membership = unstarted(id, scheme, MembershipOrigin::Import, row.language.as_deref())?;
     let person = ImportedCustomer::of_row(&row.details, row.is_by_name);
@@ -134,10 +141,10 @@ fn import_row(
     // The record that brought the address gets the membership, and so takes it along if a merge is undone.
     let record = row.details.emails.first().and_then(|email| Some(state.record_of_address(customer, email)?.id));
     membership.start(state, record.unwrap_or(customer), cx.now_ms);
-    let usual_start_ms = months_after(row.ends_at_ms, -i32::from(scheme.details.months)).min(cx.now_ms);
+    let usual_start_ms = months_after(row.ends_at_ms, -i32::from(scheme.details.months)).min(house_ms);
     membership.starts_at_ms =
         last.as_ref().map_or(0, |last| last.ends_at_ms).max(usual_start_ms).min(row.ends_at_ms.saturating_sub(DAY_MS));
-    membership.ends_at_ms = row.ends_at_ms;
+    membership.end_at(row.ends_at_ms);
     if !row.number.is_empty() {
         membership.number.clone_from(&row.number);
     }

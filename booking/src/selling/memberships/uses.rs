@@ -62,6 +62,14 @@ fn of_order(order: &Order) -> impl Iterator<Item = (UseKey, u32)> {
 }
 
 impl UseCounts {
+    fn of(&self, id: MembershipId) -> impl Iterator<Item = (&UseKey, &u32)> {
+        self.0.range((id, ShowtimeId(0), Benefit::Price)..=(id, ShowtimeId(u128::MAX), Benefit::Companion))
+    }
+
+    pub(crate) fn has_any(&self, id: MembershipId) -> bool {
+        self.of(id).next().is_some()
+    }
+
     fn count(&mut self, entries: impl Iterator<Item = (UseKey, u32)>, is_added: bool) {
         for (key, quantity) in entries {
             let old = self.0.get(&key).copied().unwrap_or(0);
@@ -193,9 +201,8 @@ impl State {
 
     /// How many tickets have a membership's benefits at each showtime. Archived orders do not count.
     pub fn uses_of_membership(&self, id: MembershipId) -> BTreeMap<ShowtimeId, u32> {
-        let range = || (id, ShowtimeId(0), Benefit::Price)..=(id, ShowtimeId(u128::MAX), Benefit::Companion);
         let mut uses = BTreeMap::new();
-        for ((_, showtime, _), count) in self.use_counts().into_iter().flat_map(|counts| counts.0.range(range())) {
+        for ((_, showtime, _), count) in self.use_counts().into_iter().flat_map(|counts| counts.of(id)) {
             *uses.entry(*showtime).or_default() += count;
         }
         uses

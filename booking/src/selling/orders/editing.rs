@@ -136,6 +136,7 @@ pub(crate) fn anonymize(order: &mut Order) {
     if let Some(ordered) = order.gift_purchase_mut() {
         ordered.message = Box::default();
     }
+    order.copy_gift_messages(None);
     if let Some(online) = order.online_mut() {
         *online.reference = None;
     }

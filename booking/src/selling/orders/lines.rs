@@ -75,8 +75,13 @@ impl OrderLine {
         if let Product::Extra(extra) = &mut self.product { Some(extra) } else { None }
     }
 
-    pub const fn membership(&self) -> Option<SoldMembership> {
-        if let Product::Membership(sold) = self.product { Some(sold) } else { None }
+    pub const fn membership(&self) -> Option<&SoldMembership> {
+        if let Product::Membership(sold) = &self.product { Some(sold) } else { None }
+    }
+
+    /// The buyer's greeting, if the line is a membership.
+    pub(crate) const fn gift_message_mut(&mut self) -> Option<&mut Option<Box<str>>> {
+        if let Product::Membership(sold) = &mut self.product { Some(&mut sold.message.0) } else { None }
     }
 
     pub fn showtime(&self) -> Option<ShowtimeId> {
@@ -146,7 +151,7 @@ impl Order {
     }
 
     /// The memberships, with the positions of their lines.
-    pub fn memberships(&self) -> impl Iterator<Item = (u16, SoldMembership)> {
+    pub fn memberships(&self) -> impl Iterator<Item = (u16, &SoldMembership)> {
         (0..).zip(self.stored_lines()).filter_map(|(nth, line)| Some((nth, line.membership()?)))
     }
 
@@ -167,6 +172,16 @@ impl Order {
             Product::GiftVoucher(purchase) => Some(purchase),
             Product::Extra(_) | Product::Donation { .. } | Product::Membership(_) => None,
         })
+    }
+
+    /// Gives the gift memberships the greetings that they have in `other`, or none.
+    pub(crate) fn copy_gift_messages(&mut self, other: Option<&Self>) {
+        let theirs = other.map_or(&[][..], Self::stored_lines);
+        for (nth, line) in self.lines.as_mut().into_iter().flat_map(|lines| lines.iter_mut()).enumerate() {
+            if let Some(message) = line.gift_message_mut() {
+                *message = theirs.get(nth).and_then(|line| line.membership()?.message.0.clone());
+            }
+        }
     }
 
     /// The position and the price of the gift voucher's line.

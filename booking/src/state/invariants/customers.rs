@@ -2,6 +2,7 @@
 //! organization, and no record is kept without a reason.
 
 use crate::customers::Customer;
+use crate::selling::memberships::{Membership, MembershipState};
 use crate::selling::orders::Order;
 use crate::selling::reservations::Reservation;
 use crate::state::State;
@@ -36,6 +37,17 @@ fn fault(state: &State, record: &Customer) -> Option<&'static str> {
     (!is_kept).then_some("should have been removed")
 }
 
+/// Periods from before rules 12 may overlap until their customer's memberships change.
+fn overlap(state: &State, membership: &Membership) -> Option<String> {
+    let counts = |one: &Membership| one.state == MembershipState::Active && one.period.is_some();
+    let mut own = state.memberships_of_customer(membership.customer.filter(|_| counts(membership))?);
+    let other = own.find(|other| {
+        (other.scheme == membership.scheme && other.id != membership.id && counts(other))
+            && (other.starts_at_ms..other.ends_at_ms).contains(&membership.starts_at_ms)
+    })?;
+    Some(format!("{} begins during {}", membership.id, other.id))
+}
+
 pub(super) fn check(state: &State) -> Vec<String> {
     let orders = Order::scan(state).map(|(_, order)| (order.organization, *order.customer));
     let links = orders.chain(Reservation::scan(state).map(|(_, one)| (one.organization, *one.customer)));
@@ -46,5 +58,6 @@ pub(super) fn check(state: &State) -> Vec<String> {
     Customer::scan(state)
         .filter_map(|(id, record)| Some(format!("{id} {}", fault(state, record)?)))
         .chain(dangling)
+        .chain(Membership::scan(state).filter_map(|(_, one)| overlap(state, one)))
         .collect()
 }

@@ -74,10 +74,12 @@ fn check_sums(state: &State, order: &Order) -> Option<&'static str> {
         OrderState::Paid => received == total && refunded == returned,
         OrderState::PartlyRefunded | OrderState::Refunded => {
             let all_fees_back = order.refunds.iter().all(|refund| !refund.keeps_fees);
-            // After a withdrawal or a chargeback, the part of a gift voucher that was spent is not refunded.
+            // After a withdrawal or a chargeback, the part of a gift voucher that was spent is not refunded. Nor
+            // is what a membership has saved.
             let is_disputed = order.gift_purchase().is_some() && state.disputes_of_order(order).next().is_some();
             let may_be_spent = is_disputed || order.withdrawn_at_ms().is_some();
-            let all = order.state == OrderState::Refunded && all_fees_back && !may_be_spent;
+            let is_kept = may_be_spent || order.kept_for(ItemKind::Membership) > 0;
+            let all = order.state == OrderState::Refunded && all_fees_back && !is_kept;
             received == total && refunded <= total && (!all || refunded == total)
         }
         // Any money received for an order that was never completed is refunded.

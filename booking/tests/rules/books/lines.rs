@@ -15,6 +15,7 @@ use booking::finance::books::report::{GroupBy, RowKey};
 use booking::finance::books::tenders::Method;
 use booking::finance::donations::FundDetails;
 use booking::finance::lost_sales::Obstacle;
+use booking::finance::merchants::disputes::DisputeState;
 use booking::finance::payments::remote::GiftPurchase;
 use booking::ids::{EventId, ExtraId, FundId, GiftId, HoldId, OrderId, RefundId, ShowtimeId};
 use booking::limits::DAY_MS;
@@ -403,6 +404,23 @@ fn a_donation_needs_no_tickets() {
     assert_eq!((order.state, report.takings(), report.tax, report.donations), (OrderState::Paid, 0, 0, 2_500));
     office.set_invoicing(TaxRounding::PerTicket);
     assert_eq!(office.invoice(order.id, "Firm"), Err(Conflict::NothingToInvoice.into()));
+}
+
+#[test]
+fn a_donation_that_is_charged_back_was_not_given() {
+    let mut office = BoxOffice::with_bar();
+    let order = office.buy_basket(0, NewLines { currency: Some(euros(0).currency), ..giving(20_000) });
+    let given = |office: &BoxOffice| {
+        let month = office.month_figures(office.this_month());
+        (office.fixture.state.donated(&office.latest(order.id)), month.donations.unwrap_or(0), month.takings())
+    };
+    office.dispute(order.id, 20_000, DisputeState::Lost);
+    assert_eq!(given(&office), (vec![], 0, 0));
+    office.dispute(order.id, 20_000, DisputeState::Won);
+    assert_eq!(given(&office), (vec![(FUND, 20_000)], 20_000, 0));
+    office.dispute(order.id, 20_000, DisputeState::Lost);
+    office.refund_line(order.id, 0, None).unwrap();
+    assert_eq!((given(&office).0, given(&office).1), (vec![], 0));
 }
 
 #[test]

@@ -459,6 +459,7 @@ impl Runner {
             Reply::Done
             | Reply::Scheme(_)
             | Reply::Membership(_)
+            | Reply::Termination(_)
             | Reply::Organization(_)
             | Reply::ApiKey(_)
             | Reply::Plan(_)

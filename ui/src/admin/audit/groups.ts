@@ -86,6 +86,7 @@ const GROUP_OF: Record<Schemas['Deed']['action'], Group> = {
   membership_changed: 'orders',
   membership_ended: 'orders',
   links_replaced: 'orders',
+  termination_changed: 'orders',
   members_imported: 'orders',
   task_retried: 'money',
   task_resolved: 'money',

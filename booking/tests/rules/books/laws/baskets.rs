@@ -34,9 +34,9 @@ pub(super) fn worth(order: &Order, kind: ItemKind) -> i64 {
             Product::Extra(extra) => {
                 i64::from(line.quantity - back) * if extra.id == WINE { WINE_PRICE } else { PARKING_PRICE }
             }
-            Product::Donation { .. } | Product::Membership(_) => line.price * i64::from(1 - back),
-            // What has been spent of it stays paid.
-            Product::GiftVoucher(_) => line.price - amount,
+            Product::Donation { .. } => line.price * i64::from(1 - back),
+            // What has been spent or saved stays paid.
+            Product::GiftVoucher(_) | Product::Membership(_) => line.price - amount,
         };
     }
     sum

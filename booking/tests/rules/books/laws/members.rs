@@ -6,17 +6,18 @@ use std::collections::BTreeMap;
 use booking::catalogue::prices::calculation::Discount;
 use booking::catalogue::prices::terms::Benefit;
 use booking::command::{LineQuantity, NewMembership, PlaceHold, RefundOrder};
+use booking::finance::terminations::Contract;
 use booking::ids::{MembershipId, OrderId};
 use booking::selling::memberships::MembershipOrigin;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::orders::{Order, Ticket};
-use booking::{Added, Rejection};
+use booking::{Actor, Added, Rejection};
 use seeded::Rng;
 
 use super::reference::{ALLOWANCE, Code, FIVER, Fair, FairMember, MEMBERS_RATE, Perk};
-use super::story::{Story, charged};
+use super::story::{CUSTOMERS, Story, charged};
 use crate::books::CLERK;
-use crate::books::memberships::FRIENDS;
+use crate::books::memberships::{FRIENDS, PRICE, periods};
 use crate::fixture::SHOP;
 
 /// Whether the product has counted a benefit for the ticket.
@@ -50,9 +51,11 @@ impl Story {
             id: MembershipId(self.house.office.next_id()),
             scheme: FRIENDS,
             is_gift: false,
+            message: Added(None),
+            starts_on_request: Added(Some(())),
         });
-        *hold.beneficiary = Some(Beneficiary { customer: id, joining: new.map(|new| new.scheme) }.into());
-        (running.or(new.map(|new| new.id)).unwrap().0, new)
+        *hold.beneficiary = Some(Beneficiary { customer: id, joining: new.as_ref().map(|new| new.scheme) }.into());
+        (running.or(new.as_ref().map(|new| new.id)).unwrap().0, new)
     }
 
     /// How many of a customer's tickets for a date have a perk.
@@ -153,6 +156,24 @@ impl Story {
         new.cap = new.cap.map(|cap| cap + (without - with).max(0));
     }
 
+    /// The least that a membership has saved, and on how many tickets.
+    fn saved(&self, membership: MembershipId) -> (i64, i64) {
+        let (mut saved, mut tickets) = (0, 0);
+        for order in self.bookings.keys().map(|id| self.house.office.latest(*id)) {
+            for ticket in order.tickets.iter().filter(|ticket| ticket.is_paid_for()) {
+                let fair = self.tickets.get(&ticket.id);
+                let Some(fair) = fair.filter(|one| one.member.is_some_and(|own| own.membership == membership.0)) else {
+                    continue;
+                };
+                let is_plain = fair.code.is_none() && fair.cap.is_none();
+                saved += if is_plain { Fair { member: None, ..*fair }.price() - fair.price() } else { 0 };
+                tickets += 1;
+            }
+        }
+        (saved, tickets)
+    }
+
+    /// Staff refund a membership, or its buyer withdraws from it.
     pub(super) fn refund_membership(&mut self, rng: &mut Rng) -> Result<Vec<OrderId>, Rejection> {
         let running: Vec<_> = self
             .house
@@ -165,11 +186,24 @@ impl Story {
         let MembershipOrigin::Order(id) = membership.origin else { panic!("{membership:?}") };
         let before = self.house.office.latest(id);
         let (line, _) = before.memberships().next().unwrap();
-        let lines = Added(Some([LineQuantity { line, quantity: None }].into()));
-        let request = RefundOrder { lines, ..self.house.refund_request(CLERK, id, &[]) };
-        self.house.apply(CLERK, request)?;
-        let back = self.house.office.latest(id).refunded_amount() - before.refunded_amount();
-        self.require(4, back == crate::books::memberships::PRICE, || format!("{back} for a membership"));
+        let is_withdrawal = rng.one_in(2);
+        if is_withdrawal {
+            let notice = self.house.office.notice(id, Contract::Membership, None);
+            self.house.apply(Actor::Buyer, notice)?;
+        } else {
+            let lines = Added(Some([LineQuantity { line, quantity: None }].into()));
+            let request = RefundOrder { lines, ..self.house.refund_request(CLERK, id, &[]) };
+            self.house.apply(CLERK, request)?;
+        }
+        let after = self.house.office.latest(id);
+        if is_withdrawal && after.refunds.len() == before.refunds.len() {
+            return Ok(Vec::new());
+        }
+        let (back, (saved, tickets)) = (after.refunded_amount() - before.refunded_amount(), self.saved(membership.id));
+        let fair = (PRICE - if is_withdrawal { saved } else { 0 }).max(0);
+        let is_fair =
+            if is_withdrawal && tickets > 0 { (0..=fair + 4 * tickets).contains(&back) } else { back == fair };
+        self.require(4, is_fair, || format!("{back} and not {fair} for a membership"));
         let has_ended = self.house.state().membership(membership.id).unwrap().is_withdrawn();
         self.require(7, has_ended, || "a refunded membership goes on".into());
         // It concerns all that the customer has booked.
@@ -177,8 +211,21 @@ impl Story {
         Ok(self.bookings.iter().filter(|(_, one)| one.customer == customer).map(|(id, _)| *id).collect())
     }
 
+    pub(super) fn check_members(&mut self) {
+        self.check_allowances();
+        self.check_periods();
+    }
+
+    /// Law 2: members get the days that they have paid for.
+    fn check_periods(&mut self) {
+        for id in (0..CUSTOMERS).filter_map(|nth| self.customer(nth)).collect::<Vec<_>>() {
+            let breach = periods::breach(self.house.state(), id, self.house.office.fixture.now_ms, &BTreeMap::new());
+            self.require(2, breach.is_none(), || format!("{breach:?}"));
+        }
+    }
+
     /// Law 6.
-    pub(super) fn check_allowances(&mut self) {
+    fn check_allowances(&mut self) {
         let mut counts = BTreeMap::<_, usize>::new();
         for (id, booking) in &self.bookings {
             let order = self.house.office.latest(*id);

@@ -259,7 +259,7 @@ impl Story {
             &before,
             matches!(action, Action::Basket(BasketAction::RefundLine) | Action::RefundMembership),
         );
-        self.check_allowances();
+        self.check_members();
         self.check_money(&before, sold_before);
         for old in before {
             let order = self.house.office.latest(old.id);
@@ -287,7 +287,7 @@ impl Story {
         let member = is_member.then(|| self.as_member(customer, &mut first, rng));
         let mut holds = vec![self.house.hold(by, first)?];
         self.house.lines = self.house.state().fund(FUND).is_some().then(|| self.house.random_lines(date, rng));
-        self.house.lines.iter_mut().for_each(|lines| lines.memberships.extend(member.and_then(|(_, new)| new)));
+        self.house.lines.iter_mut().for_each(|lines| lines.memberships.extend(member.clone().and_then(|(_, new)| new)));
         if action == Action::Reserve {
             self.house.apply(CLERK, self.house.reservation(holds[0], Some(waiver.clone())))?;
             if rng.one_in(2) && self.house.has_terms() {

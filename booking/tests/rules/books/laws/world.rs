@@ -307,6 +307,9 @@ impl Story {
         let [donations, gifts] = [ItemKind::Donation, ItemKind::GiftVoucher]
             .map(|kind| orders.iter().map(|order| worth(order, kind)).sum::<i64>());
         let costs = orders.iter().map(|order| self.house.paid(order.id)).sum::<i64>() - donations - gifts;
+        let state = self.house.state();
+        let charged_back = |order: &Order| worth(order, ItemKind::Donation).min(state.balance(order).open_chargeback);
+        let given = donations - orders.iter().map(|order| charged_back(order)).sum::<i64>();
         let months = [Month(office.this_month().0 - 1), office.this_month()].map(|month| office.month_figures(month));
         let sales = months
             .iter()
@@ -318,8 +321,9 @@ impl Story {
             ("the report's money", received + reported.chargebacks, money),
             ("reported", office.report(GroupBy::Event).total.takings(), costs),
             ("the month's sales", sales.map(|sum| sum.gross).sum(), costs),
-            ("the month's money", months.iter().map(MonthFigures::takings).sum(), money - donations),
-            ("the month's donations", months.iter().filter_map(|month| *month.donations).sum(), donations),
+            ("the month's money", months.iter().map(MonthFigures::takings).sum(), money - given),
+            ("the month's donations", months.iter().filter_map(|month| *month.donations).sum(), given),
+            ("given", orders.iter().flat_map(|order| state.donated(order)).map(|(_, amount)| amount).sum(), given),
             ("reported donations", office.report(GroupBy::Event).total.donations, donations),
         ];
         for closed in &world.closed_tills {

@@ -257,7 +257,13 @@ fn joining_again_with_a_members_address_neither_doubles_their_allowance_nor_bloc
     let by_transfer = |who, name| {
         let mut office = office.clone();
         let (hold, _) = office.hold_for(who, SHOW, 2).unwrap();
-        let memberships = vec![NewMembership { id: MembershipId(1), scheme: FRIENDS, is_gift: false }];
+        let memberships = vec![NewMembership {
+            id: MembershipId(1),
+            scheme: FRIENDS,
+            is_gift: false,
+            message: Added(None),
+            starts_on_request: Added(None),
+        }];
         let lines = Added(Some(NewLines { memberships, ..NewLines::default() }.into()));
         let order = plain_order(OrderId(office.next_id()), vec![hold], person(name), BY_TRANSFER);
         office.as_buyer(PlaceOrder { lines, ..order }).map(drop)

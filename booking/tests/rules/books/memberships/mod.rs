@@ -8,7 +8,8 @@ use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
     ActivateMembership, CancelOrder, ChangeCustomer, ChangeHold, ChangeMembership, CreateCustomer, CreateVouchers,
     CustomerChange, EraseCustomer, GrantMembership, ImportMembers, LineQuantity, MembershipChange, NewLines,
-    NewMembership, PlaceHold, PlaceOrder, RefundOrder, Replaced, Reserve, SeatType, SendMemberLink, SetScheme,
+    NewMembership, PlaceHold, PlaceOrder, RefundOrder, ReleaseHold, Replaced, Reserve, SeatType, SendMemberLink,
+    SetScheme,
 };
 use booking::customers::CustomerDetails;
 use booking::customers::importing::RowOutcome;
@@ -29,14 +30,18 @@ use booking::selling::memberships::{Membership, MembershipState};
 use booking::selling::orders::{Buyer, Order, OrderState};
 use booking::selling::promo_codes::VoucherDetails;
 use booking::selling::reservations::ReservationEnd;
+use booking::selling::waitlist::EntryState;
 use booking::{Actor, Added, Payload, Rejection, Reply, Resource};
 
 use super::exchanges::{FRIDAY, valid};
 use super::{BoxOffice, CLERK, PLAN, SHOW, TICKET_PRICE, euros};
 use crate::fixture::{self, EXCHANGE_RULE, MIDNIGHT_MS, SHOP, empty_hold, plain_order};
 
+mod accounting;
 mod conditions;
+pub(super) mod periods;
 mod presales;
+pub(super) mod terminations;
 
 pub(super) const FRIENDS: SchemeId = SchemeId(1);
 const ACCESS: SchemeId = SchemeId(2);
@@ -142,7 +147,15 @@ impl BoxOffice {
 
     /// `gift` is `None` for an order without a membership.
     fn order_unpaid(&mut self, name: &str, holds: &[HoldId], gift: Option<bool>) -> Result<Arc<Order>, Rejection> {
-        let new = gift.map(|is_gift| NewMembership { id: MembershipId(self.next_id()), scheme: FRIENDS, is_gift });
+        let is_current = self.fixture.state.follows(booking::rules_version::TERMINATIONS);
+        let message = Added((gift == Some(true) && is_current).then(|| "For you".into()));
+        let new = gift.map(|is_gift| NewMembership {
+            id: MembershipId(self.next_id()),
+            scheme: FRIENDS,
+            is_gift,
+            message,
+            starts_on_request: Added(is_current.then_some(())),
+        });
         let lines =
             NewLines { memberships: Vec::from_iter(new), currency: Some(euros(0).currency), ..NewLines::default() };
         let (id, pay) = (OrderId(self.next_id()), self.pay_online());
@@ -384,7 +397,7 @@ fn a_refund_of_all_tickets_leaves_the_membership() {
     let order = office.order_paid("ada", &[hold], Some(false));
     let order = office.refund_by_buyer(order.id).unwrap();
     assert_eq!((order.state, order.refunded_amount()), (OrderState::PartlyRefunded, FRIENDS_TICKET));
-    assert!(office.memberships()[0].is_running(office.fixture.now_ms));
+    assert!(office.fixture.state.is_running(&office.memberships()[0], office.fixture.now_ms));
 }
 
 #[test]
@@ -457,7 +470,10 @@ fn a_member_is_reminded_once_and_renews_from_the_old_end() {
     }
     office.advance(30 * DAY_MS);
     let now_ms = office.fixture.now_ms;
-    assert_eq!(office.memberships().iter().map(|one| one.is_running(now_ms)).collect::<Vec<_>>(), [false, false, true]);
+    assert_eq!(
+        office.memberships().iter().map(|one| office.fixture.state.is_running(one, now_ms)).collect::<Vec<_>>(),
+        [false, false, true]
+    );
     assert!(office.fixture.state.next_due_ms().is_none_or(|due_ms| due_ms > now_ms));
 }
 
@@ -477,8 +493,10 @@ fn a_gift_starts_when_it_is_activated_once() {
         (office.memberships()[0].starts_at_ms, office.news()),
         (office.fixture.now_ms, vec![("bea@example.org".into(), MemberNews::Card)])
     );
+    assert_eq!(office.fixture.state.gift_message(&office.memberships()[0]), Some("For you"));
     office.apply(EraseCustomer { organization: SHOP, id: ada.customer.unwrap() }.into_command()).unwrap();
     office.advance(1);
+    assert_eq!(office.fixture.state.gift_message(&office.memberships()[0]), None);
     assert_eq!(office.book("bea", SHOW, 1).total.amount, FRIENDS_TICKET);
 }
 
@@ -546,4 +564,24 @@ fn members_are_imported_silently_and_only_once() {
         (prices, office.news(), office.known("cy")),
         ([FRIENDS_TICKET, TICKET_PRICE, FRIENDS_TICKET], vec![], None)
     );
+}
+
+#[test]
+fn an_offer_from_the_waitlist_has_a_members_price() {
+    let mut office = BoxOffice::with_friends();
+    office.grant("1", FRIENDS);
+    office.update_showtime(SHOW, |details| details.max_places_per_order = 100);
+    let holds = [(); 6].map(|()| office.hold(SHOW, 100));
+    for entry in [1, 2] {
+        crate::waitlist::join(&mut office.fixture, entry, SHOW, crate::waitlist::preferences(3));
+    }
+    office.apply(ReleaseHold { id: holds[0], organization: Some(SHOP) }.into_command()).unwrap();
+    let offers = [1, 2].map(|entry| {
+        let EntryState::Offered(hold) = crate::waitlist::entry_state(&office.fixture, entry) else { panic!() };
+        hold
+    });
+    let totals = offers.map(|id| office.fixture.state.hold(id).unwrap().places.total());
+    assert_eq!(totals, [2 * FRIENDS_TICKET + TICKET_PRICE, 3 * TICKET_PRICE]);
+    assert_eq!(office.order_paid("1", &offers[..1], None).total.amount, totals[0]);
+    assert_eq!(office.fixture.state.uses_of_membership(office.memberships()[0].id), [(SHOW, 2)].into());
 }

@@ -1,5 +1,6 @@
 //! Presales for promo codes, members and subscribers.
 
+use booking::Added;
 use booking::command::rejection::Violation;
 use booking::command::{CreatePackage, HoldPackage, NewLines, NewMembership, PlaceHold};
 use booking::ids::{MembershipId, PackageId};
@@ -128,7 +129,13 @@ fn somebody_who_joins_for_a_presale_cannot_pay_by_transfer() {
     let mut office = BoxOffice::with_friends();
     office.enable_transfers(25);
     office.open_early(&[(PresaleGroup::Scheme(FRIENDS), 0)]);
-    let memberships = vec![NewMembership { id: MembershipId(1), scheme: FRIENDS, is_gift: false }];
+    let memberships = vec![NewMembership {
+        id: MembershipId(1),
+        scheme: FRIENDS,
+        is_gift: false,
+        message: Added(None),
+        starts_on_request: Added(None),
+    }];
     let lines = NewLines { memberships, ..NewLines::default() };
     for (showtime, is_offered) in [(SHOW, false), (FRIDAY, true)] {
         let (hold, _) = office.hold_for(JOINING, showtime, 1).unwrap();

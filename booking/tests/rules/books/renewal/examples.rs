@@ -7,6 +7,7 @@ use booking::command::{
     LostSaleDecision, MoveRights, Overrides, RenewalChange, Reseat, SetSeasonTicket, UpdatePackage,
 };
 use booking::customers::importing::RowOutcome;
+use booking::finance::terminations::{Contract, Ending};
 use booking::ids::RefundId;
 use booking::limits::{DAY_MS, RIGHT_KEPT_MS};
 use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
@@ -354,6 +355,21 @@ fn cancelling_before_the_invoice_is_paid_leaves_nothing_owed() {
     assert_eq!((balance.unpaid, balance.owed_to_buyer, theatre.state().invoices_of(id).count()), (0, 0, 2));
     assert_eq!(theatre.right("ada").state, RightState::Cancelled(id));
     assert_eq!(theatre.answer(theatre.right("ada").id, Answer::Undo), Err(Conflict::RightNotOpen.into()));
+}
+
+#[test]
+fn a_notice_cancels_a_continuing_subscription_but_cannot_withdraw_from_it() {
+    let mut theatre = Theatre::new(1, |_, package| package.is_continuing = true);
+    theatre.import(vec![row("ada", 1, 1)]);
+    theatre.open();
+    theatre.answer(theatre.right("ada").id, Answer::Continue).unwrap();
+    let RightState::Kept(id) = theatre.right("ada").state else { panic!() };
+    for (cancels_at, state) in [(None, RightState::Kept(id)), (Some(Ending::Term), RightState::Cancelled(id))] {
+        let notice = theatre.office.notice(id, Contract::Subscription, cancels_at);
+        assert_eq!(theatre.state().order_meant_by(SHOP, &notice.declaration).map(|order| order.id), Some(id));
+        theatre.apply(notice).unwrap();
+        assert_eq!((theatre.right("ada").state.clone(), theatre.office.latest(id).refunded_amount()), (state, 0));
+    }
 }
 
 #[test]

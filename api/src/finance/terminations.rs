@@ -1,0 +1,363 @@
+//! `/api/v1/terminations`: notices of withdrawal and cancellation. Anybody can send one, but only the buyer and staff
+//! learn whether it matches an order.
+
+use std::sync::Arc;
+
+use axum::extract::State as AxumState;
+use booking::State;
+use booking::command::{ChangeTermination, DeclareTermination, TerminationChange};
+use booking::finance::terminations::{Contract, Declaration, Effect, Ending, Obstacle, Termination, TerminationState};
+use booking::ids::{OrderId, OrganizationId, RefundId, TerminationId};
+use booking::selling::orders::Buyer;
+use documents::time;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::app::App;
+use crate::http::caller::Caller;
+use crate::http::pagination::{self, ListQuery, Page, SortParam};
+use crate::http::problem::{Kind, Problem};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
+use crate::http::response::ApiResponse;
+use crate::http::write_request::WriteRequest;
+use crate::json::money::MoneyJson;
+use crate::json::people;
+use crate::json::time::Time;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = TerminationKind)]
+enum KindJson {
+    Withdrawal,
+    Cancellation,
+}
+
+#[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = TerminationContract)]
+enum ContractJson {
+    Membership,
+    Subscription,
+    GiftVoucher,
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = NewTermination)]
+pub(crate) struct TerminationBody {
+    #[schema(value_type = String)]
+    organization: OrganizationId,
+    kind: KindJson,
+    contract: ContractJson,
+    #[schema(max_length = 200)]
+    name: String,
+    /// Where the acknowledgement goes.
+    #[schema(format = "email", max_length = 200)]
+    email: String,
+    /// A booking reference, a membership number, or whatever else identifies the contract.
+    #[serde(default)]
+    #[schema(max_length = 200)]
+    reference: String,
+    /// For a cancellation: `term` for the end of the season or the period, `now`, which is the default, or a date.
+    ends: Option<String>,
+    /// Makes a cancellation an extraordinary one.
+    #[serde(default)]
+    #[schema(max_length = 500)]
+    reason: String,
+    /// A BCP 47 language tag.
+    #[schema(value_type = Option<String>)]
+    language: Option<Box<str>>,
+    /// The order that is meant. It counts only with the order's token, or for its buyer.
+    #[schema(value_type = Option<String>)]
+    order: Option<OrderId>,
+    /// Records nothing.
+    #[serde(default)]
+    preview: bool,
+}
+
+impl TerminationBody {
+    fn declaration(&self) -> Result<Declaration, Problem> {
+        let wrong = |pointer, expected| Problem::malformed("body", pointer, expected);
+        let cancels_at = match (self.kind, self.ends.as_deref()) {
+            (KindJson::Withdrawal, None) => None,
+            (KindJson::Withdrawal, Some(_)) => return Err(wrong("/ends", "a withdrawal takes effect at once")),
+            (KindJson::Cancellation, Some("term")) => Some(Ending::Term),
+            (KindJson::Cancellation, Some("now") | None) => Some(Ending::Now),
+            (KindJson::Cancellation, Some(text)) => {
+                let day = text.parse::<Date>().ok().filter(|day| day.year() >= 2000);
+                let day = day.ok_or_else(|| wrong("/ends", "expected term, now, or a date such as 2027-12-31"))?;
+                Some(Ending::Day(time::day_start_ms(day, &TimeZone::UTC)))
+            }
+        };
+        let (name, email) = (self.name.trim().into(), people::parse_email("/email", &self.email)?);
+        Ok(Declaration {
+            sender: Buyer { name, email, language: self.language.clone(), ..Buyer::default() },
+            contract: match self.contract {
+                ContractJson::Membership => Contract::Membership,
+                ContractJson::Subscription => Contract::Subscription,
+                ContractJson::GiftVoucher => Contract::GiftVoucher,
+            },
+            reference: self.reference.trim().into(),
+            cancels_at,
+            reason: self.reason.trim().into(),
+        })
+    }
+}
+
+fn day(midnight_ms: u64) -> String {
+    time::date_of(midnight_ms, &TimeZone::UTC).to_string()
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = TerminationEffect)]
+struct EffectJson {
+    /// 0 for an unpaid order, and for a contract that runs to its end. It first reduces an unpaid invoice.
+    refund: MoneyJson,
+    /// How much smaller the refund is because of savings on tickets that stay; absent if nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    set_off: Option<MoneyJson>,
+    /// Of a membership that runs to its end.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    last_day: Option<String>,
+}
+
+impl From<Effect> for EffectJson {
+    fn from(Effect { refund, set_off, last_day_ms }: Effect) -> Self {
+        let set_off = (set_off > 0).then(|| MoneyJson::new(set_off, refund.currency));
+        Self { refund: refund.into(), set_off, last_day: last_day_ms.map(day) }
+    }
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = TerminationObstacle)]
+enum ObstacleJson {
+    Unmatched,
+    Over,
+    NoRight,
+    Late,
+    Used,
+    NeedsDecision,
+}
+
+impl From<Obstacle> for ObstacleJson {
+    fn from(obstacle: Obstacle) -> Self {
+        match obstacle {
+            Obstacle::Unmatched => Self::Unmatched,
+            Obstacle::Over => Self::Over,
+            Obstacle::NoRight => Self::NoRight,
+            Obstacle::Late => Self::Late,
+            Obstacle::Used => Self::Used,
+            Obstacle::NeedsDecision => Self::NeedsDecision,
+        }
+    }
+}
+
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = TerminationState)]
+enum StateJson {
+    Open,
+    CarriedOut,
+    Closed,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = Termination)]
+pub(crate) struct TerminationJson {
+    #[schema(value_type = String)]
+    id: TerminationId,
+    #[schema(value_type = String)]
+    organization: OrganizationId,
+    received_at: Time,
+    kind: KindJson,
+    contract: ContractJson,
+    name: String,
+    email: String,
+    reference: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ends: Option<String>,
+    reason: String,
+    /// `closed` if staff have dealt with it in another way.
+    state: StateJson,
+    /// The order that is meant beyond doubt. This and the next two are only for its buyer and for staff.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    order: Option<OrderId>,
+    /// What carrying it out has done, or would do now.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    effect: Option<EffectJson>,
+    /// Why an open one needs staff: no order is certain, the contract is already over, there is no right of withdrawal,
+    /// it came too late, the voucher or the benefits have been used, or the contract does not provide for it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    obstacle: Option<ObstacleJson>,
+}
+
+impl TerminationJson {
+    /// Only what the sender has entered.
+    fn for_stranger(one: &Termination) -> Self {
+        let Declaration { sender, contract, reference, cancels_at, reason } = &one.declaration;
+        Self {
+            id: one.id,
+            organization: one.organization,
+            received_at: Time(one.received_at_ms),
+            kind: if cancels_at.is_some() { KindJson::Cancellation } else { KindJson::Withdrawal },
+            contract: match contract {
+                Contract::Membership => ContractJson::Membership,
+                Contract::Subscription => ContractJson::Subscription,
+                Contract::GiftVoucher => ContractJson::GiftVoucher,
+            },
+            name: sender.name.to_string(),
+            email: sender.email.to_string(),
+            reference: reference.to_string(),
+            ends: cancels_at.map(|ending| match ending {
+                Ending::Term => "term".to_owned(),
+                Ending::Now => "now".to_owned(),
+                Ending::Day(midnight_ms) => day(midnight_ms),
+            }),
+            reason: reason.to_string(),
+            state: StateJson::Open,
+            order: None,
+            effect: None,
+            obstacle: None,
+        }
+    }
+
+    pub(crate) fn new(state: &State, one: &Termination) -> Self {
+        let (name, outcome) = match one.state {
+            TerminationState::Open => (StateJson::Open, Some(state.termination_effect(one))),
+            TerminationState::CarriedOut(effect) => (StateJson::CarriedOut, Some(Ok(effect))),
+            TerminationState::Closed => (StateJson::Closed, None),
+        };
+        let (effect, obstacle) = (outcome.and_then(Result::ok), outcome.and_then(Result::err));
+        let (effect, obstacle) = (effect.map(Into::into), obstacle.map(Into::into));
+        Self { state: name, order: one.order, effect, obstacle, ..Self::for_stranger(one) }
+    }
+}
+
+fn json(app: &App, id: TerminationId, is_shown: bool) -> Result<TerminationJson, Problem> {
+    app.find_written(|state| {
+        let one = state.termination(id)?;
+        Some(if is_shown { TerminationJson::new(state, one) } else { TerminationJson::for_stranger(one) })
+    })
+}
+
+#[utoipa::path(post, path = "/api/v1/terminations", tag = "Holds and orders", summary = "Withdraw from a contract or cancel it",
+    description = "Needs no credentials. The notice is recorded and acknowledged by e-mail. If the caller has the \
+        order's token or has proved its address, it is carried out at once where that is possible. Otherwise the e-mail \
+        has a link for that, and the response does not reveal whether there is such an order. Whatever stays `open` is \
+        for staff.", request_body = TerminationBody,
+    responses((status = 201, description = "The notice", body = TerminationJson),
+        (status = 200, description = "The preview", body = TerminationJson)))]
+pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
+    let body: TerminationBody = request.json()?;
+    let (organization, declaration) = (body.organization, body.declaration()?);
+    app.cluster.linearizable().await?;
+    let is_own = |order: &Arc<_>| request.caller.is_buyer_of(&app, order);
+    let named = match body.order {
+        Some(id) => app.must_find(|state| state.order(id).cloned()).await.ok(),
+        None => None,
+    };
+    let named = named.filter(|order| order.organization == organization && is_own(order));
+    let order = named.or_else(|| app.cluster.state().order_meant_by(organization, &declaration));
+    let (id, is_proved) = (app.mint(TerminationId::mint), order.as_ref().is_some_and(is_own));
+    let (order, refund) = (order.map(|order| order.id), is_proved.then(|| app.mint(RefundId::mint)));
+    let command = DeclareTermination { id, organization, declaration, order, refund, received_at_ms: None };
+    if body.preview {
+        let (draft, state) = (Termination::new(&command, app.now_ms()), app.cluster.state());
+        let json = if is_proved { TerminationJson::new(&state, &draft) } else { TerminationJson::for_stranger(&draft) };
+        return ApiResponse::ok(&json);
+    }
+    request.limit_message_rate(&app)?;
+    app.must_have_memory()?;
+    let written = app.write(&request, organization, command).await?;
+    // A repeated request finds its contract over and matches nothing, so this asks the stored notice.
+    let stored = app
+        .find_written(|state| Some(state.termination(written.reply)?.order.and_then(|id| state.order(id)).cloned()))?;
+    written.created(&json(&app, written.reply, stored.as_ref().is_some_and(is_own))?)
+}
+
+#[utoipa::path(get, path = "/api/v1/terminations", tag = "Holds and orders", summary = "List withdrawals and cancellations",
+    description = "They are kept for a year after they have been dealt with.",
+    params(SortParam, ("state" = Option<String>, Query, description = "`open` or `done`")),
+    responses((status = 200, description = "A page of notices", body = Page<TerminationJson>)))]
+pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    let query: ListQuery = request.query()?;
+    query.allow_only(&["state", "sort"])?;
+    let is_open = match query.state.as_deref() {
+        None => None,
+        Some(name @ ("open" | "done")) => Some(name == "open"),
+        Some(_) => return Err(Problem::malformed("query", "state", "expected open or done")),
+    };
+    let limit = query.limit()?;
+    let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    let all: Vec<_> = state.terminations_of(organization).collect();
+    let all = query.sorted(all.into_iter(), |one| one.id)?;
+    let all = all.filter(|one| is_open.is_none_or(|wanted| wanted == (one.state == TerminationState::Open)));
+    let page = pagination::page(all, limit, |one| one.id, |one: &Arc<Termination>| TerminationJson::new(&state, one));
+    Ok(state.ok(&page)?.with_body_etag())
+}
+
+/// Returns the organization of a staff caller, or `None` for the order's buyer, and then the notice's organization.
+/// Anybody else gets 404.
+async fn authorize(
+    app: &App,
+    caller: &Caller,
+    id: TerminationId,
+) -> Result<(Option<OrganizationId>, OrganizationId), Problem> {
+    let find = |state: &State| {
+        let one = state.termination(id)?;
+        Some((one.organization, one.order.and_then(|id| state.order(id)).cloned()))
+    };
+    let (organization, order) = app.must_find(find).await?;
+    let staff = caller.can_sell(organization).then_some(organization);
+    let is_allowed = staff.is_some() || order.is_some_and(|order| caller.is_buyer_of(app, &order));
+    if is_allowed { Ok((staff, organization)) } else { Err(Kind::NotFound.problem()) }
+}
+
+#[utoipa::path(get, path = "/api/v1/terminations/{termination}", tag = "Holds and orders",
+    summary = "Get a withdrawal or cancellation", description = "For the buyer of its order, and staff with the scope `sell`.",
+    responses((status = 200, description = "The notice", body = TerminationJson)))]
+pub(crate) async fn read(
+    AxumState(app): AxumState<App>,
+    Id(id): Id<TerminationId>,
+    request: ReadRequest,
+) -> Result<ApiResponse, Problem> {
+    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    authorize(&app, &request.caller, id).await?;
+    Ok(ApiResponse::ok(&json(&app, id, true)?)?.at_index(app.cluster.applied()).with_body_etag())
+}
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = TerminationChange)]
+pub(crate) struct ChangeBody {
+    state: StateJson,
+}
+
+#[utoipa::path(patch, path = "/api/v1/terminations/{termination}", tag = "Holds and orders",
+    summary = "Deal with a withdrawal or cancellation",
+    description = "The buyer of its order, or staff with the scope `sell`, carry out an open one with `carried_out`, \
+        which cannot be undone. Staff set `closed` when they have dealt with it in another way, and `open` to undo that. \
+        Any other change leaves it as it is.", request_body = ChangeBody,
+    responses((status = 200, description = "The notice", body = TerminationJson)))]
+pub(crate) async fn update(
+    AxumState(app): AxumState<App>,
+    Id(id): Id<TerminationId>,
+    request: WriteRequest,
+) -> Result<ApiResponse, Problem> {
+    let (organization, tenant) = authorize(&app, &request.caller, id).await?;
+    let change = match (request.json::<ChangeBody>()?.state, organization) {
+        (StateJson::CarriedOut, _) => TerminationChange::CarryOut(app.mint(RefundId::mint)),
+        (StateJson::Closed, Some(_)) => TerminationChange::Close,
+        (StateJson::Open, Some(_)) => TerminationChange::Reopen,
+        (StateJson::Closed | StateJson::Open, None) => {
+            return Err(Problem::malformed("body", "/state", "a buyer can only set carried_out"));
+        }
+    };
+    app.write(&request, tenant, ChangeTermination { id, organization, change }).await?.ok(&json(&app, id, true)?)
+}

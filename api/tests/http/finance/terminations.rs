@@ -1,0 +1,105 @@
+//! The public form for withdrawing and cancelling.
+
+use std::sync::Arc;
+
+use raft::SystemClock;
+use serde_json::{Value, json};
+
+use super::payments::Shop;
+use crate::identity::owners::notices;
+use crate::selling::memberships::create_friends;
+use crate::selling::packages::{call, get};
+use crate::support::id;
+
+const PATH: &str = "/api/v1/terminations";
+
+/// A shop in which Ada has joined online for 30.00, and her notice of withdrawal.
+async fn with_member() -> (Shop, Value) {
+    let shop = Shop::start(Arc::new(SystemClock)).await;
+    let memberships = json!([{"scheme": create_friends(&shop.node).await, "start_requested": true}]);
+    let body = json!({"memberships": memberships, "buyer": {"name": "Ada", "email": "ada@example.com"},
+        "payment": {"method": "mock"}});
+    let order = shop.node.buyer("POST", "/api/v1/membership-orders", &body).await.expect(201);
+    shop.send_webhook(&order, "captured").await.expect(200);
+    let notice = json!({"organization": order["organization"], "kind": "withdrawal", "contract": "membership",
+        "name": "Ada", "email": "ada@example.com"});
+    (shop, notice)
+}
+
+/// The path and the token of the link to the form in the e-mail with this subject.
+async fn mailed_link(shop: &Shop, subject: &str) -> (String, String) {
+    let (_, text) = notices(&shop.node, subject).await.remove(0);
+    let link = text.split_whitespace().find(|word| word.contains("/withdraw?")).unwrap_or_else(|| panic!("{text}"));
+    let (path, token) = link.split_once('#').unwrap();
+    (path.to_owned(), token.to_owned())
+}
+
+#[tokio::test]
+async fn a_stranger_learns_nothing_and_the_address_confirms_by_its_link() {
+    let (shop, notice) = with_member().await;
+    let (node, mut unknown) = (&shop.node, notice.clone());
+    unknown["email"] = json!("bea@example.org");
+    let known = node.buyer("POST", PATH, &notice).await.expect(201);
+    let mut other = node.buyer("POST", PATH, &unknown).await.expect(201);
+    let unmatched = format!("terminations/{}", id(&other));
+    for name in ["id", "received_at", "email"] {
+        other[name] = known[name].clone();
+    }
+    assert_eq!(known, other);
+    let mails = notices(node, "received your withdrawal").await;
+    assert!(mails.iter().all(|(_, text)| text.contains("I hereby withdraw")), "{mails:?}");
+    assert_eq!(mails.iter().map(|(_, text)| text.contains("/withdraw?")).collect::<Vec<_>>(), [true, false]);
+    let open = get(node, "terminations?state=open").await["items"].take();
+    assert_eq!(json!([open[0]["effect"]["refund"]["amount"], open[1]["obstacle"]]), json!([3_000, "unmatched"]));
+
+    let ((link, token), path) =
+        (mailed_link(&shop, "received your withdrawal").await, format!("{PATH}/{}", id(&known)));
+    assert!(link.ends_with(&id(&known)), "{link}");
+    let carry_out = json!({"state": "carried_out"});
+    node.buyer("PATCH", &path, &carry_out).await.expect(401);
+    node.with_token(&token, "GET", &format!("/api/v1/{unmatched}"), &Value::Null).await.expect(404);
+    node.with_token(&token, "PATCH", &path, &json!({"state": "closed"})).await.expect(400);
+    assert_eq!(node.with_token(&token, "PATCH", &path, &carry_out).await.expect(200)["state"], "carried_out");
+    assert_eq!(get(node, "memberships").await["items"][0]["state"], "refunded");
+    assert!(notices(node, "received your withdrawal").await[2].1.contains("Your refund is €30.00"));
+
+    assert_eq!(call(node, "PATCH", &unmatched, &carry_out).await.expect(409)["reason"], "termination-needs-staff");
+    call(node, "PATCH", &unmatched, &json!({"state": "closed"})).await.expect(200);
+    assert_eq!(get(node, "terminations?state=open").await["items"], json!([]));
+}
+
+#[tokio::test]
+async fn the_link_in_the_receipt_carries_a_notice_out_at_once() {
+    let (shop, mut notice) = with_member().await;
+    let (node, (link, token)) = (&shop.node, mailed_link(&shop, "Your order").await);
+    let (_, receipt) = notices(node, "Your order").await.remove(0);
+    assert!(receipt.contains("within 14 days") && receipt.contains("would deduct"), "{receipt}");
+    notice["order"] = json!(link.split_once("order=").unwrap().1);
+    (notice["kind"], notice["ends"], notice["preview"]) = (json!("cancellation"), json!("term"), json!(true));
+    assert_eq!(node.buyer("POST", PATH, &notice).await.expect(200)["effect"], Value::Null);
+    let preview = node.with_token(&token, "POST", PATH, &notice).await.expect(200);
+    assert_eq!(preview["effect"]["last_day"], get(node, "memberships").await["items"][0]["valid_until"]);
+    assert_eq!(get(node, "terminations").await["items"], json!([]));
+
+    notice["preview"] = json!(false);
+    let done = node.with_token(&token, "POST", PATH, &notice).await.expect(201);
+    assert_eq!(json!([done["state"], done["effect"]]), json!(["carried_out", preview["effect"]]));
+    assert!(notices(node, "received your cancellation").await[0].1.contains("Your membership ends on"));
+}
+
+#[tokio::test]
+async fn a_gift_voucher_is_withdrawn_from_with_the_same_form() {
+    let (shop, mut notice) = with_member().await;
+    let node = &shop.node;
+    let settings = json!({"offered": true, "currency": "EUR", "amounts": [], "min": 1_000, "max": 20_000});
+    call(node, "PUT", "gift-shop", &settings).await.expect(200);
+    let body = json!({"organization": notice["organization"], "amount": 6_000, "payment": {"method": "mock"},
+        "buyer": {"name": "Ada", "email": "ada@example.com"}});
+    let placed = node.buyer("POST", "/api/v1/gift-orders", &body).await.expect(201);
+    shop.send_webhook(&placed["order"], "captured").await.expect(200);
+    notice["contract"] = json!("gift_voucher");
+    let done = node.with_token(placed["token"].as_str().unwrap(), "POST", PATH, &notice).await.expect(201);
+    assert_eq!(json!([done["state"], done["effect"]["refund"]["amount"]]), json!(["carried_out", 6_000]));
+    let order = get(node, &format!("orders/{}", id(&placed["order"]))).await;
+    assert_eq!(order["gift"]["withdrawal"]["state"], "withdrawn");
+}

@@ -1,0 +1,197 @@
+//! Notices of withdrawal and cancellation.
+
+use booking::command::rejection::Conflict;
+use booking::command::{ChangeTermination, DeclareTermination, EraseBuyer, TerminationChange};
+use booking::finance::books::invoices::TaxRounding;
+use booking::finance::books::items::TaxSum;
+use booking::finance::terminations::{Contract, Declaration, Effect, Ending, Obstacle, TerminationState};
+use booking::ids::{OrderId, RefundId, TerminationId};
+use booking::limits::DAY_MS;
+use booking::selling::memberships::notices::MemberNews;
+use booking::{Added, Payload, Rejection};
+
+use super::{BoxOffice, FRIDAY, JOINING, PRICE, SHOW, euros, member, person};
+use crate::fixture::SHOP;
+
+impl BoxOffice {
+    /// From the order's buyer, who has proved who they are.
+    pub(crate) fn notice(
+        &mut self,
+        order: OrderId,
+        contract: Contract,
+        cancels_at: Option<Ending>,
+    ) -> DeclareTermination {
+        let (sender, (reference, reason)) = (self.latest(order).buyer.clone(), Default::default());
+        DeclareTermination {
+            id: TerminationId(self.next_id()),
+            organization: SHOP,
+            declaration: Declaration { sender, contract, reference, cancels_at, reason },
+            order: Some(order),
+            refund: Some(RefundId(self.next_id())),
+            received_at_ms: None,
+        }
+    }
+
+    /// What was done, or why not.
+    fn declare(&mut self, notice: DeclareTermination) -> Result<Effect, Obstacle> {
+        let id = notice.id;
+        self.as_buyer(notice).unwrap();
+        let stored = self.fixture.state.termination(id).unwrap();
+        match stored.state {
+            TerminationState::CarriedOut(effect) => Ok(effect),
+            TerminationState::Open | TerminationState::Closed => {
+                Err(self.fixture.state.termination_effect(stored).unwrap_err())
+            }
+        }
+    }
+
+    /// Returns the refund and what was set off.
+    fn withdraw_membership(&mut self, order: OrderId) -> Result<[i64; 2], Obstacle> {
+        let notice = self.notice(order, Contract::Membership, None);
+        self.declare(notice).map(|effect| [effect.refund.amount, effect.set_off])
+    }
+
+    fn change_notice(&mut self, id: TerminationId, change: TerminationChange) -> Result<TerminationState, Rejection> {
+        self.apply(ChangeTermination { id, organization: Some(SHOP), change }.into_command())?;
+        Ok(self.fixture.state.termination(id).unwrap().state)
+    }
+}
+
+#[test]
+fn a_withdrawal_sets_off_what_the_membership_has_saved() {
+    let mut office = BoxOffice::with_friends();
+    office.set_invoicing(TaxRounding::PerTicket);
+    let (hold, _) = office.hold_for(JOINING, SHOW, 1).unwrap();
+    let order = office.order_paid("ada", &[hold], Some(false));
+    office.invoice(order.id, "Firm").unwrap();
+    let [_, refunded] = [(); 2].map(|()| office.book("ada", FRIDAY, 1));
+    office.refund_by_buyer(refunded.id).unwrap();
+    assert_eq!(office.withdraw_membership(order.id), Ok([PRICE - 1_800, 1_800]));
+    assert!(office.memberships()[0].is_withdrawn() && office.latest(order.id).tickets[0].is_valid());
+    assert_eq!(
+        office.month_figures(office.this_month()).memberships(),
+        [TaxSum { rate: 1_900, gross: 1_800, tax: 287 }]
+    );
+    let credit_note = office.fixture.state.invoices_of(order.id).last().unwrap().total();
+    assert_eq!((credit_note, office.latest(order.id).refunded_amount()), (1_800 - PRICE, PRICE - 1_800));
+    assert_eq!(office.withdraw_membership(order.id), Err(Obstacle::Over));
+
+    let order = office.order_paid("bea", &[], Some(false));
+    for showtime in [SHOW, FRIDAY] {
+        office.book("bea", showtime, 2);
+    }
+    assert_eq!(office.withdraw_membership(order.id), Ok([0, PRICE]), "nobody owes more than the price");
+}
+
+#[test]
+fn waived_fees_are_savings_too() {
+    let mut office = BoxOffice::with_friends();
+    office.set_scheme(super::FRIENDS, |scheme| (scheme.benefits.discount, scheme.benefits.waives_fees) = (None, true));
+    let order = office.order_paid("ada", &[], Some(false));
+    office.book("ada", SHOW, 3);
+    assert_eq!(office.withdraw_membership(order.id), Ok([PRICE - 3 * 253, 3 * 253]));
+}
+
+#[test]
+fn a_withdrawal_that_is_not_beyond_doubt_waits_for_staff() {
+    let mut office = BoxOffice::with_friends();
+    let [holding, gift, late] = [("ada", false), ("bea", true), ("cy", false)]
+        .map(|(name, is_gift)| office.order_paid(name, &[], Some(is_gift)).id);
+    office.hold_for(member(office.known("ada").unwrap()), SHOW, 1).unwrap();
+    assert_eq!(office.withdraw_membership(holding), Err(Obstacle::Used));
+    let id = office.memberships()[1].id;
+    office.as_buyer(booking::command::ActivateMembership { id, member: person("di") }).unwrap();
+    assert_eq!(office.withdraw_membership(gift), Err(Obstacle::Used));
+    office.advance(20 * DAY_MS);
+    assert_eq!(office.withdraw_membership(late), Err(Obstacle::Late));
+    assert!(office.memberships().iter().all(|one| !one.is_withdrawn()));
+}
+
+#[test]
+fn savings_are_not_set_off_unless_the_buyer_had_asked_to_start() {
+    let mut office = BoxOffice::with_rules(11);
+    office.set_scheme(super::FRIENDS, |_| {});
+    let order = office.order_paid("ada", &[], Some(false));
+    office.fixture.must(booking::Command::RaiseRulesVersion(12));
+    let booked = office.book("ada", SHOW, 1);
+    assert_eq!(office.withdraw_membership(order.id), Err(Obstacle::Used));
+    office.give_back(super::CLERK, &booked, &[0], None).unwrap();
+    assert_eq!(office.withdraw_membership(order.id), Ok([PRICE, 0]));
+}
+
+#[test]
+fn a_notice_without_proof_counts_from_its_arrival_and_changes_nothing_until_it_is_confirmed() {
+    let mut office = BoxOffice::with_friends();
+    let order = office.order_paid("ada", &[], Some(false));
+    let notice = DeclareTermination { refund: None, ..office.notice(order.id, Contract::Membership, None) };
+    let (id, carry_out) = (notice.id, TerminationChange::CarryOut(RefundId(1)));
+    office.as_buyer(notice).unwrap();
+    office.advance(20 * DAY_MS);
+    assert_eq!(office.change_notice(id, TerminationChange::Close), Ok(TerminationState::Closed));
+    assert_eq!(office.change_notice(id, carry_out), Ok(TerminationState::Closed));
+    assert_eq!(office.change_notice(id, TerminationChange::Reopen), Ok(TerminationState::Open));
+    assert_eq!(office.latest(order.id).refunded_amount(), 0);
+    let done = TerminationState::CarriedOut(Effect { refund: euros(PRICE), set_off: 0, last_day_ms: None });
+    for _ in 0..2 {
+        assert_eq!((office.change_notice(id, carry_out), office.latest(order.id).refunded_amount()), (Ok(done), PRICE));
+    }
+    office.advance(366 * DAY_MS);
+    assert_eq!(office.fixture.state.termination(id), None);
+}
+
+#[test]
+fn a_cancelled_membership_runs_to_its_end_without_a_reminder() {
+    let mut office = BoxOffice::with_friends();
+    let order = office.order_paid("ada", &[], Some(false));
+    let mut extraordinary = office.notice(order.id, Contract::Membership, Some(Ending::Term));
+    extraordinary.declaration.reason = "I have moved away".into();
+    let id = extraordinary.id;
+    assert_eq!(office.declare(extraordinary), Err(Obstacle::NeedsDecision));
+    let carry_out = TerminationChange::CarryOut(RefundId(1));
+    assert_eq!(office.change_notice(id, carry_out), Err(Conflict::TerminationNeedsStaff.into()));
+    let (notice, last_day_ms) = (
+        office.notice(order.id, Contract::Membership, Some(Ending::Term)),
+        office.memberships()[0].ends_at_ms - DAY_MS,
+    );
+    assert_eq!(office.declare(notice), Ok(Effect { refund: euros(0), set_off: 0, last_day_ms: Some(last_day_ms) }));
+    office.advance(350 * DAY_MS);
+    assert!(office.fixture.state.is_running(&office.memberships()[0], office.fixture.now_ms));
+    assert!(office.news().iter().all(|(_, news)| *news != MemberNews::Reminder));
+    office
+        .apply(EraseBuyer { organization: SHOP, email: person("ada").email, after: OrderId(0) }.into_command())
+        .unwrap();
+    assert_eq!(office.fixture.state.terminations_of(SHOP).count(), 0);
+}
+
+#[test]
+fn an_order_is_matched_only_beyond_doubt() {
+    let mut office = BoxOffice::with_friends();
+    let first = office.order_paid("ada", &[], Some(false));
+    let mut declaration = office.notice(first.id, Contract::Membership, None).declaration;
+    let meant =
+        |office: &BoxOffice, notice: &Declaration| office.fixture.state.order_meant_by(SHOP, notice).map(|one| one.id);
+    assert_eq!(meant(&office, &declaration), Some(first.id));
+    assert_eq!(meant(&office, &Declaration { contract: Contract::GiftVoucher, ..declaration.clone() }), None);
+    let husband = booking::selling::orders::Buyer { name: "Tom".into(), is_by_name: Added(None), ..person("ada") };
+    assert_eq!(meant(&office, &Declaration { sender: husband, ..declaration.clone() }), None);
+
+    let second = office.order_paid("ada", &[], Some(false));
+    assert_eq!(meant(&office, &declaration), None);
+    assert_eq!(meant(&office, &Declaration { cancels_at: Some(Ending::Term), ..declaration.clone() }), Some(second.id));
+    declaration.reference = first.booking_reference().to_string().into();
+    assert_eq!(meant(&office, &declaration), Some(first.id));
+    assert_eq!(meant(&office, &Declaration { sender: person("bea"), ..declaration }), None);
+}
+
+#[test]
+fn one_address_can_send_only_so_many_notices_in_a_day() {
+    let mut office = BoxOffice::with_friends();
+    let order = office.order_paid("ada", &[], Some(false));
+    let mut send = |days: u64| {
+        office.advance(days * DAY_MS);
+        let notice = DeclareTermination { order: None, ..office.notice(order.id, Contract::Subscription, None) };
+        office.as_buyer(notice).map(drop)
+    };
+    assert_eq!([0; 10].map(&mut send), [const { Ok(()) }; 10]);
+    assert_eq!([0, 1].map(send), [Err(Conflict::TooManyTerminations.into()), Ok(())]);
+}
