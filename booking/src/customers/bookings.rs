@@ -70,10 +70,11 @@ fn corrected(before: &CustomerDetails, after: &CustomerDetails, former: &[&str],
 }
 
 impl State {
-    /// Whether a buyer can still expect news: of a performance to come, or of money that is owed either way.
+    /// Whether a buyer can still expect news: of a performance to come, a membership, or money that is owed either way.
     fn expects_news(&self, order: &Order, now_ms: u64) -> bool {
         let mut showtimes = order.each_showtime().filter_map(|id| self.showtime(id));
         (order.place_state().is_some() && showtimes.any(|showtime| is_upcoming(showtime, now_ms)))
+            || (self.follows(rules_version::ONE_LINK) && self.live_memberships(order).next().is_some())
             || self.owed_to_buyer(order) > 0
             || self.unpaid(order.organization, order.id) > 0
     }

@@ -40,11 +40,12 @@ pub(crate) fn create(state: &mut State, cx: &mut Context, c: &CreateCustomer) ->
 /// An address that a customer loses is taken from its merged records too, because somebody else may get it next.
 pub(super) fn set_details(state: &mut State, cx: &mut Context, id: CustomerId, details: &CustomerDetails) {
     let Some(before) = state.customer_record(id).cloned() else { return };
-    let (refused, remaining) = (refusals::of_customer(state, id), details.keys().collect::<Vec<_>>());
+    let refused = refusals::of_customer(state, id);
+    let remaining: Vec<_> = details.keys().chain(household::keys_of_others(state, &before)).collect();
     let lost = before.details.keys().filter(|key| !remaining.contains(key));
     refusals::keep(state, cx, before.organization, lost, &refused);
     former_emails::note(state, cx, id, details);
-    household::keeping_refusals(state, cx, &before, |state, cx| household::store(state, cx, id, details));
+    household::store(state, cx, id, details);
     refusals::recall(state, cx, id);
     let merged: Vec<_> = state.records_of_customer(id).into_iter().skip(1).map(|record| record.id).collect();
     for id in merged {

@@ -32,10 +32,11 @@ pub(crate) fn remove_unused(state: &mut State, cx: &mut Context) {
         {
             rights::forget_customer(state, cx, id);
             memberships::forget_customer(state, cx, id);
-            let refused = refusals::of_customer(state, id);
+            let (refused, shared) = (refusals::of_customer(state, id), household::keys_of_others(state, &customer));
             household::keeping_refusals(state, cx, &customer, |state, cx| {
                 for record in state.records_of_customer(id).into_iter().cloned().collect::<Vec<_>>() {
-                    refusals::keep(state, cx, organization, record.details.keys(), &refused);
+                    let own = record.details.keys().filter(|key| !shared.contains(key));
+                    refusals::keep(state, cx, organization, own, &refused);
                     credit::forget_customer(state, cx, record.id);
                     state.customers.all.remove(&mut cx.journal, record.id);
                 }
@@ -100,7 +101,7 @@ pub(crate) fn erase(state: &mut State, cx: &mut Context, actor: Actor, c: &Erase
     let customer = find(state, c.organization, c.id)?.clone();
     let transferred =
         shared_addresses(state, &customer).into_iter().filter_map(text::address_key).map(ArchiveKey::Holder);
-    state.require_in_memory(state.archive_keys_of_customer(c.id).into_iter().chain(transferred))?;
+    state.require_in_memory(state.archive_keys_of_customer(c.id).chain(transferred))?;
     erase_by_name(state, cx, actor, &customer)?;
     end_reservations(state, cx, c.id);
     Ok(erase_orders(state, cx, actor, c.id))

@@ -129,7 +129,12 @@ pub(super) fn separate(state: &mut State, cx: &mut Context, [kept, other]: [Cust
     }
 }
 
-/// Makes a change to a customer, after which the others in the household are still bound by that customer's refusals.
+/// A refusal that was kept under one of these would return to somebody who has not made it.
+pub(super) fn keys_of_others(state: &State, customer: &Customer) -> Vec<u128> {
+    state.housemates(customer).flat_map(|other| other.details.keys()).collect()
+}
+
+/// Removes a customer, after which the others in the household are still bound by that customer's refusals.
 pub(super) fn keeping_refusals(
     state: &mut State,
     cx: &mut Context,

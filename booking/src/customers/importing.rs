@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::consent::{self, Channel, ConsentAnswer, ConsentState};
 use super::editing::check_details;
 use super::{CustomerDetails, create, household, matching, refusals};
-use crate::command::rejection::{Rejection, Violation};
+use crate::command::rejection::{Conflict, Rejection, Violation};
 use crate::command::{ImportCustomers, text};
 use crate::ids::{CustomerId, OrganizationId};
 use crate::state::{Context, Position, State};
@@ -57,6 +57,13 @@ impl ImportedCustomer {
     }
 }
 
+/// Whether a row has a customer's number, but neither their name nor one of their e-mail addresses.
+fn has_only_number_of(row: &CustomerDetails, known: &CustomerDetails) -> bool {
+    row.number_key().is_some_and(|key| Some(key) == known.number_key())
+        && !known.may_have_name(&row.name)
+        && !row.emails.iter().any(|email| known.has_email(email))
+}
+
 /// A refusal always counts. A consent counts only for somebody who has neither answered nor unsubscribed.
 fn is_news(state: &State, id: CustomerId, answer: &ConsentAnswer) -> bool {
     let current = state.own_consent(id, answer.channel).map_or(ConsentState::Unconfirmed, |consent| consent.state);
@@ -98,6 +105,9 @@ pub(crate) fn complete(
         return Err(Violation::CustomerWithoutContact.into());
     }
     let known = known_customer(state, organization, row);
+    if known.is_some_and(|known| has_only_number_of(&row.details, &known.details)) {
+        return Err(Conflict::CustomerNumberTaken.into());
+    }
     let known = known.map(|known| (known.id, known.details.clone()));
     let (known, mut details) = known.map_or_else(Default::default, |(id, details)| (Some(id), details));
     let mut is_changed = details.absorb(&row.details) != CustomerDetails::default();
@@ -148,6 +158,7 @@ fn spread_refusals(
     let owners = details.emails.iter().map(|email| state.customers_by_email(organization, email));
     let by_email = owners.filter_map(|owners| matching::choose(owners, &details.name, false));
     let by_number = details.profile.number.as_deref().and_then(|number| state.customer_by_number(organization, number));
+    let by_number = by_number.filter(|known| !has_only_number_of(&details, &known.details));
     let ids: Vec<_> =
         by_email.chain(by_number).chain(state.customers_by_contact(organization, &details)).map(|one| one.id).collect();
     for id in ids {

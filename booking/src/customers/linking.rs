@@ -73,9 +73,13 @@ pub(crate) fn link(
         email => matching::choose(state.customers_by_email(organization, email), &buyer.name, is_by_name),
     };
     let Some(known) = known.cloned() else {
-        let other = is_by_name.then(|| Some(state.customer_by_email(organization, &buyer.email)?.id)).flatten();
-        let id = create(state, cx, organization, typed());
-        household::set(state, cx, id, other);
+        let other = is_by_name.then(|| state.customer_by_email(organization, &buyer.email).cloned()).flatten();
+        let mut details = typed();
+        if let Some(other) = other.as_ref().filter(|_| by == EnteredBy::Staff) {
+            details.profile.postal_address.clone_from(&other.details.profile.postal_address);
+        }
+        let id = create(state, cx, organization, details);
+        household::set(state, cx, id, other.map(|other| other.id));
         return Some(id);
     };
     if by == EnteredBy::Staff && known.details.would_absorb(buyer) {

@@ -128,6 +128,30 @@ fn a_refusal_binds_a_shared_postal_address_and_any_record_with_its_phone_number(
 }
 
 #[test]
+fn a_refusal_leaves_the_address_with_the_person_who_made_it() {
+    let (mut shop, [her, him]) = Shop::with_couple();
+    for channel in [Channel::Email, Channel::Post] {
+        for (id, is_granted) in [(her, true), (him, false)] {
+            shop.change(id, Consent(ConsentAnswer { channel, ..answer(is_granted) })).unwrap();
+        }
+    }
+    shop.edit(him, |details| details.emails = ["own@example.org".into()].into()).unwrap();
+    shop.edit(her, |details| details.phone = "01 234567".into()).unwrap();
+    for channel in [Channel::Email, Channel::Post] {
+        assert_eq!([her, him].map(|id| shop.0.state.may_market(id, channel)), [true, false], "{channel:?}");
+    }
+}
+
+#[test]
+fn a_row_with_a_customers_number_and_nothing_else_of_theirs_is_refused() {
+    let mut shop = Shop::with_rules(RULES_VERSION);
+    let RowOutcome::Created(id) = shop.import_row(person("Hanna Berg", HOME, Some("ST-1")), true) else { panic!() };
+    let stranger = shop.import_row(person("Xandl", "xandl@example.org", Some("st-1")), true);
+    assert_eq!(stranger, RowOutcome::Refused(Conflict::CustomerNumberTaken.into()));
+    assert_eq!(shop.import_row(person("Hanna Tal", HOME, Some("ST-1")), true), RowOutcome::Unchanged(id));
+}
+
+#[test]
 fn a_teachers_tick_is_not_the_consent_of_the_school() {
     let mut shop = Shop::with_rules(RULES_VERSION);
     let school = shop.sell("office@example.org");

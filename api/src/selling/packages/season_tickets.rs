@@ -249,9 +249,7 @@ impl Loaded {
 
     fn json_for(&self, app: &App, state: &State, caller: &Caller) -> SeasonTicketJson<'_> {
         let code = self.check_card_access(app, caller).ok().and_then(|()| self.code(app, state));
-        let is_staff = caller.can_sell(self.order.organization);
-        let renewal =
-            code.as_ref().and_then(|_| NextRightJson::after(app, state, (&self.record, &self.order), is_staff));
+        let renewal = code.as_ref().and_then(|_| NextRightJson::after(app, state, &self.record, caller));
         SeasonTicketJson {
             renewal,
             ..self.json(state, caller.can_read_orders(self.order.organization), code, app.now_ms())

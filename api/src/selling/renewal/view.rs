@@ -3,7 +3,6 @@
 use booking::State;
 use booking::catalogue::Showtime;
 use booking::ids::{CustomerId, EventId, OrderId, OrganizationId, PackageId, RightId, ShowtimeId};
-use booking::selling::orders::Order;
 use booking::selling::orders::TicketPlace;
 use booking::selling::packages::renewal::{Obstacle, Offers, Origin, RightOffer, RightState, SeatRight, Wish};
 use booking::selling::packages::{Package, PackageDates, SeasonSeat, SeasonTicket};
@@ -254,25 +253,20 @@ pub(crate) struct NextRightJson {
     state: StateJson,
     #[serde(skip_serializing_if = "Option::is_none")]
     answer_by: Option<Time>,
+    /// Empty for somebody who has only the order's token, because that may have been forwarded.
     code: String,
 }
 
 impl NextRightJson {
-    /// For whoever has the order of a season ticket. Its link must not lead on to a code that went to a newer address.
-    pub(crate) fn after(
-        app: &App,
-        state: &State,
-        (record, order): (&SeasonTicket, &Order),
-        is_staff: bool,
-    ) -> Option<Self> {
+    /// For whoever has the order of a season ticket. Only staff and the owner of the address get the code.
+    pub(crate) fn after(app: &App, state: &State, record: &SeasonTicket, caller: &Caller) -> Option<Self> {
         let right =
             state.rights_after(record).filter(|right| state.is_invited(right)).max_by_key(|right| right.package)?;
         let customer = right.customer.and_then(|id| state.customer(id));
-        let is_current = match &*order.buyer.email {
-            "" => true,
-            email => customer.is_none_or(|customer| customer.details.has_email(email)),
-        };
-        (is_staff || is_current).then(|| Self::new(app, state, right))?
+        let is_own =
+            caller.proved().zip(customer).is_some_and(|(proved, one)| one.details.has_email(&proved.user.email));
+        let json = Self::new(app, state, right)?;
+        Some(if is_own || caller.can_sell(record.organization) { json } else { Self { code: String::new(), ..json } })
     }
 
     pub(crate) fn new(app: &App, state: &State, right: &SeatRight) -> Option<Self> {
