@@ -86,7 +86,7 @@ export const account = (demo) => ({
     await page.getByLabel('Passkey name').fill('my phone');
     await page.getByLabel('Password').first().fill('another password');
     await page.getByRole('button', { name: 'Continue' }).click();
-    await page.getByText('this is not your password').waitFor();
+    await page.getByText('not your password').waitFor();
     assert.deepEqual(await barriers(page), []);
     await page.getByLabel('Password').first().fill(password);
     await page.getByRole('button', { name: 'Continue' }).click();
@@ -139,7 +139,7 @@ export const account = (demo) => ({
     const form = page.locator('form', { has: page.getByLabel('New e-mail address') });
     await form.getByLabel('Password').fill(password);
     await form.getByRole('button').click();
-    await page.getByText('password is not your password').waitFor();
+    await page.getByText('not your password').waitFor();
     await form.getByLabel('Password').fill(next);
     await form.getByRole('button').click();
     await page.getByText('Please ask the box office for your link.').waitFor();

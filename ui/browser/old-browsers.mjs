@@ -101,7 +101,7 @@ export const oldBrowsers = (demo) => ({
 
   'other browsers: a page whose texts do not arrive says so, and other pages still open': async () => {
     const page = await visitor({ ...PHONE, serviceWorkers: 'block' });
-    await page.route(/text-en/, (route) => route.abort());
+    await page.route(/\/en\.help-/, (route) => route.abort());
     await page.goto(`${demo.url}/help`);
     await page.getByRole('button', { name: 'Try again' }).waitFor();
     await page.getByRole('link', { name: 'My tickets' }).click();
