@@ -18,6 +18,7 @@ use crate::app::App;
 use crate::http::problem::Problem;
 use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
+use crate::http::tokens::derived::claimed_id;
 use crate::http::write_request::WriteRequest;
 use crate::json::time::Time;
 
@@ -173,7 +174,7 @@ pub(super) struct LinkBody {
 
 /// The customer, and the log index of the request that a token was made for.
 fn request_of(app: &App, state: &State, token: &str) -> Option<(Arc<Customer>, u64)> {
-    let record = state.customer_record(format!("{}_{}", CustomerId::PREFIX, token.split('_').nth(1)?).parse().ok()?)?;
+    let record = state.customer_record(claimed_id(token, CustomerId::PREFIX)?)?;
     let index = record.consents.iter().rfind(|consent| consent.state == ConsentState::Unconfirmed)?.index;
     app.tokens
         .is_genuine(token, |keys| keys.consent(record.id, index))

@@ -16,6 +16,7 @@ use crate::http::caller::Caller;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
+use crate::http::tokens::derived::claimed_id;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
@@ -105,7 +106,7 @@ pub(crate) async fn revoke_link(
 }
 
 fn event_of<'a>(app: &App, state: &'a State, token: &str) -> Option<&'a Event> {
-    let event = state.event(format!("{}_{}", EventId::PREFIX, token.split('_').nth(1)?).parse().ok()?)?;
+    let event = state.event(claimed_id(token, EventId::PREFIX)?)?;
     let index = (*event.promoter_link)?;
     app.tokens.is_genuine(token, |keys| keys.promoter_link(event.id, index)).then_some(event)
 }

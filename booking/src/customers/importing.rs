@@ -57,11 +57,13 @@ impl ImportedCustomer {
     }
 }
 
-/// Whether a row has a customer's number, but neither their name nor one of their e-mail addresses.
+/// Whether a row has a customer's number, but another name and other addresses.
 fn has_only_number_of(row: &CustomerDetails, known: &CustomerDetails) -> bool {
+    let has_address = !row.emails.is_empty() || !row.profile.postal_address.is_empty();
+    let shares_address = row.emails.iter().any(|email| known.has_email(email)) || row.has_postal_address_of(known);
     row.number_key().is_some_and(|key| Some(key) == known.number_key())
         && !known.may_have_name(&row.name)
-        && !row.emails.iter().any(|email| known.has_email(email))
+        && (has_address && !shares_address)
 }
 
 /// A refusal always counts. A consent counts only for somebody who has neither answered nor unsubscribed.

@@ -2078,6 +2078,23 @@ export interface paths {
         patch: operations["patch_extras_extra"];
         trace?: never;
     };
+    "/api/v1/fund-totals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** See what each fund has been given */
+        get: operations["get_fund-totals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/funds": {
         parameters: {
             query?: never;
@@ -6162,6 +6179,54 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/terminations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List withdrawals and cancellations
+         * @description They are kept for a year after they have been dealt with.
+         */
+        get: operations["get_terminations"];
+        put?: never;
+        /**
+         * Withdraw from a contract or cancel it
+         * @description Needs no credentials. The notice is recorded and acknowledged by e-mail. If the caller has the order's token or has proved its address, it is carried out at once where that is possible. Otherwise the e-mail has a link for that, and the response does not reveal whether there is such an order. Whatever stays `open` is for staff.
+         */
+        post: operations["post_terminations"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/terminations/{termination}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a withdrawal or cancellation
+         * @description For the buyer of its order, and staff with the scope `sell`.
+         */
+        get: operations["get_terminations_termination"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Deal with a withdrawal or cancellation
+         * @description The buyer of its order, or staff with the scope `sell`, carry out an open one with `carried_out`, which cannot be undone. Staff set `closed` when they have dealt with it in another way, and `open` to undo that. Any other change leaves it as it is.
+         */
+        patch: operations["patch_terminations_termination"];
+        trace?: never;
+    };
     "/api/v1/tickets.csv": {
         parameters: {
             query?: never;
@@ -8089,6 +8154,8 @@ export interface components {
             gift_url?: string | null;
             /** @description Only in an order. */
             id?: string | null;
+            /** @description The buyer's greeting to the recipient of a gift. */
+            message?: string | null;
             /** Format: int32 */
             months: number;
             scheme: string;
@@ -8894,6 +8961,8 @@ export interface components {
             order?: string | null;
             /** @description `order`, `staff` or `import`. */
             origin: string;
+            /** @description The number as a QR code, in SVG. Not in lists, apart from a member's own. */
+            qr_svg?: string | null;
             /** @description Whether the customer has a later one in the same scheme. */
             renewed: boolean;
             scheme: string;
@@ -8905,7 +8974,12 @@ export interface components {
             uses: components["schemas"]["MembershipUse"][];
             /**
              * Format: date
-             * @description Its last day, which ends at midnight in UTC.
+             * @description Its first day. A period moves when an earlier one in the same scheme is refunded, ended, changed or merged.
+             */
+            valid_from?: string | null;
+            /**
+             * Format: date
+             * @description Its last day, which ends at midnight in the time zone of the accounting settings.
              */
             valid_until?: string | null;
         };
@@ -9014,7 +9088,7 @@ export interface components {
             credit: components["schemas"]["Money"][];
             /** @description Credit that cannot be spent while a payment is disputed. */
             credit_withheld: components["schemas"]["Money"][];
-            /** @description Ever, less refunds; absent if nothing. */
+            /** @description Ever, less refunds and chargebacks; absent if nothing. */
             donated?: components["schemas"]["Money"][];
             last_visit_at?: components["schemas"]["Time"] | null;
             orders: number;
@@ -9072,7 +9146,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -10036,6 +10110,17 @@ export interface components {
             /** Format: int64 */
             version: number;
         };
+        FundTotal: {
+            /** @description For each currency, less refunds and chargebacks. Anonymous donations count too. */
+            donated: components["schemas"]["Money"][];
+            /** @description How many customers have given. `GET /api/v1/customers?fund=…` lists them. */
+            donors: number;
+            fund: string;
+        };
+        FundTotals: {
+            /** @description Without the funds that have got nothing. */
+            items: components["schemas"]["FundTotal"][];
+        };
         Gap: {
             /** @description Whether the gap prevents publication; if not, it is only advice. */
             blocks: boolean;
@@ -10144,10 +10229,14 @@ export interface components {
             hidden?: boolean | null;
         };
         GiftMembership: {
+            /** @description The buyer's greeting. */
+            message?: string | null;
             /** Format: int32 */
             months: number;
             /** @description False once it has been activated or refunded. */
             open: boolean;
+            /** @description The gift's link as a QR code, in SVG, for printing. */
+            qr_svg: string;
             scheme: components["schemas"]["MembershipScheme"];
         };
         GiftMembershipActivation: {
@@ -10439,7 +10528,7 @@ export interface components {
             name: string;
         };
         /**
-         * @description Who is meant if the e-mail address is known only under other names. By default it is the `same_person`, and an `other_person` becomes a new customer in that household. With `ask`, a membership or a new subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address.
+         * @description Who is meant if the e-mail address is known only under other names. By default it is the oldest record, and an `other_person` becomes a new customer in that household. With `ask`, a membership or a new subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address. `same_person` is refused with `name-needed` if several people have the address.
          * @enum {string}
          */
         IfNameDiffers: "same_person" | "other_person" | "ask";
@@ -10651,10 +10740,13 @@ export interface components {
         InvoiceLine: {
             /** Format: int64 */
             gross: number;
+            /** @description A membership's period, as it is printed. */
+            period?: string | null;
             /** Format: int64 */
             quantity: number;
             /** Format: int32 */
             rate: number;
+            /** @description Of the performance. For a membership, when it was ordered. */
             starts_at: components["schemas"]["Time"];
             text: string;
             zone: string;
@@ -11148,7 +11240,7 @@ export interface components {
             ended?: boolean | null;
             /**
              * Format: date
-             * @description Another last day.
+             * @description Another last day. The customer's later periods in the scheme move with it.
              */
             valid_until?: string | null;
         };
@@ -11195,6 +11287,8 @@ export interface components {
         MergePreview: {
             consents: components["schemas"]["MarketingConsent"][];
             details: components["schemas"]["CustomerDetails"];
+            /** @description The memberships that move so that periods do not overlap, with their new dates. */
+            moved_memberships: components["schemas"]["CustomerMembership"][];
         };
         /**
          * @description `customer` and `other` are the two in the path.
@@ -11456,12 +11550,12 @@ export interface components {
             deferred_revenue: components["schemas"]["MonthBalance"];
             /**
              * Format: int64
-             * @description Less those refunded; absent if there were none.
+             * @description Less those refunded or charged back; absent if there were none.
              */
             donations?: number | null;
             /**
              * Format: int64
-             * @description Without tax: tickets and extras for the performances that have begun, and fees.
+             * @description Without tax: tickets and extras for the performances that have begun, fees and memberships.
              */
             earned: number;
             extras?: components["schemas"]["TaxSum"][];
@@ -11483,6 +11577,11 @@ export interface components {
             methods: components["schemas"]["Flow"][];
             /** Format: int64 */
             movements: number;
+            /**
+             * Format: int64
+             * @description Without tax: the part of all memberships sold so far that is for days after this month. `earned` has counted it in the month of the sale.
+             */
+            prepaid_memberships?: number | null;
             provider: components["schemas"]["MonthProvider"];
             refunds_due: components["schemas"]["MonthBalance"];
             /** Format: int64 */
@@ -11737,6 +11836,29 @@ export interface components {
             plan?: string | null;
             preview?: boolean;
         };
+        NewTermination: {
+            contract: components["schemas"]["TerminationContract"];
+            /**
+             * Format: email
+             * @description Where the acknowledgement goes.
+             */
+            email: string;
+            /** @description For a cancellation: `term` for the end of the season or the period, `now`, which is the default, or a date. */
+            ends?: string | null;
+            kind: components["schemas"]["TerminationKind"];
+            /** @description A BCP 47 language tag. */
+            language?: string | null;
+            name: string;
+            /** @description The order that is meant. It counts only with the order's token, or for its buyer. */
+            order?: string | null;
+            organization: string;
+            /** @description Records nothing. */
+            preview?: boolean;
+            /** @description Makes a cancellation an extraordinary one. */
+            reason?: string;
+            /** @description A booking reference, a membership number, or whatever else identifies the contract. */
+            reference?: string;
+        };
         /** @description Either `places`, or a `tier`, a `section` or both. */
         NewWish: {
             /** @description The IDs of seats side by side, one for each member of the party. They may be anybody's. */
@@ -11746,6 +11868,7 @@ export interface components {
         };
         NextSeatRight: {
             answer_by?: components["schemas"]["Time"] | null;
+            /** @description Empty for somebody who has only the order's token, because that may have been forwarded. */
             code: string;
             package_name: string;
             right: string;
@@ -12554,6 +12677,10 @@ export interface components {
         };
         Page_Task: {
             items: components["schemas"]["Task"][];
+            next_cursor?: string | null;
+        };
+        Page_Termination: {
+            items: components["schemas"]["Termination"][];
             next_cursor?: string | null;
         };
         Page_Ticket: {
@@ -14654,6 +14781,45 @@ export interface components {
             /** @description The terminal's receipt number, for example; for `gift`, the voucher's code. */
             reference?: string;
         };
+        Termination: {
+            contract: components["schemas"]["TerminationContract"];
+            effect?: components["schemas"]["TerminationEffect"] | null;
+            email: string;
+            ends?: string | null;
+            id: string;
+            kind: components["schemas"]["TerminationKind"];
+            name: string;
+            obstacle?: components["schemas"]["TerminationObstacle"] | null;
+            /** @description The order that is meant beyond doubt. This and the next two are only for its buyer and for staff. */
+            order?: string | null;
+            organization: string;
+            reason: string;
+            received_at: components["schemas"]["Time"];
+            reference: string;
+            /** @description `closed` if staff have dealt with it in another way. */
+            state: components["schemas"]["TerminationState"];
+        };
+        TerminationChange: {
+            state: components["schemas"]["TerminationState"];
+        };
+        /** @enum {string} */
+        TerminationContract: "membership" | "subscription" | "gift_voucher";
+        TerminationEffect: {
+            /**
+             * Format: date
+             * @description Of a membership that runs to its end.
+             */
+            last_day?: string | null;
+            /** @description 0 for an unpaid order, and for a contract that runs to its end. It first reduces an unpaid invoice. */
+            refund: components["schemas"]["Money"];
+            set_off?: components["schemas"]["Money"] | null;
+        };
+        /** @enum {string} */
+        TerminationKind: "withdrawal" | "cancellation";
+        /** @enum {string} */
+        TerminationObstacle: "unmatched" | "over" | "no_right" | "late" | "used" | "needs_decision";
+        /** @enum {string} */
+        TerminationState: "open" | "carried_out" | "closed";
         TestPayment: {
             /** @description The steps up to and including the first that failed. */
             steps: components["schemas"]["TestPaymentStep"][];
@@ -15659,7 +15825,11 @@ export interface components {
         WantedMembership: {
             /** @description A gift is not for the buyer, who gets a link to pass on. */
             gift?: boolean;
+            /** @description A greeting to the recipient of a gift. */
+            message?: string;
             scheme: string;
+            /** @description The buyer has asked for the benefits to start at once, and has been told that what they save is set off if they withdraw. Without this, the benefits start as well, but such a withdrawal waits for staff. */
+            start_requested?: boolean;
         };
         WantedPlace: string | components["schemas"]["PlaceAsType"];
         WantedSeats: {
@@ -16338,22 +16508,22 @@ export interface components {
                 "application/json": components["schemas"]["WaitlistEntry"];
             };
         };
-        /** @description The till */
+        /** @description The notice */
         "201-18": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Till"];
+                "application/json": components["schemas"]["Termination"];
             };
         };
-        /** @description The venue */
+        /** @description The till */
         "201-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Venue"];
+                "application/json": components["schemas"]["Till"];
             };
         };
         /** @description The API key with its secret */
@@ -16365,8 +16535,17 @@ export interface components {
                 "application/json": components["schemas"]["ApiKey"];
             };
         };
-        /** @description The voucher */
+        /** @description The venue */
         "201-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Venue"];
+            };
+        };
+        /** @description The voucher */
+        "201-21": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16595,8 +16774,10 @@ export interface components {
          * @example 2026-12-01
          */
         "from-3": string;
-        /** @description ID of the fund */
+        /** @description Only donors to this fund. The export then has what each has given to it */
         fund: string;
+        /** @description ID of the fund */
+        "fund-2": string;
         /** @description ID of the gift */
         gift: string;
         /** @description ID of the hold */
@@ -16693,6 +16874,8 @@ export interface components {
         tag: string;
         /** @description ID of the task */
         task: string;
+        /** @description ID of the termination */
+        termination: string;
         /** @description ID of the ticket */
         ticket: string;
         /** @description ID of the till */
@@ -18734,6 +18917,8 @@ export interface operations {
                 scheme?: components["parameters"]["scheme"];
                 /** @description Only those whose membership ends within this many days, and has not been renewed */
                 lapsing_days?: components["parameters"]["lapsing_days"];
+                /** @description Only donors to this fund. The export then has what each has given to it */
+                fund?: components["parameters"]["fund"];
                 /** @description Only with or without access needs */
                 access_needs?: components["parameters"]["access_needs"];
                 /** @description Only institutions, or only people */
@@ -18817,6 +19002,8 @@ export interface operations {
                 scheme?: components["parameters"]["scheme"];
                 /** @description Only those whose membership ends within this many days, and has not been renewed */
                 lapsing_days?: components["parameters"]["lapsing_days"];
+                /** @description Only donors to this fund. The export then has what each has given to it */
+                fund?: components["parameters"]["fund"];
                 /** @description Only with or without access needs */
                 access_needs?: components["parameters"]["access_needs"];
                 /** @description Only institutions, or only people */
@@ -18943,6 +19130,8 @@ export interface operations {
                 scheme?: components["parameters"]["scheme"];
                 /** @description Only those whose membership ends within this many days, and has not been renewed */
                 lapsing_days?: components["parameters"]["lapsing_days"];
+                /** @description Only donors to this fund. The export then has what each has given to it */
+                fund?: components["parameters"]["fund"];
                 /** @description Only with or without access needs */
                 access_needs?: components["parameters"]["access_needs"];
                 /** @description Only institutions, or only people */
@@ -20034,6 +20223,32 @@ export interface operations {
             200: components["responses"]["201-8"];
         };
     };
+    "get_fund-totals": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The totals */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FundTotals"];
+                };
+            };
+        };
+    };
     get_funds: {
         parameters: {
             query?: {
@@ -20097,7 +20312,7 @@ export interface operations {
             };
             path: {
                 /** @description ID of the fund */
-                fund: components["parameters"]["fund"];
+                fund: components["parameters"]["fund-2"];
             };
             cookie?: never;
         };
@@ -20117,7 +20332,7 @@ export interface operations {
             };
             path: {
                 /** @description ID of the fund */
-                fund: components["parameters"]["fund"];
+                fund: components["parameters"]["fund-2"];
             };
             cookie?: never;
         };
@@ -26860,6 +27075,113 @@ export interface operations {
             };
         };
     };
+    get_terminations: {
+        parameters: {
+            query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
+                /** @description `open` or `done` */
+                state?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of notices */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_Termination"];
+                };
+            };
+        };
+    };
+    post_terminations: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewTermination"];
+            };
+        };
+        responses: {
+            /** @description The preview */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Termination"];
+                };
+            };
+            201: components["responses"]["201-18"];
+        };
+    };
+    get_terminations_termination: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the termination */
+                termination: components["parameters"]["termination"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["201-18"];
+        };
+    };
+    patch_terminations_termination: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+                /** @description The `ETag` of the version you changed. After a 412, read the resource again and send your change with a new `Idempotency-Key`: the old key repeats the 412. */
+                "If-Match"?: components["parameters"]["If-Match"];
+            };
+            path: {
+                /** @description ID of the termination */
+                termination: components["parameters"]["termination"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TerminationChange"];
+            };
+        };
+        responses: {
+            200: components["responses"]["201-18"];
+        };
+    };
     get_tickets_csv: {
         parameters: {
             query?: {
@@ -27122,7 +27444,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-18"];
+            201: components["responses"]["201-19"];
         };
     };
     get_tills_current: {
@@ -27169,7 +27491,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-18"];
+            200: components["responses"]["201-19"];
         };
     };
     post_tills_till_close: {
@@ -27191,7 +27513,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-18"];
+            200: components["responses"]["201-19"];
         };
     };
     get_tills_till_movements: {
@@ -27234,7 +27556,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-18"];
+            201: components["responses"]["201-19"];
         };
     };
     get_tills_till_postings: {
@@ -27388,7 +27710,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-19"];
+            201: components["responses"]["201-20"];
         };
     };
     get_venues_venue: {
@@ -27409,7 +27731,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-19"];
+            200: components["responses"]["201-20"];
         };
     };
     delete_venues_venue: {
@@ -27451,7 +27773,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-19"];
+            200: components["responses"]["201-20"];
         };
     };
     get_venues_venue_notes: {
@@ -27706,7 +28028,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-20"];
+            201: components["responses"]["201-21"];
         };
     };
     post_vouchers_bulk: {
@@ -27754,7 +28076,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-20"];
+            200: components["responses"]["201-21"];
         };
     };
     delete_vouchers_voucher: {
@@ -27796,7 +28118,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-20"];
+            200: components["responses"]["201-21"];
         };
     };
     get_waitlist_entry: {

@@ -443,6 +443,11 @@ fn format_token(prefix: &str, id: &str, hash: &[u8; 32]) -> String {
     text
 }
 
+/// The id that a token claims to be for. Nothing has been verified yet.
+pub(crate) fn claimed_id<Id: std::str::FromStr>(token: &str, id_prefix: &str) -> Option<Id> {
+    format!("{id_prefix}_{}", token.split('_').nth(1)?).parse().ok()
+}
+
 /// Splits a token into its id, with the prefix `id_prefix` restored, and its HMAC.
 fn split_token(text: &str, prefix: &str, id_prefix: &str) -> Option<(String, [u8; 32])> {
     let (digits, rest) = text.strip_prefix(prefix)?.split_at_checked(26)?;

@@ -24,6 +24,7 @@ use crate::customers::household::{self, NamedJson};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
+use crate::http::tokens::derived::claimed_id;
 use crate::http::write_request::WriteRequest;
 use crate::json::people::{self, BuyerJson};
 use crate::json::prices::{self, TierJson, TierPricesJson};
@@ -238,7 +239,7 @@ struct GiftJson {
         e-mailed.", request_body = ActivationBody, responses((status = 200, description = "The gift", body = GiftJson)))]
 pub(crate) async fn activate(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let ActivationBody { token, member } = request.json()?;
-    let id = token.split('_').nth(1).and_then(|digits| format!("{}_{digits}", MembershipId::PREFIX).parse().ok());
+    let id = claimed_id(&token, MembershipId::PREFIX);
     let id = id.filter(|id| app.tokens.is_genuine(&token, |keys| keys.gift_membership(*id)));
     let id = id.ok_or_else(|| Kind::TokenInvalid.detail("this link is incomplete"))?;
     app.cluster.linearizable().await?;

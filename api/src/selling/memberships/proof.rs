@@ -10,6 +10,7 @@ use booking::{State, identity::api_keys::Scope};
 use crate::app::App;
 use crate::http::caller::Caller;
 use crate::http::problem::{Kind, Problem};
+use crate::http::tokens::derived::claimed_id;
 
 /// The header with a member's token, in the OpenAPI document.
 #[derive(utoipa::IntoParams)]
@@ -45,7 +46,7 @@ impl Proved {
 
 /// A token lasts for as long as its customer has the address that it was sent to, or until staff replace it.
 fn from_token(app: &App, state: &State, token: &str) -> Option<Proved> {
-    let id: CustomerId = format!("{}_{}", CustomerId::PREFIX, token.split('_').nth(1)?).parse().ok()?;
+    let id: CustomerId = claimed_id(token, CustomerId::PREFIX)?;
     let (record, customer) = (state.customer_record(id)?, state.customer(id)?);
     let email =
         customer.details.emails.iter().find(|email| app.tokens.is_genuine(token, |keys| keys.member(record, email)))?;

@@ -140,7 +140,7 @@ async fn a_new_address_or_staff_end_a_code_and_the_subscriber_gets_the_new_one()
     call(node, "PATCH", &path, &json!({"emails": ["new@example.org"]})).await.expect(200);
     house.with_code(&old, "GET", "seat-rights", NONE).await.expect(401);
     let path = format!("/api/v1/season-tickets/{}", id(&season_ticket));
-    assert_eq!(node.with_token(&of_order, "GET", &path, NONE).await.expect(200).get("renewal"), None);
+    assert_eq!(node.with_token(&of_order, "GET", &path, NONE).await.expect(200)["renewal"]["code"], "");
 
     let new = house.right("Ada").await;
     let mails = notices(node, "Your seats for Autumn").await;
