@@ -164,6 +164,9 @@ pub(crate) struct BrandJson {
     /// Whether it has a continuing package, for which the pages must always show a way to cancel. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     sells_continuing: Option<bool>,
+    /// Whether it may have members or subscribers, who must be able to cancel after the sale has ended. Read only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    has_contracts: Option<bool>,
     /// The wallets that the organization's tickets can be added to. Read only.
     #[serde(skip_serializing_if = "Option::is_none")]
     wallets: Option<Vec<PlatformJson>>,
@@ -230,9 +233,11 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
     let sells_packages = state.packages_of(id).any(|one| is_offered(state, one, app.now_ms())).then_some(true);
     let is_continuing = |one: &Arc<Package>| one.details.is_continuing && one.details.state != PackageState::Draft;
     let sells_continuing = state.packages_of(id).any(is_continuing).then_some(true);
+    let has_packages = state.packages_of(id).any(|one| one.details.state != PackageState::Draft);
+    let has_contracts = (has_packages || state.schemes_of(id).any(|one| one.details.price.is_some())).then_some(true);
     let mut variant = images::etag_variant(organization.brand.images(), state);
-    let flags = [sells_gifts, takes_donations, sells_memberships, sells_packages, sells_continuing];
-    for letter in flags.into_iter().zip("gdmpc".chars()).filter_map(|(flag, letter)| flag.map(|_| letter)) {
+    let flags = [sells_gifts, takes_donations, sells_memberships, sells_packages, sells_continuing, has_contracts];
+    for letter in flags.into_iter().zip("gdmpct".chars()).filter_map(|(flag, letter)| flag.map(|_| letter)) {
         variant.get_or_insert_default().push(letter);
     }
     let wallets = Some(wallets::offered_platforms(app, state, id)).filter(|offered| !offered.is_empty());
@@ -251,6 +256,7 @@ fn brand_response(app: &App, state: &State, id: OrganizationId) -> Option<Result
         takes_donations,
         sells_packages,
         sells_continuing,
+        has_contracts,
         wallets,
     };
     Some(ApiResponse::ok(&json).map(|response| match variant {

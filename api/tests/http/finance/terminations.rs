@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::payments::Shop;
 use crate::identity::owners::notices;
 use crate::selling::memberships::create_friends;
-use crate::selling::packages::{call, get};
+use crate::selling::packages::{Season, call, get};
 use crate::support::id;
 
 const PATH: &str = "/api/v1/terminations";
@@ -85,6 +85,22 @@ async fn the_link_in_the_receipt_carries_a_notice_out_at_once() {
     let done = node.with_token(&token, "POST", PATH, &notice).await.expect(201);
     assert_eq!(json!([done["state"], done["effect"]]), json!(["carried_out", preview["effect"]]));
     assert!(notices(node, "received your cancellation").await[0].1.contains("Your membership ends on"));
+}
+
+#[tokio::test]
+async fn a_subscription_that_ends_by_itself_can_be_cancelled_after_its_sale() {
+    let shop = Shop::start(Arc::new(SystemClock)).await;
+    let (node, season) = (&shop.node, Season::create(&shop.node, &shop.fixture).await);
+    let (order, season_ticket) = season.sell(node, &["1-1"]).await;
+    call(node, "PATCH", &format!("packages/{}", season.package), &json!({"state": "closed"})).await.expect(200);
+    let brand = get(node, &format!("organizations/{}/brand", order["organization"].as_str().unwrap())).await;
+    assert_eq!(json!([brand["sells_packages"], brand["has_contracts"]]), json!([null, true]));
+    let notice = json!({"organization": order["organization"], "kind": "cancellation", "contract": "subscription",
+        "ends": "term", "name": order["buyer"]["name"], "email": order["buyer"]["email"]});
+    let path = format!("terminations/{}", id(&node.buyer("POST", PATH, &notice).await.expect(201)));
+    let done = call(node, "PATCH", &path, &json!({"state": "carried_out"})).await.expect(200);
+    assert_eq!(json!([done["state"], done["effect"]["refund"]["amount"]]), json!(["carried_out", 0]));
+    assert_eq!(get(node, &format!("season-tickets/{}", id(&season_ticket))).await["state"], "active");
 }
 
 #[tokio::test]

@@ -52,6 +52,8 @@ enum Step {
     RefundMembership(LineRefund),
     LetLapse(MembershipId),
     Cancel(CancelSubscription),
+    /// The subscription ends with its season anyway.
+    Nothing,
 }
 
 /// Narrows the candidates down, unless none would be left.
@@ -133,9 +135,12 @@ impl State {
                 Ok((Effect { last_day_ms, ..effect(0, 0) }, Step::LetLapse(last.id)))
             }
             (Contract::Subscription, Some(ending @ (Ending::Term | Ending::Now))) => {
-                let season_ticket = self.active_season_ticket(order).ok_or(Obstacle::Over)?.seat.id;
+                let seat = &self.active_season_ticket(order).ok_or(Obstacle::Over)?.seat;
+                if !seat.is_continuing && ending == Ending::Term {
+                    return Ok((effect(0, 0), Step::Nothing));
+                }
                 let refund = (ending == Ending::Now).then_some(refund);
-                let cancel = CancelSubscription { season_ticket, organization: None, refund };
+                let cancel = CancelSubscription { season_ticket: seat.id, organization: None, refund };
                 let plan = self.plan_cancellation(&cancel, self.now_ms()).ok();
                 let figures = plan.and_then(|plan| Some((plan.split(self).ok()?.total(), plan.ended_saving())));
                 let (amount, set_off) = figures.ok_or(Obstacle::NeedsDecision)?;
@@ -176,6 +181,7 @@ pub(super) fn carry_out(
         }
         Step::LetLapse(membership) => notices::stop_reminding(state, cx, membership),
         Step::Cancel(cancel) => cancelling::cancel(state, cx, by, &cancel)?,
+        Step::Nothing => {}
     }
     Ok(Some(effect))
 }
