@@ -15,7 +15,7 @@
   import { leftText, readQuotas } from '../seats/quotas';
   import { byNumber, inWords, rowsOf, seatNotes } from '../show/rows';
   import type { BasketContents, Line } from './contents.svelte';
-  import { type HeldTicket, priceOf, ticketsTotal } from './tickets';
+  import { type HeldTicket, hasOwnPrices, priceOf, ticketsTotal } from './tickets';
   import { tell } from 'texts:basket';
 
   let { line, contents }: { line: Line; contents: BasketContents } = $props();
@@ -34,8 +34,6 @@
   const orderFees = $derived(
     season ? 0 : tickets.reduce((rest, ticket) => rest - priceOf(ticket).amount, ticketsTotal(hold).amount),
   );
-  /** A code or a membership may change what another type costs, which is only known once that type is chosen. */
-  const hasOwnPrices = $derived(!!hold.voucher || tickets.some(({ member_benefit }) => member_benefit));
   const kind = $derived(hold.places.length ? '' : '.tickets');
   let asking: { ticket: HeldTicket | undefined } | undefined = $state.raw();
   let element: HTMLElement | undefined = $state();
@@ -162,7 +160,7 @@
                     >
                       {#each ticket.ticket_types as type (type.id)}
                         {@const left = type.id === ticket.ticket_type ? undefined : quotas?.get(type.id)}
-                        {@const cost = type.id === ticket.ticket_type ? price : !hasOwnPrices && type.price}
+                        {@const cost = type.id === ticket.ticket_type ? price : !hasOwnPrices(hold) && type.price}
                         <option value={type.id} disabled={left === 0}>
                           {cost ? `${money(cost, true)} · ` : ''}{left === undefined
                             ? inLanguage(type.name)

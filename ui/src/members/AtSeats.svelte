@@ -78,8 +78,9 @@
       {tell('presale.code.change')}
     </button>
   </p>
-{:else if !hold}
-  {#each access.benefits?.memberships ?? [] as one (one.scheme)}
+{/if}
+{#if !isWaiting}
+  {#each access.memberships as one (one.scheme)}
     {@const values = { name: inLanguage(one.name), n: one.tickets_left }}
     {#if one.discount || one.ticket_types.length}
       <p class="own" data-allowance>{tell(one.tickets_left ? 'presale.left' : 'presale.left.none', values)}</p>

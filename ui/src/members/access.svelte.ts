@@ -1,10 +1,10 @@
 // What a visitor has for one performance or subscription as a member, as somebody who is joining, or with a presale code.
-import { client, given, type Schemas } from '../api/client';
+import type { Schemas } from '../api/client';
 import { now } from '../api/now.svelte';
 import { store, stored, visit } from '../api/storage';
-import { type Member, type PricedScheme, readHousehold, readSchemes } from './api';
+import { itemFor } from '../basket/store.svelte';
+import { type Member, type PricedScheme, readBenefits, readHousehold, readSchemes } from './api';
 import { hasJoined } from './joined.svelte';
-import { asMember } from './proof';
 import { currentMemberships, earliest, presaleFor, presalesOf, type Sale } from './rules';
 
 type Chosen = { joining?: string; code?: string; codeFrom?: string | undefined };
@@ -53,10 +53,8 @@ export class Access {
 
   async loadBenefits(): Promise<void> {
     const [{ id: showtime }, { joining }] = [this.sale, this.chosen];
-    const params = { path: { showtime }, query: joining ? { joining } : {} };
-    const read = (headers: Record<string, string>) =>
-      given(client.GET('/api/v1/showtimes/{showtime}/benefits', { params, headers }));
+    const query = { joining: joining || undefined, customer: itemFor(showtime)?.customer };
     const hasAny = (this.people.length || joining) && !showtime.startsWith('pkg_');
-    this.benefits = hasAny ? await asMember(read).catch(() => undefined) : undefined;
+    this.benefits = hasAny ? await readBenefits(showtime, query).catch(() => undefined) : undefined;
   }
 }

@@ -36,6 +36,14 @@ export async function readHousehold(organization: string | undefined): Promise<M
   return [first, ...others.flatMap((other) => other ?? [])];
 }
 
+export const readBenefits = (
+  showtime: string,
+  query: { joining?: string | undefined; customer?: string | undefined } = {},
+): Promise<Schemas['MemberBenefits']> =>
+  asMember((headers) =>
+    given(client.GET('/api/v1/showtimes/{showtime}/benefits', { params: { path: { showtime }, query }, headers })),
+  );
+
 /** When the presale of a code opens, if it has one. Throws if the code is refused. */
 export async function presaleOfCode(showtime: string, code: string): Promise<string | undefined> {
   const request = { params: { path: { showtime } }, body: { code } };

@@ -1,6 +1,7 @@
 // What the pages work out about presales and benefits in order to describe them. The server has the last word.
 import type { Schemas } from '../api/client';
 import { ticketsOf } from '../basket/tickets';
+import { amountOff } from '../parts/reckon';
 import type { Member, Scheme } from './api';
 
 type Presale = Schemas['Presale'];
@@ -40,12 +41,8 @@ export const isValid = (state: Membership['state']): boolean => state === 'activ
 export function savingOn(scheme: Scheme, hold: Schemas['Hold'], event: string): number {
   const { discount, excluded_events: excluded, tickets_per_performance: allowance = 2 } = scheme;
   if (!discount || hold.package || hold.voucher || excluded?.includes(event)) return 0;
-  const off = (price: number) =>
-    discount.fixed_price
-      ? price - discount.fixed_price.amount
-      : (discount.amount?.amount ?? Math.round((price * (discount.basis_points ?? 0)) / 10_000));
   return ticketsOf(hold)
-    .map(({ price }) => Math.max(0, Math.min(price.amount, off(price.amount))))
+    .map(({ price }) => amountOff(price.amount, discount))
     .sort((a, b) => b - a)
     .slice(0, allowance)
     .reduce((sum, amount) => sum + amount, 0);

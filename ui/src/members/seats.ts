@@ -1,9 +1,11 @@
 // What the seat page loads for a presale or a member.
 import type { Schemas } from '../api/client';
 import { type Hold, joiningAt } from '../basket/store.svelte';
-import { tiersOf } from '../seats/tiers';
+import { WHEELCHAIR } from '../seats/house';
+import { type Tier, tiersOf } from '../seats/tiers';
 import { Access } from './access.svelte';
 import AtSeats from './AtSeats.svelte';
+import { MemberPrices, type Tickets, withoutHold } from './prices';
 import { withTypesOf } from './rules';
 
 export class SeatAccess extends Access {
@@ -13,7 +15,7 @@ export class SeatAccess extends Access {
 
   constructor(
     private readonly showtime: Schemas['Showtime'],
-    hold: Hold | undefined,
+    private readonly hold: Hold | undefined,
   ) {
     super(showtime);
     // A membership that is in the basket counts for every performance that is added.
@@ -21,8 +23,22 @@ export class SeatAccess extends Access {
     if (inBasket !== undefined) this.chosen = { ...this.chosen, joining: inBasket };
   }
 
-  get tiers(): ReturnType<typeof tiersOf> {
+  get memberships(): Schemas['MemberEntitlement'][] {
+    return withoutHold(this.benefits?.memberships ?? [], this.hold);
+  }
+
+  get tiers(): Tier[] {
+    return new MemberPrices(this.#offer, this.memberships).offered(tiersOf(this.#offer));
+  }
+
+  charged<T extends Tickets & { attributes?: number }>(lines: T[]): T[] {
+    if (!this.benefits) return lines;
+    const prices = new MemberPrices(this.#offer, this.memberships);
+    return prices.charged(lines, ({ attributes = 0 }) => !!(attributes & WHEELCHAIR));
+  }
+
+  get #offer(): Schemas['Showtime'] {
     const { showtime, opens = showtime, benefits = showtime } = this;
-    return tiersOf({ ...showtime, ...withTypesOf(opens, benefits) });
+    return { ...showtime, ...withTypesOf(opens, benefits) };
   }
 }

@@ -15,6 +15,7 @@
   import { tell } from 'texts:basket';
   import { list } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import { mayBeMember } from '../members/proof';
   import { brand, home, wear } from '../parts/brand.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
@@ -26,7 +27,8 @@
   const pathHold = untrack(() => id);
   const linkedHolds = (): string[] => here.hash.match(/hld_\w+(?==)/g) ?? (pathHold ? [pathHold] : []);
   const adopt = () => adoptFromLink(pathHold && tokenIn(here.hash) ? `${pathHold}=${tokenIn(here.hash)}` : here.hash);
-  adopt();
+  /** The widget cannot know a member, because it runs on another site. */
+  const isHandedOver = adopt() && !pathHold;
   const contents = new BasketContents(linkedHolds());
   const query = new URLSearchParams(here.query);
   const paymentToken = query.get('payment') ?? '';
@@ -88,6 +90,7 @@
     try {
       const wanted = cancelled && (await (await import('../basket/refill')).refill(contents, cancelled));
       await contents.load();
+      if (isHandedOver && mayBeMember()) await (await import('../members/claim')).claimHandedOver(contents);
       if (wanted) {
         more?.wanted.change(wanted);
         void more?.load(lines);

@@ -8,6 +8,7 @@
   import { waitingFor } from '../api/waitlist';
   import { date, day, dayKey, languageName, money, time, yourTime } from '../i18n/format';
   import { language, say } from '../i18n/words.svelte';
+  import { mayBeMember } from '../members/proof';
   import { addressLine } from '../parts/address';
   import { brand, inLanguage, wear } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -18,10 +19,11 @@
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Prose from '../parts/Prose.svelte';
   import Title from '../parts/Title.svelte';
+  import Usual from '../parts/Usual.svelte';
   import WaitlistLink from '../parts/WaitlistLink.svelte';
   import { copy } from '../parts/copy';
   import { download } from '../parts/download';
-  import { listed } from '../seats/tiers';
+  import { listed, type Tier } from '../seats/tiers';
   import { here, rename, routeOf } from '../router.svelte';
   import { directions } from '../show/directions';
   import { letters } from '../show/letters';
@@ -106,8 +108,13 @@
 
   /** The minutes until sales begin, shortly before. */
   const countdown = (s: Showtime) => (s.state !== 'cancelled' && s.state !== 'postponed' && opensIn(s) > 0 && opensIn(s) < COUNTED_DOWN_MS ? minutes(opensIn(s)) : '');
+  const memberTiers: Record<string, Tier[]> = $state({});
+  /** If this fails, the usual prices stay. */
+  function readMemberTiers(s: Showtime): void {
+    if (mayBeMember() && !memberTiers[s.id]) import('../members/event').then(async ({ listedForMember }) => (memberTiers[s.id] = await listedForMember(s))).catch(() => undefined);
+  }
   /** What everything costs, by the names of tiers and their kinds of ticket. */
-  const pricesOf = (s: Showtime) => listed(s).flatMap((tier) => tier.types.map((type) => [type.id ? `${inLanguage(tier.name)}, ${inLanguage(type.name)}` : inLanguage(tier.name), type.total] as const));
+  const pricesOf = (s: Showtime) => (memberTiers[s.id] ?? listed(s)).flatMap((tier) => tier.types.map((type) => [type.id ? `${inLanguage(tier.name)}, ${inLanguage(type.name)}` : inLanguage(tier.name), type] as const));
   const description = $derived(event?.descriptions_html?.[language()] || event?.description_html || '');
   const summary = $derived(event?.summaries?.[language()]?.trim() || event?.summary || '');
   const image = $derived(event?.images?.[0]);
@@ -198,8 +205,8 @@
       <strong class="when">{date(s.starts_at, zone(s), { weekday: 'long' })}, <Exact text={time(s.starts_at, zone(s))} /></strong>
       <div class="small dim more">
         {#if price && sells}
-          <details><summary><span><Filled text={say(price.amount ? 'price.from' : 'price.free')} price={money(price, true)} /></span></summary>
-            <ul class="plain">{#each pricesOf(s) as [name, total], n (n)}<li><span>{name}</span><span class="num"><Exact text={money(total)} /></span></li>{/each}</ul></details>
+          <details ontoggle={() => readMemberTiers(s)}><summary><span><Filled text={say(price.amount ? 'price.from' : 'price.free')} price={money(price, true)} /></span></summary>
+            <ul class="plain">{#each pricesOf(s) as [name, { total, usual }], n (n)}<li><span>{name}</span><span class="num"><Usual price={usual && money(usual.total)} /> <Exact text={money(total)} /></span></li>{/each}</ul></details>
         {/if}
         {#if state.word}<span class={state.kind} class:tag={state.kind !== 'ok'}>{state.word}{#if left}{' '}(<Exact text={left} />){/if}</span>{/if}
         {#if houses.length > 1 && place(s)}<span>{place(s)?.name}</span>{/if}

@@ -97,10 +97,10 @@
   };
   const name = (i: number, now: number): string => {
     const attributes = house.attributes[i] as number;
-    const tier = house.tiers[house.tier[i] as number];
+    const type = house.tiers[house.tier[i] as number]?.types[0];
     const state = now & MINE ? 'seat.mine' : (['seat.free', 'seat.held', 'seat.sold', 'seat.blocked'] as const)[(now >> 2) & 3];
     const notes = [[WHEELCHAIR, 'seat.wheelchair'], [COMPANION, 'seat.companion'], [RESTRICTED, 'seat.restricted'], [AISLE, 'seat.aisle']] as const;
-    return [say('seat.name', { row: house.rowOf[i] ?? '', seat: house.numbers[i] ?? '' }), tier?.types[0] ? money(tier.types[0].total) : '', isPlanOnly ? '' : say(state ?? 'seat.blocked'), ...notes.filter(([bit]) => attributes & bit).map(([, key]) => say(key))].filter(Boolean).join(', ');
+    return [say('seat.name', { row: house.rowOf[i] ?? '', seat: house.numbers[i] ?? '' }), type && money(type.total), type?.usual && `${say('price.usual')} ${money(type.usual.total)}`, isPlanOnly ? '' : say(state ?? 'seat.blocked'), ...notes.filter(([bit]) => attributes & bit).map(([, key]) => say(key))].filter(Boolean).join(', ');
   };
   /** Told by the page when a seat changed: the one in focus is always spoken of. */
   export function changed(seat: number): void {

@@ -12,6 +12,7 @@
   import { approach, areaAt, areaLabel, paletteOf, sectionLabel } from './surface';
   import { seatNamed } from '../show/rows';
   import Exact from '../parts/Exact.svelte';
+  import Usual from '../parts/Usual.svelte';
 
   /** Pixels of the small map's longer side. */
   const SMALL = 48;
@@ -217,7 +218,7 @@
     {@const of = told(tip.seat)}
     {@const name = seatNamed(house.labels[tip.seat] ?? '')}
     <div class="tip" class:below={tip.top < TIP_ROOM} style:left="{tip.left}px" style:top="{tip.top}px" aria-hidden="true">
-      <strong><Exact text={name.seat} /></strong><br />{#if name.section}<Exact text={name.section} /><br />{/if}{#if of.tier?.types[0]}<Exact text={money(of.tier.types[0].total)} />{/if}{#if !isPlanOnly}{of.tier?.types[0] ? ' · ' : ''}{of.state}{/if}
+      <strong><Exact text={name.seat} /></strong><br />{#if name.section}<Exact text={name.section} /><br />{/if}{#if of.tier?.types[0]}{@const { total, usual } = of.tier.types[0]}<Exact text={money(total)} /> <Usual price={usual && money(usual.total)} />{/if}{#if !isPlanOnly}{of.tier?.types[0] ? ' · ' : ''}{of.state}{/if}
       {#if (house.attributes[tip.seat] ?? 0) & RESTRICTED}<br />{say('seat.restricted')}{/if}
       {#if (house.attributes[tip.seat] ?? 0) & WHEELCHAIR}<br />{say('seat.wheelchair')}{/if}
     </div>

@@ -2,6 +2,7 @@
 import type { House, Money, Tier, TicketType } from './house';
 
 export type Line = { key: string; seat?: number; area?: number; label: string; attributes: number; tier: Tier; type: TicketType; quantity: number };
+type Priced = { type: Pick<TicketType, 'total' | 'further'>; quantity: number };
 
 const NOTHING: Money = { amount: 0, currency: 'EUR' };
 /** The type that a place has unless the visitor says otherwise. */
@@ -58,14 +59,14 @@ export const isSame = (one: Line[], other: Line[]): boolean => {
 export const places = (lines: Line[]): number => lines.reduce((sum, line) => sum + line.quantity, 0);
 
 /** What a line adds, without the fees that are paid once. */
-export const cost = (line: Line): Money => ({ ...line.type.further, amount: line.type.further.amount * line.quantity });
+export const cost = (line: Priced): Money => ({ ...line.type.further, amount: line.type.further.amount * line.quantity });
 /** The fees that are paid once, however many tickets there are. */
-export function once(lines: Line[]): Money {
+export function once(lines: readonly Priced[]): Money {
   const amount = Math.max(0, ...lines.map(({ type }) => type.total.amount - type.further.amount));
   return { amount, currency: lines[0]?.type.total.currency ?? NOTHING.currency };
 }
 /** What all of it costs, every fee and tax in it. */
-export function total(lines: Line[]): Money | undefined {
+export function total(lines: readonly Priced[]): Money | undefined {
   const fees = once(lines);
   return lines.length ? { ...fees, amount: lines.reduce((sum, line) => sum + cost(line).amount, fees.amount) } : undefined;
 }

@@ -8,6 +8,8 @@ export type PartyType = {
   description: string;
   from: Money;
   to: Money;
+  /** The range for those who are no members. */
+  usual: [Money, Money];
   left?: number;
   companion?: boolean;
 };
@@ -20,6 +22,11 @@ export type Place = { seat: number; area?: undefined } | { area: number; seat?: 
 export const typeIn = (tier: Tier, name: string): TicketType | undefined =>
   tier.types.find((type) => type.name === name) ?? tier.types[0];
 
+function range(types: { total: Money }[]): [Money, Money] {
+  const prices = types.map(({ total }) => total).sort((a, b) => a.amount - b.amount);
+  return [prices[0], prices.at(-1)] as [Money, Money];
+}
+
 /** The steppers, with the default type first and the range of prices in `priced`. */
 export function partyTypes(tiers: Tier[], priced = tiers): PartyType[] {
   const named = tiers.flatMap(({ types }) => (types.length > 1 ? types : []));
@@ -28,10 +35,10 @@ export function partyTypes(tiers: Tier[], priced = tiers): PartyType[] {
     const { description = '', left, companion } = named.find((type) => type.name === name) ?? {};
     // A companion sits by the space, so the default price of tiers without the type would only mislead.
     const offering = priced.filter(({ types }) => companion && types.some((type) => type.name === name));
-    const prices = (offering.length ? offering : priced).flatMap((tier) => typeIn(tier, name)?.total ?? []);
-    prices.sort((a, b) => a.amount - b.amount);
-    const [from, to] = [prices[0], prices.at(-1)];
-    return from && to ? { name, description, from, to, left, companion } : [];
+    const types = (offering.length ? offering : priced).flatMap((tier) => typeIn(tier, name) ?? []);
+    if (!types.length) return [];
+    const [from, to] = range(types);
+    return { name, description, from, to, usual: range(types.map((type) => type.usual ?? type)), left, companion };
   });
 }
 
@@ -122,7 +129,8 @@ export function assignTypes(house: House, people: string[], places: Place[]): Li
   );
   const open = new Set(lines);
   const others = seatCompanions(house, people, open);
-  const saving = (line: Line, name: string) => line.type.total.amount - (typeIn(line.tier, name)?.total.amount ?? 0);
+  const price = (type?: TicketType) => (type?.usual ?? type)?.total.amount ?? 0;
+  const saving = (line: Line, name: string) => price(line.type) - price(typeIn(line.tier, name));
   const largest = (name: string) => Math.max(...[...open].map((line) => Math.abs(saving(line, name))));
   // Whoever's type makes the largest difference chooses first.
   for (const name of others.slice(0, open.size).sort((a, b) => largest(b) - largest(a))) {

@@ -2,8 +2,8 @@
 import type { Schemas } from '../api/client';
 
 export type Money = { amount: number; currency: string };
-/** `left` is how many the visitor can have of a type with a quota. */
-export type TicketType = { left?: number | undefined; companion?: boolean; id: string | undefined; name: string; description: string; total: Money; further: Money };
+/** `left` is how many the visitor can have of a type with a quota. `usual` is what others pay, if a member pays less. */
+export type TicketType = { left?: number | undefined; companion?: boolean; id: string | undefined; name: string; description: string; total: Money; further: Money; usual?: { total: Money; further: Money } | undefined };
 export type Tier = { id: string; name: string; from: Money | undefined; types: TicketType[] };
 
 /** As staff listed them. A tier with one kind of ticket names it after itself. */

@@ -32,7 +32,8 @@
     const tickets = sale.offers.flatMap((offer) => offer.types.map((type, n) => ({ offer, type, quantity: sale.counts(offer)[n] ?? 0 }))).filter(({ quantity }) => quantity);
     const lines = tickets.map(({ offer, type, quantity }) => ({ text: `${quantity} × ${offer.name}${type.id ? `, ${type.name}` : ''}`, amount: type.further.amount * quantity }));
     const once = estimate(tickets) - sumOf(lines.map((line) => line.amount));
-    return once ? [...lines, { text: say('fee.once'), amount: once }] : lines;
+    const saving = estimate(sale.member.charged(sale.offers.map((offer) => ({ offer, counts: sale.counts(offer) })))) - estimate(tickets);
+    return [...lines, ...[{ text: say('fee.once'), amount: once }, { text: say('reduction.membership'), amount: saving }].filter(({ amount }) => amount)];
   }
   function withoutLines({ receipt, discount, lines = [] }: Schemas['PaymentOptions']): Quoted {
     const amount = receipt.total.amount - sumOf(lines.map((line) => line.total.amount));

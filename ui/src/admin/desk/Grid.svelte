@@ -3,6 +3,7 @@
   import { client, given } from '../../api/client';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import Usual from '../../parts/Usual.svelte';
   import { GROUP_PLACES_MAX } from '../limits';
   import { repeat } from '../repeat.svelte';
   import { columnsOf, type Offer } from './basket';
@@ -64,8 +65,9 @@
             {@const type = offer.types[n]}
             <td>{#if type}
               {@const rest = left.get(type.id)}
-              <label class="cell" class:on={counts[n]}><span><Exact text={money(type.further, true)} /></span>
-                <input inputmode="numeric" autocomplete="off" data-cell="{row} {column}" aria-label={[offer.name, type.id && type.name, money(type.further, true)].filter(Boolean).join(', ')} aria-describedby={rest === undefined ? undefined : `quota-${row}-${column}`} readonly={sale.busy} value={counts[n] || ''}
+              {@const { further, usual } = sale.member.priceOf(offer, type)}
+              <label class="cell" class:on={counts[n]}><span><Exact text={money(further, true)} />{#if usual && usual.further.amount > further.amount}<br /><Usual price={money(usual.further, true)} />{/if}</span>
+                <input inputmode="numeric" autocomplete="off" data-cell="{row} {column}" aria-label={[offer.name, type.id && type.name, money(further, true)].filter(Boolean).join(', ')} aria-describedby={rest === undefined ? undefined : `quota-${row}-${column}`} readonly={sale.busy} value={counts[n] || ''}
                   onfocus={(e) => e.currentTarget.select()} oninput={(e) => set(e.currentTarget, offer, n)} onkeydown={(e) => move(e, row, column)} /></label>
               {#if rest !== undefined}<span class="dim small" id="quota-{row}-{column}" data-quota>{rest ? word('desk.left', { n: rest }) : word('desk.gone')}</span>{/if}
             {/if}</td>

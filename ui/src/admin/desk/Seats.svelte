@@ -9,7 +9,7 @@
   import SeatList from '../../seats/SeatList.svelte';
   import SeatMap from '../../seats/SeatMap.svelte';
   import type { LiveHouse } from '../live-house.svelte';
-  import { sumOf } from './basket';
+  import { estimate, sumOf } from './basket';
   import { alternatives } from './finding';
   import Held from './Held.svelte';
   import HouseSeats from './HouseSeats.svelte';
@@ -83,7 +83,7 @@
     <div>
       <h3>{word('desk.others')}</h3>
       {#each others as other, n (other)}
-        <button class="other" type="button" onclick={() => takeOther(n)}><kbd aria-hidden="true">+{n + 1}</kbd><strong><Exact text={named(other.seats)} /></strong><span class="dim">{other.offer.name}</span><span class="push num"><Exact text={money({ amount: other.amount, currency: sale.currency })} /></span></button>
+        <button class="other" type="button" onclick={() => takeOther(n)}><kbd aria-hidden="true">+{n + 1}</kbd><strong><Exact text={named(other.seats)} /></strong><span class="dim">{other.offer.name}</span><span class="push num"><Exact text={money({ amount: estimate(sale.member.charged([other])), currency: sale.currency })} /></span></button>
       {/each}
     </div>
   {/if}

@@ -1,10 +1,10 @@
 //! Seats that the page finds by itself: for a second price in the same sale, and as alternatives to those that are held.
 import { areTogether, bestSeats } from '../../seats/best';
 import { COMPANION, type House, WHEELCHAIR } from '../../seats/house';
-import { type Chosen, estimate, moved, type Offer, sumOf } from './basket';
+import { type Chosen, moved, type Offer, sumOf } from './basket';
 import { spacesFor } from './companions';
 
-export type Alternative = { offer: Offer; counts: number[]; seats: number[]; amount: number };
+export type Alternative = { offer: Offer; counts: number[]; seats: number[] };
 
 const ALTERNATIVES = 3;
 /** Larger parties rarely fit into one row, and searching for them takes long. */
@@ -39,8 +39,7 @@ export function alternatives(house: House, offers: readonly Offer[], from: Offer
   for (const offer of [from, ...offers.filter((other) => other.key !== from.key && !other.area)]) {
     const seats = found.length < ALTERNATIVES && offer.free >= quantity ? bestOf(house, offer, quantity, held, spacesFor(from, counts)) : [];
     if (!seats.length || !areTogether(house, seats)) continue;
-    const there = moved(counts, from, offer);
-    found.push({ offer, counts: there, seats, amount: estimate(offer.types.map((type, n) => ({ type, quantity: there[n] ?? 0 }))) });
+    found.push({ offer, counts: moved(counts, from, offer), seats });
   }
   return found;
 }

@@ -2,10 +2,13 @@
 import { untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
+import { MemberPrices, type Tickets, withoutHold } from '../../members/prices';
+import type { TicketType } from '../../seats/tiers';
 import { readCustomer } from '../customers/customer';
 import { joinedIn } from '../lines/wanted';
 import { readSchemes, type Scheme } from '../memberships/read';
 import { readSeasonTickets } from '../subscriptions/subscription';
+import type { Offer } from './basket';
 import { type SaleItem, wholeSale } from './items.svelte';
 import type { Sale } from './sale.svelte';
 
@@ -46,6 +49,18 @@ export class SaleMember {
   }
   get standing(): Standing {
     return this.#read?.who === JSON.stringify(this.#who) ? this.#read.standing : NOTHING;
+  }
+  /** What so many of each offer's ticket types cost this customer. */
+  charged(wanted: { offer: Offer; counts: number[] }[]): Tickets[] {
+    const tickets = wanted.flatMap(({ offer, counts }) =>
+      offer.types.map((type, n) => ({ tier: { id: offer.tier }, type, quantity: counts[n] ?? 0 })),
+    );
+    const benefits = withoutHold(this.standing.benefits, this.sale.held);
+    return benefits.length ? new MemberPrices(this.sale.desk.showtime, benefits).charged(tickets) : tickets;
+  }
+  /** What the first ticket of a type costs this customer. */
+  priceOf(offer: Offer, type: TicketType): TicketType {
+    return this.charged([{ offer: { ...offer, types: [type] }, counts: [1] }])[0]?.type ?? type;
   }
   get isInPresale(): boolean {
     return this.standing.presaleFrom <= now();

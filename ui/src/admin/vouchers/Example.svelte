@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { dayShort, money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
-  import { total } from '../prices/reckon';
+  import { total } from '../../parts/reckon';
   import { toCome } from './catalogue.svelte';
   import { word } from 'texts:admin-vouchers';
 

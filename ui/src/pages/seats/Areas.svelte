@@ -3,6 +3,7 @@
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Usual from '../../parts/Usual.svelte';
   import { chooseArea } from './finding';
   import type { Selection } from './selection.svelte';
   import { tell } from 'texts:seats';
@@ -12,7 +13,7 @@
 
 <div class="chips" role="group" aria-label={tell('pick.areas')}>
   {#each selection.areas as area (area.id)}
-    {@const price = selection.house.tiers[area.tier]?.types[0]?.total}
+    {@const type = (void selection.offers, selection.house.tiers[area.tier]?.types[0])}
     {@const isSoldOut = !selection.live.availableIn(area) && selection.house.known}
     <button
       class="chip area"
@@ -23,7 +24,8 @@
     >
       {area.name}
       <b>
-        {#if isSoldOut}{say('state.soldout')}{:else if price}<Exact text={money(price, true)} />{/if}
+        {#if isSoldOut}{say('state.soldout')}{:else if type}<Exact text={money(type.total, true)} />
+          <Usual price={type.usual && money(type.usual.total, true)} />{/if}
       </b>
     </button>
   {/each}

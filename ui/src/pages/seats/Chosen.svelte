@@ -1,10 +1,11 @@
 <!-- The chosen places, each with its ticket type and price. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { money } from '../../i18n/format';
+  import { money, sum } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Usual from '../../parts/Usual.svelte';
   import { cost, type Line } from '../../seats/cart';
   import { COMPANION, RESTRICTED, WHEELCHAIR } from '../../seats/house';
   import { placesOf } from '../../seats/party';
@@ -30,13 +31,17 @@
       line.attributes & COMPANION && say('seat.companion'),
       line.attributes & RESTRICTED && say('seat.restricted'),
     ]}
+    {@const own = selection.charged.filter(({ key }) => key === line.key)}
+    {@const usual = cost({ ...line, type: line.type.usual ?? line.type })}
+    {@const price = sum(own.map(cost), usual.currency)}
     <li>
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="m6 12.500 4 4L18 8" /></svg>
       <div>
         <strong><Exact text={name} /></strong><br />
         <span class="dim">{[inLanguage(line.type.name), ...notes].filter(Boolean).join(', ')}</span>
       </div>
-      <Exact text={money(cost(line), true)} />
+      {#if price.amount < usual.amount}<Usual price={money(usual, true)} />{/if}
+      <Exact text={money(price, true)} />
       <button class="round" type="button" aria-label="{say('remove')}: {name}" onclick={() => remove(line)}>
         <svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M6 6l12 12M18 6 6 18" /></svg>
       </button>

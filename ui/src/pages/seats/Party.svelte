@@ -5,6 +5,7 @@
   import { say } from '../../i18n/words.svelte';
   import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Usual from '../../parts/Usual.svelte';
   import { isAccompanied, partyTypes } from '../../seats/party';
   import { leftText } from '../../seats/quotas';
   import type { Selection } from './selection.svelte';
@@ -42,12 +43,16 @@
 </script>
 
 <ul class="plain">
-  {#each types as { name, description, from, to, left, companion } (name)}
+  {#each types as { name, description, from, to, usual, left, companion } (name)}
+    {@const price = priceRange(from, to)}
     {@const label = inLanguage(name) || tell('pick.tickets')}
     <li>
       <div>
         <b>{label}</b>
-        <span class="small"><Exact text={priceRange(from, to)} /></span>
+        <span class="small">
+          <Exact text={price} />
+          {#if priceRange(...usual) !== price}<Usual price={priceRange(...usual)} />{/if}
+        </span>
         {#if left !== undefined}<strong class="small">{leftText(left)}</strong>{/if}
         {#if description}<span class="small dim">{inLanguage(description)}</span>
         {:else if companion}<span class="small dim">{tell('pick.companion')}</span>{/if}

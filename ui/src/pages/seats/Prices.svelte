@@ -4,6 +4,7 @@
   import { say } from '../../i18n/words.svelte';
   import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Usual from '../../parts/Usual.svelte';
   import { WHEELCHAIR } from '../../seats/house';
   import WheelchairIcon from '../../seats/WheelchairIcon.svelte';
   import type { Filter, Selection } from './selection.svelte';
@@ -13,7 +14,7 @@
 
   const chips = $derived.by(() => {
     const { house, live } = selection;
-    void live.version;
+    void [live.version, selection.offers];
     const left = house.tiers.map(() => 0);
     let spaces = 0;
     for (let i = 0; i < house.count; i++) {
@@ -22,13 +23,14 @@
       spaces += (house.attributes[i] as number) & WHEELCHAIR;
     }
     const inWords = (n: number) => (!house.known ? '…' : n ? tell('pick.left', { n }) : say('state.soldout'));
-    const prices = house.tiers.flatMap(({ name: own, types: [usual] }, tier) => {
+    const prices = house.tiers.flatMap(({ name: own, types: [type] }, tier) => {
       const name = inLanguage(own);
       const areas = house.areas.filter((area) => area.tier === tier);
       const hasSeats = house.tier.includes(tier);
-      if (!usual || (!hasSeats && !areas.length)) return [];
+      if (!type || (!hasSeats && !areas.length)) return [];
       const n = areas.reduce((sum, area) => sum + live.availableIn(area), left[tier] ?? 0);
-      return { tier, name, price: money(usual.total, true), more: !hasSeats && n ? name : inWords(n) };
+      const usual = type.usual && money(type.usual.total, true);
+      return { tier, name, price: money(type.total, true), usual, more: !hasSeats && n ? name : inWords(n) };
     });
     return { prices: prices.reverse(), spaces: house.attributes.some((is) => is & WHEELCHAIR) && inWords(spaces) };
   });
@@ -37,9 +39,10 @@
 </script>
 
 <div class="legend" role="group" aria-label={tell('pick.prices')}>
-  {#each chips.prices as { tier, name, price, more } (tier)}
+  {#each chips.prices as { tier, name, price, usual, more } (tier)}
     <button type="button" class="chip" aria-pressed={selection.filter === tier} onclick={() => toggle(tier)}>
       <b><span class="swatch" data-tier={Math.min(tier, 4)}></span><Exact text={price} /></b>
+      <Usual price={usual} />
       {#if more !== name}<span class="vh">{name},</span>{/if}
       <span class="dim">{more}</span>
     </button>

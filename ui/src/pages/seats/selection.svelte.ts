@@ -90,6 +90,8 @@ export class Selection {
   readonly people = $derived(peopleOf(this.types, this.party));
   readonly size = $derived(partySize(this.party));
   readonly missing = $derived(this.size - places(this.lines));
+  /** The lines at the prices that the basket will charge. */
+  readonly charged = $derived.by(() => this.access?.charged(this.lines) ?? this.lines);
   readonly seats = $derived(new Set(seatsIn(this.lines)));
   readonly chosenSpaces = $derived(spacesIn(this.lines));
   /** Where nothing is numbered there are no spaces to choose. */

@@ -31,7 +31,7 @@ export const spacesLine = (selection: Selection): string =>
   selection.knowsAvailability ? availability(selection) : '';
 
 /** What each person pays, and what the buyer should know before adding the places to the basket. */
-function prices({ lines, people, types, lacksSpace, chosenSpaces }: Selection): string {
+function prices({ charged: lines, people, types, lacksSpace, chosenSpaces }: Selection): string {
   const counts = new Map<string, { n: number; type: string; price: string }>();
   for (const { type, quantity } of lines) {
     const key = `${type.name} ${type.further.amount}`;

@@ -26,16 +26,18 @@ export function placesLine({ lines, types, party, size }: Selection): string {
 }
 
 /** The total, or what is still to do. */
-export function totalLine({ lines, missing, size, filter, house, people, hold, isInBasket }: Selection): string {
-  const sum = hold && isInBasket ? ticketsTotal(hold) : total(lines);
+export function totalLine(selection: Selection): string {
+  const { charged, missing, size, filter, house, people, hold, isInBasket, access } = selection;
+  const sum = hold && isInBasket ? ticketsTotal(hold) : total(charged);
   if (sum) return missing ? tell('pick.more', { n: missing }) : money(sum);
   const tier = typeof filter === 'number' && house.tiers[filter];
   const hasSpace = typeof filter === 'number' && freeSpaces(house, [filter]).length > 0;
   const paidBy = (of: Tier, name: string) =>
     typeIn(of, name)?.companion && !hasSpace ? of.types[0] : typeIn(of, name);
-  const types = tier ? people.flatMap((name) => paidBy(tier, name) ?? []) : [];
-  const [first] = types;
-  if (!first) return house.count ? tell('pick.choose', { n: size }) : say('choose.tickets');
-  const amount = types.reduce((all, { further }) => all + further.amount, first.total.amount - first.further.amount);
-  return tell('pick.for', { price: money({ ...first.total, amount }, true), n: size });
+  const tickets = tier
+    ? people.flatMap((name) => paidBy(tier, name) ?? []).map((type) => ({ tier, type, quantity: 1 }))
+    : [];
+  const price = total(access?.charged(tickets) ?? tickets);
+  if (price) return tell('pick.for', { price: money(price, true), n: size });
+  return house.count ? tell('pick.choose', { n: size }) : say('choose.tickets');
 }

@@ -2,10 +2,12 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Schemas } from '../../api/client';
+  import { hasOwnPrices, priceOf } from '../../basket/tickets';
   import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import { includedReductions } from '../../parts/reductions';
   import { seatNamed } from '../../show/rows';
   import Ask from './Ask.svelte';
   import { holdBody, type OfferedTicket, ticketsOf } from './offered';
@@ -68,7 +70,8 @@
             onchange={(event) => setType(at, event.currentTarget)}
           >
             {#each ticket.ticket_types as type (type.id)}
-              <option value={type.id}>{inLanguage(type.name)} · {money(type.price)}</option>
+              {@const cost = type.id === ticket.ticket_type ? priceOf(ticket) : !hasOwnPrices(hold) && type.price}
+              <option value={type.id}>{inLanguage(type.name)}{cost ? ` · ${money(cost)}` : ''}</option>
             {/each}
           </select>
         {/if}
@@ -76,6 +79,9 @@
     {/each}
   </ul>
 {/if}
+{#each includedReductions(hold.receipt) as { name, amount }, n (n)}
+  <p class="small">{name} <Exact text={amount} /></p>
+{/each}
 {#if removing}
   <Ask
     title={tell('offer.remove.ask', { seat: nameOf(removing) })}

@@ -1,6 +1,6 @@
 // What buyers pay, calculated as the server does (`booking/src/catalogue/prices/calculation.rs`), so that it can be shown
-// while prices and promo codes are typed. Amounts are minor units, and each step is rounded half up.
-import type { Schemas } from '../../api/client';
+// before anything is held. Amounts are minor units, and each step is rounded half up.
+import type { Schemas } from '../api/client';
 
 export type Fee = Schemas['Fee'];
 export type Tax = Schemas['Tax'];
@@ -12,7 +12,7 @@ const WHOLE = 10_000;
 const share = (amount: number, basisPoints: number) => Math.floor((amount * basisPoints * 2 + WHOLE) / (WHOLE * 2));
 const sum = (amounts: number[]) => amounts.reduce((all, amount) => all + amount, 0);
 
-function amountOff(amount: number, { basis_points, amount: off, fixed_price }: Discount): number {
+export function amountOff(amount: number, { basis_points, amount: off, fixed_price }: Discount): number {
   if (fixed_price) return Math.max(0, amount - fixed_price.amount);
   return Math.min(amount, off?.amount ?? share(amount, basis_points ?? 0));
 }
