@@ -204,6 +204,9 @@
 
 {#snippet lines(order: Schemas['Order'], refund: Schemas['RefundPreview'] | undefined, tickets: string[])}
   {#if refund && showsLines(order)}{#await import('../lines/InRefund.svelte') then { default: InRefund }}<InRefund {order} {tickets} lines={refund.lines} />{/await}{/if}
+  {#each order.lines?.flatMap(({ line, membership }) => (refund?.lines?.some((one) => one.line === line) && membership?.id) || []) ?? [] as id (id)}
+    {#await import('./memberships/Ending.svelte') then { default: Ending }}<Ending {id} />{/await}
+  {/each}
 {/snippet}
 {#snippet destinations(refund: Schemas['RefundPreview'] | undefined, isStale: boolean)}
   <Returned returned={refund?.returned} hidesDeducted {isStale} {isDisputed} />

@@ -4,6 +4,7 @@
   import { client, given } from '../../api/client';
   import { sum } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { calendarDay } from '../books/format';
   import ActionDialog from '../kit/ActionDialog.svelte';
   import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
@@ -77,6 +78,12 @@
       <dd>{first.totals.orders + second.totals.orders}</dd>
       {#if sums.length}<dt>{word('cus.credit')}</dt>
         <dd><Exact text={amounts(sums)} /></dd>{/if}
+      {#each preview.moved_memberships as { id, scheme_name, valid_from, valid_until } (id)}
+        <dt>{word('cus.merge.moved')}</dt>
+        <dd data-moved>
+          {scheme_name}: <Exact text="{calendarDay(valid_from ?? '')} – {calendarDay(valid_until ?? '')}" />
+        </dd>
+      {/each}
       {#each preview.consents as { channel, state } (channel)}
         <dt>{word('cus.marketing')}</dt>
         <dd>{word(`cus.channel.${channel}`)}: {word(`cus.state.${state}`)}</dd>

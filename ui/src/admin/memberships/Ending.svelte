@@ -1,4 +1,4 @@
-<!-- The tickets that keep their price when a membership ends. -->
+<!-- What follows when a membership ends: a later period moves, and tickets keep their price. -->
 <script lang="ts">
   import { problemOf } from '../../api/problem';
   import Refusal from '../Refusal.svelte';
@@ -9,7 +9,8 @@
   let { id }: { id: string } = $props();
 </script>
 
-{#await readMembership(id) then { uses }}
+{#await readMembership(id) then { uses, renewed }}
+  {#if renewed}<p>{word('mem.moves')}</p>{/if}
   {#if uses.length}
     <div class="note warn">
       <p>{word('mem.uses.stay')}</p>

@@ -12,7 +12,7 @@
   import { may } from '../session.svelte';
   import Ending from './Ending.svelte';
   import PrintedCard from './PrintedCard.svelte';
-  import { changeMembership, type Membership, pathOf } from './read';
+  import { changeMembership, type Membership, pathOf, readMembership } from './read';
   import Uses from './Uses.svelte';
   import { word } from 'texts:admin-memberships';
 
@@ -20,7 +20,7 @@
   type Props = { membership: Membership; isOnOrder?: boolean; giftUrl?: string | null; onchange: () => unknown };
   let { membership, isOnOrder = false, giftUrl, onchange }: Props = $props();
   const work = new Work();
-  const { id, state: is, uses, number, starts_at: starts, valid_until: until, customer, order } = $derived(membership);
+  const { id, state: is, uses, number, valid_from: starts, valid_until: until, customer, order } = $derived(membership);
   const isRunning = $derived(is === 'active' || is === 'upcoming');
   let asks: 'day' | 'end' | 'member' | undefined = $state();
   let day = $state('');
@@ -37,9 +37,14 @@
     await given(client.POST('/api/v1/memberships/{membership}/emails', pathOf(id)));
     isSent = true;
   }
-  function print(): void {
+  async function print(): Promise<void> {
     const layout = printer();
-    void printOut(PrintedCard, { membership }, { ...layout, paper: layout.paper === 'roll' ? 'roll' : 'a4' });
+    // A list of memberships comes without their QR codes.
+    await printOut(
+      PrintedCard,
+      { membership: await readMembership(id) },
+      { ...layout, paper: layout.paper === 'roll' ? 'roll' : 'a4' },
+    );
   }
 </script>
 
@@ -73,7 +78,7 @@
   {#if may('sell')}
     <div class="acts">
       {#if isRunning}
-        {@render action('mem.card.print', print)}
+        {@render action('mem.card.print', () => work.do(print))}
         {#if hasMailServer()}{@render action('mem.card.send', () => work.do(send))}{/if}
       {/if}
       {#if isRunning || is === 'lapsed'}{@render action('mem.day', () => ([asks, day] = ['day', until ?? '']))}{/if}
@@ -95,9 +100,10 @@
   >
     <label class="field">
       <span>{word('mem.last_day')}</span>
-      <input type="date" required min={starts?.slice(0, 10)} max="9999-12-31" bind:value={day} />
+      <input type="date" required min={starts} max="9999-12-31" bind:value={day} />
       <span class="hint">{word('mem.day.hint', { day: calendarDay(until ?? '') })}</span>
     </label>
+    {#if membership.renewed}<p>{word('mem.moves')}</p>{/if}
     {@render refusal()}
   </Confirm>
 {:else if asks === 'end'}
@@ -110,7 +116,6 @@
     onno={close}
   >
     <p>{word('mem.end.more')}{order ? ` ${word('mem.end.paid')}` : ''}</p>
-    {#if membership.renewed}<p>{word('mem.end.renewed')}</p>{/if}
     <Ending {id} />
     {@render refusal()}
   </Confirm>

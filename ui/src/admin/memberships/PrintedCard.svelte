@@ -1,5 +1,6 @@
 <!-- A member's card on paper, in the size of a bank card. -->
 <script lang="ts">
+  import { asAddress } from '../../api/pictures';
   import { calendarDay } from '../books/format';
   import { organizationName } from '../books/organization';
   import type { Membership } from './read';
@@ -11,9 +12,14 @@
 <article translate="no">
   <div>{organizationName()}</div>
   <div class="title">{membership.scheme_name}</div>
-  <div>{membership.name}</div>
-  <div class="number">{membership.number}</div>
-  <div>{word('mem.card.until', { day: calendarDay(membership.valid_until ?? '') })}</div>
+  <div class="holder">
+    <div>
+      <div>{membership.name}</div>
+      <div class="number">{membership.number}</div>
+      <div>{word('mem.card.until', { day: calendarDay(membership.valid_until ?? '') })}</div>
+    </div>
+    {#if membership.qr_svg}<img src={asAddress(membership.qr_svg)} alt="" />{/if}
+  </div>
 </article>
 
 <style>
@@ -29,6 +35,15 @@
     border-radius: 3mm;
     font: 10pt/1.3 var(--text);
     overflow-wrap: anywhere;
+  }
+  .holder {
+    display: flex;
+    justify-content: space-between;
+    align-items: center;
+  }
+  img {
+    flex: none;
+    width: 24mm;
   }
   .title {
     font-size: 15pt;
