@@ -31,7 +31,8 @@
   const count = $derived(counted.current);
   let isLinking = $state(false);
   let isAdding = $state(false);
-  let showsFilters = $state(false);
+  // No segment names a fund, so only its field says what the list shows.
+  let showsFilters = $state(!!filtersOf(here.query).fund);
   let timer: ReturnType<typeof setTimeout> | undefined;
   onMount(() => () => clearTimeout(timer));
 

@@ -5,6 +5,7 @@
   import { say } from '../../i18n/words.svelte';
   import { CHANNELS } from '../../marketing/channels';
   import { Work } from '../../parts/work.svelte';
+  import { readFunds } from '../extras/read';
   import { readSchemes } from '../memberships/read';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
@@ -17,17 +18,20 @@
   let events: Choice[] = $state.raw([]);
   let tags: Choice[] = $state.raw([]);
   let schemes: Choice[] = $state.raw([]);
+  let funds: Choice[] = $state.raw([]);
   void work.do(async () => {
-    const [all, counts, allSchemes] = await Promise.all([
+    const [all, counts, allSchemes, allFunds] = await Promise.all([
       every((page) =>
         given(client.GET('/api/v1/events', { params: { query: { ...page, organization: organization() } } })),
       ),
       given(client.GET('/api/v1/customer-counts')),
       readSchemes(),
+      readFunds(),
     ]);
     events = all.sort((a, b) => a.title.localeCompare(b.title)).map(({ id, title }) => [id, title]);
     tags = Object.keys(counts.tags).map((tag) => [tag, tag]);
     schemes = allSchemes.map(({ id, name }) => [id, name]);
+    funds = allFunds.map(({ id, name }) => [id, name]);
   });
 
   const yesOrNo: Choice[] = $derived([
@@ -38,6 +42,7 @@
   const choices: Partial<Record<FilterName, Choice[]>> = $derived({
     tag: tags,
     scheme: schemes,
+    fund: funds,
     consent: CHANNELS.map((one) => [one, word(`cus.channel.${one}`)]),
     bought: events,
     came: events,
@@ -45,8 +50,12 @@
     institution: yesOrNo,
     balance: (['unpaid', 'owed', 'credit'] as const).map((one) => [one, word(`cus.segment.${one}`)]),
   });
-  const isAboutMembers = (name: FilterName) => name === 'scheme' || name === 'lapsing_days';
-  const shown = $derived(FILTERS.filter((name) => schemes.length || filters[name] || !isAboutMembers(name)));
+  const needs: Partial<Record<FilterName, Choice[]>> = $derived({
+    scheme: schemes,
+    lapsing_days: schemes,
+    fund: funds,
+  });
+  const shown = $derived(FILTERS.filter((name) => filters[name] || needs[name]?.length !== 0));
   function change({ currentTarget: field }: { currentTarget: HTMLInputElement | HTMLSelectElement }): void {
     if (field.reportValidity()) onchange({ [field.name]: field.value });
   }

@@ -12,6 +12,7 @@ export const FILTERS = [
   'balance',
   'scheme',
   'lapsing_days',
+  'fund',
 ] as const;
 export type FilterName = (typeof FILTERS)[number];
 export type Filters = Record<string, string>;

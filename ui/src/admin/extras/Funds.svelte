@@ -1,11 +1,14 @@
 <!-- The funds that take donations, and the link for donors. -->
 <script lang="ts">
-  import type { Schemas } from '../../api/client';
+  import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Copy from '../books/Copy.svelte';
+  import { listAddress } from '../customers/filters';
   import Head from '../frame/Head.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
   import { houseCurrency } from './currency';
@@ -19,6 +22,12 @@
   let funds: Schemas['Fund'][] | undefined = $state.raw();
   let currency = $state('');
   let edited: { fund?: Schemas['Fund'] } | undefined = $state.raw();
+
+  /** This can take seconds, so the list does not wait for it. */
+  const totals = new Query(
+    () => true,
+    () => given(client.GET('/api/v1/fund-totals')),
+  );
 
   const load = () => work.do(async () => ([funds, currency] = await Promise.all([readFunds(), houseCurrency()])));
   void load();
@@ -35,9 +44,11 @@
 </Head>
 {#if work.problem}<Refusal problem={work.problem} retry={load} />
 {:else if funds?.length}
+  {#if totals.problem}<Refusal problem={totals.problem} retry={totals.reload} />{/if}
   <div class="cols">
     <ul class="card plain todo">
       {#each funds as fund (fund.id)}
+        {@const total = totals.value?.items.find((one) => one.fund === fund.id)}
         <li data-fund={fund.name}>
           <div class="what">
             <strong>{fund.name}</strong>
@@ -45,6 +56,16 @@
             <div>{fund.description}</div>
             <div class="small dim">
               <Exact text={fund.amounts.map((amount) => money({ amount, currency }, true)).join(' · ')} />
+            </div>
+            <div data-donated>
+              {#if total}
+                <Filled text={word('setup.fund.donated')} sum={total.donated.map((one) => money(one)).join(' + ')} />
+                {#if total.donors}· <a href={listAddress({ fund: fund.id })}>
+                    {word('setup.fund.donors', { n: total.donors })}
+                  </a>{/if}
+              {:else if !totals.problem}<span class="dim">
+                  {totals.value ? word('setup.fund.donated.none') : '…'}
+                </span>{/if}
             </div>
           </div>
           <button

@@ -56,7 +56,10 @@
       </tr>
     </thead>
     <tbody>
-      {#each invoice.lines as line, index (index)}{@render row(`${line.quantity} × ${line.text}`, line.gross)}{/each}
+      {#each invoice.lines as line, index (index)}{@render row(
+          `${line.quantity} × ${line.text}${line.period ? `, ${line.period}` : ''}`,
+          line.gross,
+        )}{/each}
     </tbody>
     <tbody>
       {@render row(word('invoices.preview.net'), net)}

@@ -34,7 +34,7 @@
     return [...known, { name: word('month.step.chargebacks'), by: chargebacks }].filter(({ by }) => by);
   });
   const apart = $derived(
-    (['donations', 'levies', 'imported'] as const).flatMap((name) =>
+    (['prepaid_memberships', 'donations', 'levies', 'imported'] as const).flatMap((name) =>
       section[name] ? [{ name: word(`month.${name}`), value: amountIn(currency)(section[name]) }] : [],
     ),
   );
