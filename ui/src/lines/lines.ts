@@ -17,10 +17,11 @@ export const hasOnlyLines = (order: Order & Pick<Schemas['Order'], 'items'>): bo
 export const giftLineOf = (order: Order): Line | undefined =>
   linesOf(order).find(({ kind }) => kind === 'gift_voucher');
 
-/** The voucher among an order's lines, while it can be given away. */
-export function printableGift(order: Order & Pick<Schemas['Order'], 'state'>): Line | undefined {
-  const line = giftLineOf(order);
-  return line?.gift?.code && !line.refunded && ['paid', 'partly_refunded'].includes(order.state) ? line : undefined;
+/** The voucher among an order's lines, or the gift membership with that id, while it can be given away. */
+export function printableGift(order: Order & Pick<Schemas['Order'], 'state'>, id?: string | null): Line | undefined {
+  const line = id ? linesOf(order).find(({ membership }) => membership?.id === id) : giftLineOf(order);
+  const isOpen = (line?.gift?.code || line?.membership?.gift_url) && !line.refunded;
+  return isOpen && ['paid', 'partly_refunded'].includes(order.state) ? line : undefined;
 }
 
 export function lineName({

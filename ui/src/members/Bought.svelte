@@ -1,8 +1,9 @@
-<!-- What comes next for a membership that has been paid for: the card, or the link that passes a gift on. -->
+<!-- What comes next for a membership that has been paid for: the card, or the ways to pass a gift on. -->
 <script lang="ts">
   import AskForLink from '../account/AskForLink.svelte';
   import type { Schemas } from '../api/client';
   import { copy } from '../parts/copy';
+  import { here } from '../router.svelte';
   import { readHousehold } from './api';
   import { hasJoined } from './joined.svelte';
   import { currentMemberships } from './rules';
@@ -16,10 +17,12 @@
 {#if membership.gift_url}
   {@const url = membership.gift_url}
   <div class="small">{tell('bought.pass')}</div>
-  <p class="small dim" translate="no" data-gift-link>{url}</p>
-  <button class="button small" type="button" aria-live="polite" onclick={async () => (isCopied = await copy(url))}>
-    {tell(isCopied ? 'bought.copied' : 'bought.copy')}
-  </button>
+  <p class="row no-print">
+    <a class="button main small" href="/o/{order.id}?voucher={membership.id}{here.hash}">{tell('present.print')}</a>
+    <button class="button small" type="button" aria-live="polite" onclick={async () => (isCopied = await copy(url))}>
+      {tell(isCopied ? 'bought.copied' : 'bought.copy')}
+    </button>
+  </p>
 {:else if !membership.gift_open}
   <div class="small dim">{tell(membership.gift ? 'bought.activated' : 'bought.card')}</div>
   {#if !membership.gift && hasJoined(membership.scheme)}
@@ -44,6 +47,5 @@
   }
   p {
     margin-block: var(--s2);
-    user-select: all;
   }
 </style>

@@ -44,6 +44,10 @@ export const readBenefits = (
     given(client.GET('/api/v1/showtimes/{showtime}/benefits', { params: { path: { showtime }, query }, headers })),
   );
 
+/** Without a member, this only reads the gift. */
+export const openGift = (token: string, member: Schemas['Buyer'] | null = null): Promise<Schemas['GiftMembership']> =>
+  given(client.POST('/api/v1/gift-membership-activations', { body: { token, member } }));
+
 /** When the presale of a code opens, if it has one. Throws if the code is refused. */
 export async function presaleOfCode(showtime: string, code: string): Promise<string | undefined> {
   const request = { params: { path: { showtime } }, body: { code } };

@@ -50,7 +50,7 @@
   const changing = $derived(
     open.showtimes[open.valid.find(({ showtime }) => showtime === query.get('change'))?.showtime ?? ''],
   );
-  const voucher = $derived(order && query.has('voucher') && printableGift(order));
+  const voucher = $derived(order && query.has('voucher') && printableGift(order, query.get('voucher')));
   const packages = $derived([...packagesIn(order ?? {})]);
   const canChange = $derived(!ticketId && !open.isExchangePending && !open.keptAt && (options || !open.optionsProblem));
   const ordered = $derived([

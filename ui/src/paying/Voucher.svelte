@@ -1,22 +1,17 @@
-<!-- A gift voucher as it is given away, in the house's colour. Without a code it is a preview. -->
+<!-- A gift voucher as it is given away. Without a code it is a preview. -->
 <script lang="ts">
   import type { Schemas } from '../api/client';
   import { money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
-  import { houseName } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
+  import Present from './Present.svelte';
   import { tell } from './words';
 
   let { value, message, code }: { value: Schemas['Money'] | undefined; message: string; code?: string | undefined } = $props();
 </script>
 
-<div class="gift" data-voucher>
-  <div>
-    <svg class="icon" viewBox="0 0 48 40" aria-hidden="true"><path d="M24 16C18 3 6 1 4 8s8 11 20 8zm0 0C30 3 42 1 44 8s-8 11-20 8zm0 0C19 11 13 8 10 9m14 7c5-5 11-8 14-7m-14 7c-6 4-11 10-14 18l5-1 3 5c1-8 3-15 6-22zm0 0c6 4 11 10 14 18l-5-1-3 5c-1-8-3-15-6-22z" /></svg>
-    <h2>{say('gift')}</h2>
-    <strong>{houseName()}</strong>
-    <p class="worth"><Exact text={value ? money(value, true) : '…'} /></p>
-  </div>
-  <div class="stack">{#if message}<p class="say" translate="no">{message}</p>{/if}<div><div class="small">{tell('gift.code')}</div><strong class="timer" data-code aria-hidden={!code}><Exact text={code ?? '•••• •••• ••••'} /></strong></div><div class="small"><Filled text={tell('gift.how')} site={location.host} /></div></div>
-</div>
+<Present title={say('gift')} worth={value ? money(value, true) : '…'} {message}>
+  <div><div class="small">{tell('gift.code')}</div><strong class="timer" data-code aria-hidden={!code}><Exact text={code ?? '•••• •••• ••••'} /></strong></div>
+  <div class="small"><Filled text={tell('gift.how')} site={location.host} /></div>
+</Present>

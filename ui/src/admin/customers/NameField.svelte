@@ -1,4 +1,4 @@
-<!-- A field that suggests customers as staff type. None is chosen by itself, because a stranger may share a name. -->
+<!-- A field that suggests customers as staff type. Only a membership number chooses one, because a stranger may share a name. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { say } from '../../i18n/words.svelte';
@@ -24,6 +24,8 @@
   let found: Customer[] = $state.raw([]);
   let active = $state(-1);
   let status = $state('');
+  /** This text is no member's number, so Enter treats it as a name. */
+  let unknownNumber = '';
   const latest = new Latest();
 
   export const focus = () => input?.focus();
@@ -54,7 +56,23 @@
     close();
     onpick(customer);
   }
+  /** A scanner types the number and Enter faster than suggestions come, and that Enter must not send the form. */
+  function scan(text: string): void {
+    const plain = (number: string) => number.toUpperCase().replace(/[ -]/g, '');
+    function onvalue(all: Customer[]): void {
+      suggest(all);
+      const member = found.find((one) => one.memberships?.some(({ number }) => plain(number) === plain(text)));
+      if (member) pick(member);
+      else unknownNumber = text;
+    }
+    void latest.run({ read: () => findCustomers(text, SHOWN), onvalue, onproblem: () => suggest() });
+  }
   function onkeydown(event: KeyboardEvent): void {
+    const text = value.trim();
+    if (event.key === 'Enter' && active < 0 && /^\S*\d\S*$/.test(text) && text !== unknownNumber) {
+      event.preventDefault();
+      return scan(text);
+    }
     if (!found.length) return;
     const chosen = found[active];
     if (event.key === 'ArrowDown') active = (active + 1) % found.length;

@@ -115,12 +115,12 @@
 {/each}
 {#if offer.hasGift}
   <Amount label={say('gift')} {currency} bind:text={() => typed[GIFT] ?? '', (text) => (typed[GIFT] = text)} />
-  {#if typed[GIFT]?.trim()}
-    <label class="field">
-      <span>{word('sell.gift.message')} <span class="dim">{say('optional')}</span></span>
-      <input maxlength="200" autocomplete="off" bind:value={typed[MESSAGE]} />
-    </label>
-  {/if}
+{/if}
+{#if typed[GIFT]?.trim() || offer.schemes?.flatMap(schemeRowsOf).some((row) => row.isGift && typed[keyOf(row)])}
+  <label class="field">
+    <span>{word('sell.gift.message')} <span class="dim">{say('optional')}</span></span>
+    <input maxlength="200" autocomplete="off" bind:value={typed[MESSAGE]} />
+  </label>
 {/if}
 
 <style>

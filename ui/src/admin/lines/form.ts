@@ -79,8 +79,9 @@ export function readTyped(offer: Offer, typed: Typed): { lines: WantedLine[]; wr
       }
     }
   }
-  lines.push(...(offer.schemes ?? []).flatMap(schemeRowsOf).filter((row) => typed[keyOf(row)]));
   const message = typed[MESSAGE]?.trim() ?? '';
+  for (const row of (offer.schemes ?? []).flatMap(schemeRowsOf))
+    if (typed[keyOf(row)]) lines.push(row.isGift && message ? { ...row, message } : row);
   const amounts: WantedLine[] = offer.funds.map(({ id, name }) => ({
     kind: 'donation',
     id,
@@ -102,7 +103,7 @@ export function typedOf(lines: WantedLine[], currency: string): Typed {
   for (const line of lines) {
     typed[keyOf(line)] =
       line.kind === 'extra' || line.kind === 'membership' ? String(line.quantity) : textOf(line.price, currency);
-    if (line.kind === 'gift_voucher') typed[MESSAGE] = line.message;
+    if ('message' in line) typed[MESSAGE] = line.message;
   }
   return typed;
 }

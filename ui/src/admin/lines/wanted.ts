@@ -5,7 +5,7 @@ import type { Way } from '../paying/tenders';
 export type WantedLine = { name: string; quantity: number; price: number } & (
   | { kind: 'extra'; id: string; showtime: string; variant: string | undefined }
   | { kind: 'donation'; id: string }
-  | { kind: 'membership'; id: string; isGift: boolean }
+  | { kind: 'membership'; id: string; isGift: boolean; message?: string | undefined }
   | { kind: 'gift_voucher'; message: string }
 );
 export type LinesBody = Pick<Schemas['OrderBody'], 'extras' | 'donations' | 'memberships' | 'gift'>;
@@ -26,7 +26,8 @@ export function bodyOf(lines: WantedLine[]): LinesBody {
   for (const line of lines) {
     if (line.kind === 'gift_voucher') body.gift = { amount: line.price, message: line.message };
     else if (line.kind === 'donation') (body.donations ??= []).push({ fund: line.id, amount: line.price });
-    else if (line.kind === 'membership') (body.memberships ??= []).push({ scheme: line.id, gift: line.isGift });
+    else if (line.kind === 'membership')
+      (body.memberships ??= []).push({ scheme: line.id, gift: line.isGift, message: line.message });
     else
       (body.extras ??= []).push({
         id: line.id,

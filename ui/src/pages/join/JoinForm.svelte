@@ -20,7 +20,9 @@
   const scheme = $derived(schemes.find(({ id }) => id === query.get('scheme')) ?? (schemes[0] as PricedScheme));
   const isGift = $derived(query.has('gift'));
   const { id } = $derived(scheme);
-  const memberships = $derived([{ scheme: id, gift: isGift }]);
+  const MESSAGE_MAX = 500;
+  let message = $state('');
+  const memberships = $derived([{ scheme: id, gift: isGift, message: (isGift && message.trim()) || undefined }]);
   let transfer: Schemas['PaymentOptions']['transfer'] = $state.raw();
 
   // The price is the scheme's, so the quote is only needed to learn whether a bank transfer is offered.
@@ -89,6 +91,19 @@
         {tell('scheme.further')}
       </div>{/if}
   </fieldset>
+  {#if isGift}
+    <div class="field">
+      <label for="message">{tellPaying('shop.message')} <span class="dim">({say('optional')})</span></label>
+      <textarea
+        class="input"
+        id="message"
+        rows="3"
+        maxlength={MESSAGE_MAX}
+        aria-describedby="message-about"
+        bind:value={message}></textarea>
+      <span class="hint" id="message-about">{tellPaying('shop.message.hint', { n: MESSAGE_MAX })}</span>
+    </div>
+  {/if}
   {#snippet terms()}
     <p class="small dim">{tell('scheme.once')}</p>
     <SaleTerms {organization} hasGift={false} />

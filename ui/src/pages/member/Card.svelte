@@ -1,6 +1,7 @@
 <!-- A member's card, what it gives, and the way to renew it. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
+  import { asAddress } from '../../api/pictures';
   import { date, money } from '../../i18n/format';
   import { isOnSale, type Member } from '../../members/api';
   import Benefits from '../../members/Benefits.svelte';
@@ -29,9 +30,12 @@
       <div class="small">{house}</div>
       <svelte:element this={isBrief ? 'h3' : 'h2'} class="scheme">{inLanguage(card.scheme_name)}</svelte:element>
     </div>
-    <div>
-      <div class="small">{tell('member.number')}</div>
-      <div class="number" translate="no">{card.number}</div>
+    <div class="row">
+      <div>
+        <div class="small">{tell('member.number')}</div>
+        <div class="number" translate="no">{card.number}</div>
+      </div>
+      {#if card.qr_svg && isGood}<img src={asAddress(card.qr_svg)} alt="" />{/if}
     </div>
     <div class="row">
       <strong translate="no">{member.name}</strong>
@@ -83,6 +87,11 @@
   .number {
     font: 750 var(--t-xl) / 1.1 var(--display);
     letter-spacing: 0.04em;
+  }
+  img {
+    inline-size: 6.5rem;
+    border-radius: var(--r-paper);
+    background: #fff;
   }
   .row {
     justify-content: space-between;

@@ -1,14 +1,15 @@
 <!-- A membership that was given as a gift. It starts when the recipient says who they are. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { client, given, type Schemas } from '../../api/client';
+  import type { Schemas } from '../../api/client';
   import { knownAs } from '../../api/kept';
   import { language, say } from '../../i18n/words.svelte';
-  import Benefits from '../../members/Benefits.svelte';
+  import { openGift } from '../../members/api';
+  import GiftCard from '../../members/GiftCard.svelte';
   import { WhoIsMeant } from '../../members/who.svelte';
   import WhoQuestion from '../../members/WhoQuestion.svelte';
   import { tell } from '../../members/words';
-  import { home, inLanguage, wear } from '../../parts/brand.svelte';
+  import { home, wear } from '../../parts/brand.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import Title from '../../parts/Title.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -21,7 +22,7 @@
   let activatedFor = $state('');
 
   async function ask(member: Schemas['Buyer'] | null = null): Promise<void> {
-    gift = await given(client.POST('/api/v1/gift-membership-activations', { body: { token, member } }));
+    gift = await openGift(token, member);
     activatedFor = member?.email ?? '';
     void wear(gift.scheme.organization);
   }
@@ -37,15 +38,11 @@
 </script>
 
 <Title text={tell('present.title')} />
-<h1>{tell('present.title')}</h1>
+<h1 class="no-print">{tell('present.title')}</h1>
 {#if gift}
-  <div class="panel">
-    <h2>{inLanguage(gift.scheme.name)}</h2>
-    <Benefits scheme={gift.scheme} />
-  </div>
+  <GiftCard {gift} url="{location.origin}/member#{token}" isOpened />
   {#if gift.open}
-    <form class="stack" onsubmit={activate}>
-      <p>{tell('present.months', { n: gift.months })}</p>
+    <form class="stack no-print" onsubmit={activate}>
       <label class="field">
         <span>{say('form.name')}</span>
         <input autocomplete="name" maxlength="200" required bind:value={person.name} />
@@ -56,7 +53,10 @@
       </label>
       {#if who.question}<WhoQuestion {who} />{/if}
       {#if work.problem}<ProblemBox problem={work.problem} />{/if}
-      <p><button class="button main" disabled={work.busy}>{tell('present.activate')}</button></p>
+      <p class="row">
+        <button class="button main" disabled={work.busy}>{tell('present.activate')}</button>
+        <button class="button quiet" type="button" onclick={() => print()}>{tell('present.print')}</button>
+      </p>
       <p class="small"><a href="/privacy?of={gift.scheme.organization}" target="_blank">{say('nav.privacy')}</a></p>
     </form>
   {:else}
