@@ -7,7 +7,7 @@
   import { inLanguage } from '../parts/brand.svelte';
   import Filled from '../parts/Filled.svelte';
   import { presaleOfCode } from './api';
-  import { hasJoined } from './joined.svelte';
+  import { hasJoinedFor } from './joined.svelte';
   import { hasBegun, presalesOf } from './rules';
   import type { SeatAccess } from './seats';
   import Timetable from './Timetable.svelte';
@@ -20,9 +20,7 @@
   const presales = $derived(showtime.state === 'on_sale' ? presalesOf(showtime, now()) : []);
   const isWaiting = $derived(presales.length > 0 && !selection.isEarly);
   const joining = $derived(access.schemes.find(({ id }) => id === access.chosen.joining));
-  const isJoined = $derived(
-    access.schemes.some(({ id }) => hasJoined(id) && presales.some(({ scheme }) => scheme === id)),
-  );
+  const isJoined = $derived(hasJoinedFor(presales, access.schemes));
   let dialog: HTMLDialogElement | undefined = $state();
 
   function showChanges(): void {

@@ -8,7 +8,7 @@
   import AlreadyJoined from './AlreadyJoined.svelte';
   import type { PricedScheme } from './api';
   import Benefits from './Benefits.svelte';
-  import { hasJoined } from './joined.svelte';
+  import { hasJoined, hasJoinedFor } from './joined.svelte';
   import Price from './Price.svelte';
   import { hasBegun, presalesOf, type Sale } from './rules';
   import { tell } from './words';
@@ -26,7 +26,7 @@
   const id = $props.id();
   const presales = $derived(presalesOf(sale, now()));
   const showtime = $derived(sale.id.startsWith('pkg_') ? undefined : sale.id);
-  const isJoined = $derived(schemes.some(({ id }) => hasJoined(id) && presales.some(({ scheme }) => scheme === id)));
+  const isJoined = $derived(hasJoinedFor(presales, schemes));
   let code = $state('');
   let wrong = $state('');
 

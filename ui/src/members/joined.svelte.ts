@@ -27,6 +27,10 @@ const ownLines = ({ lines = [] }: Order) =>
 export const hasJoined = (scheme: string): boolean =>
   all.some((one) => one.scheme === scheme && (one.until ?? 0) > Date.now());
 
+/** Whether one of these presales will be open to the visitor once they have opened their link. */
+export const hasJoinedFor = (presales: Schemas['Presale'][], schemes: { id: string }[]): boolean =>
+  schemes.some(({ id }) => hasJoined(id) && presales.some(({ scheme }) => scheme === id));
+
 /** Call this when an order has been placed here. The choice to join is used up by it. */
 export function notePlaced(order: Order): void {
   const { id, organization } = order;

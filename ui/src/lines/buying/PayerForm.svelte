@@ -18,6 +18,7 @@
   import Method from '../../paying/Method.svelte';
   import '../../paying/words';
   import { PaymentMethod } from '../../show/payment-method.svelte';
+  import { mistakesOf } from './payer';
   import { keepPlaced } from './placed';
 
   type Props = {
@@ -85,13 +86,7 @@
     if (isOrdering || !method || needsCorrection?.()) return;
     const missing = findMissing?.();
     const buyer = { name: payer.name.trim(), email: payer.email.trim(), language: language(), ...who.fields };
-    await correct(
-      {
-        ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(buyer.email) ? {} : { email: say('form.email.wrong') }),
-        ...(buyer.name ? {} : { name: say('form.name.missing') }),
-      },
-      missing,
-    );
+    await correct(mistakesOf(payer), missing);
     if (isOrdering || missing || Object.keys(wrong).length) return;
     [isOrdering, refusal] = [true, undefined];
     const [text, shown] = [JSON.stringify([wanted, buyer, method]), total];

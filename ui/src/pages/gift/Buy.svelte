@@ -7,6 +7,7 @@
   import { holdsOf, sellerOf, Wanted } from '../../basket/wanted.svelte';
   import { localZone as zone, money } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
+  import { mistakesOf } from '../../lines/buying/payer';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
@@ -52,8 +53,7 @@
   function mistakes(): typeof wrong {
     return {
       ...(value ? {} : { amount: amountMistake }),
-      ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(email.trim()) ? {} : { email: say('form.email.wrong') }),
-      ...(name.trim() ? {} : { name: say('form.name.missing') }),
+      ...mistakesOf({ name, email }),
     };
   }
   /** Removes errors as soon as they are corrected. */
