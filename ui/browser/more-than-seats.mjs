@@ -240,6 +240,18 @@ export const moreThanSeats = (demo) => ({
       await state(page, 'paid');
     },
 
+  'extras: undoing the removal of a seat brings back its programme': async () => {
+    const [{ showtime }, page] = [await theatre(demo), await visitor(PHONE)];
+    await page.goto(`${demo.url}/s/${showtime}`);
+    await takeBest(page);
+    await more(page, 'Programme').dblclick();
+    await payButton(page, '€48.00').waitFor();
+    await page.locator('[data-ticket] button').last().tap();
+    await payButton(page, '€24.00').waitFor();
+    await button(page, 'Undo').tap();
+    await payButton(page, '€48.00').waitFor();
+  },
+
   'extras: an offer from the waitlist takes programmes, loses one with its seat, and is ordered by transfer':
     async () => {
       const [{ call, showtime, hold }, page] = [await theatre(demo), await visitor(PHONE)];

@@ -39,6 +39,8 @@ export class Line {
   problem: Problem | undefined = $state.raw();
   /** The ticket that was removed last, for Undo. */
   removedTicket: HeldTicket | undefined = $state.raw();
+  /** The extras that were cut down with that ticket, as they were before. */
+  removedExtras: Schemas['OrderLine'][] = [];
   /** Whether the buyer removed the whole performance, which Undo can bring back. */
   isRemoved = $state(false);
   /** The names of the extras that could not be held again with the seats. */
@@ -89,6 +91,9 @@ export class Line {
     return this.hold.package?.dates.map(({ showtime }) => showtime) ?? [this.hold.showtime];
   }
 }
+
+const isSameExtra = (a: Schemas['OrderLine'], b: Schemas['OrderLine']) =>
+  a.extra === b.extra && a.variant === b.variant;
 
 const describe = ({ showtime, event }: Show, season?: HeldSeason) => ({
   showtime: season?.offer.id ?? showtime.id,
@@ -204,15 +209,21 @@ export class BasketContents {
       const [removed, rest] = [line.tickets.find((t) => t.key === key), line.tickets.filter((t) => t.key !== key)];
       if (!removed) return;
       if (!rest.length) return this.release(line);
+      const { extras = [] } = line.hold;
       await this.replaceTickets(line, rest);
       line.removedTicket = removed;
+      line.removedExtras = extras.filter(
+        (one) => !line.hold.extras?.some((kept) => isSameExtra(one, kept) && kept.quantity === one.quantity),
+      );
     });
   }
 
   restoreTicket(line: Line): Promise<boolean> {
     return this.change(line, async () => {
-      if (line.removedTicket) await this.replaceTickets(line, [...line.tickets, line.removedTicket]);
+      if (!line.removedTicket) return;
+      await this.replaceTickets(line, [...line.tickets, line.removedTicket]);
       line.removedTicket = undefined;
+      await this.holdExtrasAgain(line, line.removedExtras);
     });
   }
 
@@ -260,9 +271,11 @@ export class BasketContents {
   /** Asks for one at a time, so that an extra that has sold out costs neither the seats nor the other extras. */
   private async holdExtrasAgain(line: Line, before: Schemas['OrderLine'][]): Promise<void> {
     line.lostExtras = [];
-    for (const extra of before)
-      if (await this.holdWith(line, { extras: extrasOf([...(line.hold.extras ?? []), extra]) }))
+    for (const extra of before) {
+      const others = line.hold.extras?.filter((one) => !isSameExtra(one, extra)) ?? [];
+      if (await this.holdWith(line, { extras: extrasOf([...others, extra]) }))
         line.lostExtras = [...line.lostExtras, extra.name];
+    }
   }
 
   remove(line: Line): Promise<boolean> {
