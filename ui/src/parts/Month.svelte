@@ -1,8 +1,10 @@
 <!-- Showtimes as a month: each day with its times and lowest prices. -->
 <script lang="ts">
   import type { Schemas } from '../api/client';
+  import { now } from '../api/now.svelte';
   import { date, dayKey, money, time } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
+  import { opensIn } from '../show/sale';
   import Exact from './Exact.svelte';
   import { weeksBegin, weeksOf } from './weeks';
 
@@ -31,7 +33,9 @@
         {#each week as of, d (d)}
           <td>{#if of}<span class="weekday">{names[d]}</span> {of}{#each on(of) as s (s.id)}
             {@const price = lowest(s)}
-            {#if buyable(s)}<a href="/s/{s.id}"><Exact text={time(s.starts_at, s.zone ?? 'UTC')} />{#if price}<span class="price"><Exact text={money(price, true)} /></span>{/if}</a>{:else}<span class="no"><s><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></s></span>{/if}
+            {#if buyable(s)}<a href="/s/{s.id}"><Exact text={time(s.starts_at, s.zone ?? 'UTC')} />{#if price}<span class="price"><Exact text={money(price, true)} /></span>{/if}</a>
+            {:else if s.state === 'on_sale' && s.presales?.length && opensIn(s, now()) > 0}<a class="presale" href="/s/{s.id}"><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /><span>{say('presale')}</span></a>
+            {:else}<span class="no"><s><Exact text={time(s.starts_at, s.zone ?? 'UTC')} /></s></span>{/if}
           {/each}{/if}</td>
         {/each}
       </tr>
@@ -40,5 +44,6 @@
 </table>
 
 <style>
+  .calendar td > .presale { background: none; color: inherit; box-shadow: inset 0 0 0 1px; }
   h2 { font-size: var(--t-l); }
 </style>

@@ -22,11 +22,20 @@
   const changes = $derived.by(() => {
     // The reason is in the form above, and the same for every row.
     const fields = row.changes.filter(({ field }) => field !== 'reason' || row.changes.length === 1);
-    const described = fields.map((change) => describe(change, row.zone));
+    const described = fields.map((change) => ({
+      ...(change.field === 'presales' && presaleTimes()),
+      ...describe(change, row.zone),
+    }));
     const values = [row.places_before, row.places_after].map((n) => n.toLocaleString(locale())).join(' → ');
     if (row.places_before !== row.places_after) described.unshift({ label: word('change.capacity'), values });
     return described.sort((a, b) => Number(!a.values) - Number(!b.values));
   });
+
+  /** The server only says that they change. */
+  function presaleTimes(): { values: string } | undefined {
+    const times = review.presalesOf(row)?.map(({ from }) => when(from, row.zone));
+    return times && { values: times.join(' · ') || word('change.presales.none') };
+  }
 
   function explain(warning: Row['warnings'][number]): string {
     if (warning.kind === 'clash')

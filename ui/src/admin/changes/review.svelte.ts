@@ -39,6 +39,12 @@ export class Review {
     this.refresh();
   }
 
+  /** The presales that a performance is to have, if the change sets any. */
+  presalesOf({ id }: Row): Schemas['Presale'][] | undefined {
+    const patch = this.#change?.showtimes.find((edit) => edit.id === id)?.patch;
+    return (patch as Pick<Schemas['Showtime'], 'presales'> | undefined)?.presales;
+  }
+
   isTicked(row: Row): boolean {
     return this.isCurrent ? row.included : (this.decisions[row.id]?.include ?? row.included);
   }

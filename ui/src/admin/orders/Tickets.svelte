@@ -20,6 +20,7 @@
     isFree,
     isOnResale,
     isSelectable,
+    memberBenefitOf,
     namesOf,
     onlyValid,
     placesOf,
@@ -97,7 +98,8 @@
   {@const { band, type } = namesOf(bands, first)}
   {@const valid = onlyValid(group)}
   {@const amount = group.reduce((total, ticket) => total + priceOf(order, ticket), 0)}
-  {@const free = group.filter((ticket) => isFree(order, ticket)).length}
+  {@const benefits = group.flatMap((ticket) => memberBenefitOf(order, ticket) ?? [])}
+  {@const free = group.filter((ticket) => isFree(order, ticket) && !memberBenefitOf(order, ticket)).length}
   <td>
     {band}{#if group.length === 1 && first.place_tier}&nbsp;→ {namesOf(bands, { ...first, tier: first.place_tier })
         .band}{/if}
@@ -105,6 +107,9 @@
   <td>
     {group.length > 1 ? `${group.length} × ` : ''}{type || (band && word('order.type.only'))}
     {#if free}<span class="tag">{word(group.length > 1 ? 'order.free.count' : 'order.free', { n: free })}</span>{/if}
+    {#each groupBy(benefits, (one) => one) as same (same[0])}
+      <span class="tag" data-benefit>{group.length > 1 ? `${same.length} × ` : ''}{sayIf(`benefit.${same[0]}`)}</span>
+    {/each}
   </td>
   <td data-admission>
     {#if first.exchanged}<span class="tag">{word('order.exchanged')}</span>

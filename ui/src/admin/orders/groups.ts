@@ -115,6 +115,9 @@ export function priceOf(order: Schemas['Order'], ticket: Ticket): number {
   return line.price.amount - (ticket.season_ticket ? (line.discount?.amount ?? 0) - line.fees.amount : 0);
 }
 
+export const memberBenefitOf = (order: Schemas['Order'], ticket: Ticket): string | undefined =>
+  lineOf(order, ticket)?.member_benefit ?? undefined;
+
 /** Whether a ticket that has a price was given away. */
 export function isFree(order: Schemas['Order'], ticket: Ticket): boolean {
   const line = lineOf(order, ticket);
