@@ -45,6 +45,9 @@
       readSchemes(organization).catch(() => []),
       readHousehold(organization).catch(() => []),
     ]);
+    // The widget cannot know a member, and any change prices its holds for them. A waitlist's offer is priced already.
+    const unpriced = without.filter((line) => !line.isOffer && !line.tickets.some((one) => one.member_benefit));
+    if (members.length) for (const line of unpriced) void contents.setJoining(line, '');
   });
 
   /** The holds that were given the membership unasked. One that refuses it is not asked over and over. */
@@ -118,7 +121,9 @@
           </p>
         {/if}
         <p class="small dim">{without.length ? '' : tell('offer.added.more')} {tell('scheme.once')}</p>
-        <p class="small">{tell('scheme.further')}</p>
+        <p class="small">
+          {tell('scheme.further')} <a href="/withdraw?of={organization}" target="_blank">{tell('offer.withdrawal')}</a>
+        </p>
         {#if blocked?.scheme === id}
           {@const asked = blocked}
           {@const titles = list([...new Set(asked.lines.map(({ title }) => title))])}

@@ -1,11 +1,10 @@
-import type { BasketContents } from '../basket/contents.svelte';
 import { basketItems, changeHold, loadHold, wantedPlaces } from '../basket/store.svelte';
 import { readHousehold } from './api';
 import { currentMemberships } from './rules';
 
-/** Gives a member's benefits to the tickets that were chosen where they were not known. It never fails. */
-export async function claimBasket(items = basketItems()): Promise<void> {
-  for (const item of items) {
+/** Gives a member's benefits to the tickets that were chosen before their link was opened. It never fails. */
+export async function claimBasket(): Promise<void> {
+  for (const item of basketItems()) {
     const hold = await loadHold(item).catch(() => undefined);
     if (hold?.state !== 'active' || hold.package) continue;
     const people = await readHousehold(item.organization).catch(() => []);
@@ -14,11 +13,4 @@ export async function claimBasket(items = basketItems()): Promise<void> {
     const body = { ...wantedPlaces(hold), ...(isMember ? { joining: '' } : {}) };
     if (people.length) await changeHold(item, body).catch(() => undefined);
   }
-}
-
-/** An offer from the waitlist stays as it is, because it was priced for its customer. */
-export async function claimHandedOver(contents: BasketContents): Promise<void> {
-  const lines = contents.lines.filter((line) => !line.isOffer && !line.tickets.some((one) => one.member_benefit));
-  await claimBasket(lines.map(({ item }) => item));
-  await contents.load();
 }

@@ -1,7 +1,7 @@
 // What a member pays before anything is held. It repeats the server's rules (`Granting` in `memberships/benefits.rs`).
 import type { Schemas } from '../api/client';
 import { ticketsOf } from '../basket/tickets';
-import { alone, amountOff, further } from '../parts/reckon';
+import { alone, amountOff, further } from '../show/reckon';
 import type { TicketType, Tier } from '../seats/tiers';
 
 type Entitlement = Schemas['MemberEntitlement'];

@@ -1,7 +1,7 @@
 // What the pages work out about presales and benefits in order to describe them. The server has the last word.
 import type { Schemas } from '../api/client';
 import { ticketsOf } from '../basket/tickets';
-import { amountOff } from '../parts/reckon';
+import { amountOff } from '../show/reckon';
 import type { Member, Scheme } from './api';
 
 type Presale = Schemas['Presale'];

@@ -27,8 +27,7 @@
   const pathHold = untrack(() => id);
   const linkedHolds = (): string[] => here.hash.match(/hld_\w+(?==)/g) ?? (pathHold ? [pathHold] : []);
   const adopt = () => adoptFromLink(pathHold && tokenIn(here.hash) ? `${pathHold}=${tokenIn(here.hash)}` : here.hash);
-  /** The widget cannot know a member, because it runs on another site. */
-  const isHandedOver = adopt() && !pathHold;
+  adopt();
   const contents = new BasketContents(linkedHolds());
   const query = new URLSearchParams(here.query);
   const paymentToken = query.get('payment') ?? '';
@@ -61,7 +60,9 @@
   const more = $derived(seller && organization ? untrack(() => new MoreThanSeats(seller, organization)) : undefined);
   const provider = $derived(seller ? new PaymentMethod() : undefined);
   const holdStates = $derived(lines.map(({ hold }) => `${hold.id} ${hold.state}`).join());
-  const hasMemberships = $derived(brand()?.sells_memberships || active.some(({ hold }) => hold.joining));
+  const hasMemberships = $derived(
+    brand()?.sells_memberships || mayBeMember() || active.some(({ hold }) => hold.joining),
+  );
   let inBasket: { finish: () => boolean } | undefined = $state();
 
   $effect(() => {
@@ -90,7 +91,6 @@
     try {
       const wanted = cancelled && (await (await import('../basket/refill')).refill(contents, cancelled));
       await contents.load();
-      if (isHandedOver && mayBeMember()) await (await import('../members/claim')).claimHandedOver(contents);
       if (wanted) {
         more?.wanted.change(wanted);
         void more?.load(lines);

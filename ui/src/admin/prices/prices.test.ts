@@ -1,7 +1,7 @@
 //! Amounts as people write them, sums as the server reckons them, and prices that survive the way to the interface and back.
 import { expect, test } from 'vitest';
 import { amountOf, rateOf, textOf } from './amounts';
-import { alone, further } from '../../parts/reckon';
+import { alone, further } from '../../show/reckon';
 import { faults, fitted, fullHouse, keyOf, pricesOf, type Priced, regrouped, sheetOf, takenOver, type Tier, totals, widened } from './sheet';
 
 test.each([

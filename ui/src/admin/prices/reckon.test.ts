@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import cases from './price-cases.json';
-import { total } from '../../parts/reckon';
+import { total } from '../../show/reckon';
 
 type Arguments = Parameters<typeof total>;
 type Case = Arguments[1] & {

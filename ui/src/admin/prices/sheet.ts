@@ -2,7 +2,7 @@
 //! read from a date and becomes what the interface takes. Cells hold what was typed.
 import type { Schemas } from '../../api/client';
 import { amountOf, rateOf, rateText, textOf } from './amounts';
-import { alone, type Fee, further, type Tax } from '../../parts/reckon';
+import { alone, type Fee, further, type Tax } from '../../show/reckon';
 
 export type Tier = Schemas['PriceTier'];
 type Type = Schemas['TicketType'];

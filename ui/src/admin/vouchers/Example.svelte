@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { dayShort, money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
-  import { total } from '../../parts/reckon';
+  import { total } from '../../show/reckon';
   import { toCome } from './catalogue.svelte';
   import { word } from 'texts:admin-vouchers';
 
