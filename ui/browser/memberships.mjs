@@ -4,7 +4,20 @@ import { letters, until } from './demo.mjs';
 import { theatre } from './more-than-seats.mjs';
 import { askForLink, followLink, signInByLink } from './sign-in-link.mjs';
 import { checkAllViews } from './views.mjs';
-import { fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
+import {
+  addToBasket,
+  fillIn,
+  findBest,
+  pay,
+  PHONE,
+  reachPaymentPage,
+  setParty,
+  showPlan,
+  state,
+  takeBest,
+  visitor,
+} from './visitor.mjs';
+import { originOf, pageWith } from './website.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const payButton = (page, amount) => page.getByRole('button', { name: `Pay ${amount}`, disabled: false });
@@ -74,7 +87,7 @@ export const memberships = (demo) => ({
     assert.match(await page.locator('.receipt').textContent(), /Member’s price.*Member’s saving\s*−€10\.00/s);
 
     await page.goto(await linkFor(demo, email));
-    await page.locator('[data-card=active]', { hasText: 'Ada Lovelace' }).waitFor();
+    await page.locator('[data-card=active]', { hasText: 'Ada Lovelace' }).locator('img').waitFor();
     assert.equal(new URL(page.url()).hash, '');
     await checkAllViews(page, 'member’s card');
     await page.goto(`${demo.url}/s/${house.showtime}`);
@@ -95,6 +108,44 @@ export const memberships = (demo) => ({
     await page.getByRole('heading', { level: 1, name: 'My tickets' }).waitFor();
     await button(page, 'E-mail me a link').waitFor();
     assert.deepEqual(page.complaints, []);
+  },
+
+  'memberships: a member sees the price that the basket charges, also after the widget': async () => {
+    const [house, page, email] = [await withFriends(demo), await visitor(PHONE), address('emmy')];
+    const { call, later, presale } = house;
+    const { id: customer } = await call('POST', '/customers', { name: 'Emmy Noether', emails: [email] });
+    await call('POST', '/memberships', { scheme: presale.presales[0].scheme, customer });
+    await page.goto(await linkFor(demo, email));
+    await page.locator('[data-card=active]').waitFor();
+    await page.goto(`${demo.url}/e/${house.event}`);
+    await page.locator('summary', { hasText: 'from €20' }).tap();
+    await page.getByText('usually €20.00 €15.00').waitFor();
+
+    const total = (amount) => page.locator('[data-total]', { hasText: amount }).waitFor();
+    await page.goto(`${demo.url}/s/${later}`);
+    await page.getByText('€15 usually €20').first().waitFor();
+    await checkAllViews(page, 'a member’s ticket types');
+    await setParty(page, 3);
+    await findBest(page);
+    // The third ticket is beyond the allowance.
+    await total('€50.00');
+    await checkAllViews(page, 'a member’s seats');
+    await addToBasket(page);
+    await payButton(page, '€50.00').waitFor();
+    await page.goto(`${demo.url}/s/${later}`);
+    await setParty(page, 2);
+    await showPlan(page);
+    await total('€30.00');
+
+    await call('PUT', `/organizations/${house.id}/sites`, { origins: [originOf('theatre')] });
+    await call('PATCH', `/showtimes/${house.showtime}`, { on_sale_from: null });
+    const code = `<script src="${demo.url}/widget.js" async></script><usher-tickets event="${house.event}"></usher-tickets>`;
+    await page.goto(await pageWith(demo, code));
+    await page.getByRole('button', { name: /13 Jan/ }).tap();
+    await button(page, 'Find best 2 seats').tap();
+    await button(page, 'Add to basket').tap();
+    await button(page, 'Checkout').tap();
+    await payButton(page, '€80.00').waitFor();
   },
 
   'memberships: joining counts for the whole basket, and is not sold twice': async () => {
@@ -151,12 +202,17 @@ export const memberships = (demo) => ({
     const email = address('grace');
     await giver.goto(`${demo.url}/join?of=${house.id}`);
     await giver.getByLabel('It’s a gift').check();
+    await giver.getByLabel(/^Message/).fill('Happy <b>birthday</b>');
     await fillIn(giver);
     await checkAllViews(giver, 'joining');
     await payButton(giver, '€30.00').tap();
     await pay(giver);
+    await giver.getByRole('link', { name: 'Print voucher' }).tap();
     const gift = new URL(await giver.locator('[data-gift-link]').textContent());
+    await giver.locator('[data-voucher]', { hasText: 'Happy <b>birthday</b>' }).locator('img').waitFor();
+    await checkAllViews(giver, 'gift membership to print');
     await page.goto(demo.url + gift.pathname + gift.hash);
+    await page.getByText('Happy <b>birthday</b>').waitFor();
     await fillIn(page, 'Grace Hopper', email);
     await checkAllViews(page, 'gift membership');
     await button(page, 'Activate my membership').tap();

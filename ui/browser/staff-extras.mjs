@@ -236,6 +236,15 @@ export const staffExtras = (demo) => ({
     await page.locator('[data-addition-due]').getByRole('link').click();
     await payOut(page, '€4.00');
     assert.equal(await cash(), 6_750);
+
+    await open('funds');
+    await page.locator('[data-donated]', { hasText: '€17.50 donated' }).waitFor();
+    await look(page, 'fund-total');
+    await page.getByRole('link', { name: /^\d donors?$/ }).click();
+    await page.locator('[data-customer]', { hasText: 'Grace Hopper' }).waitFor();
+    await look(page, 'fund-donors');
+    await page.getByLabel('Donated to').selectOption('');
+    await page.waitForURL(/customers$/);
     assert.deepEqual(page.complaints, []);
   },
 });

@@ -64,6 +64,10 @@ export const staffMemberships = (demo) => ({
     await dialog(page).getByText('A presale must open before the start of sales').first().waitFor();
     await page.locator('[data-presales]').getByLabel('From').fill('2020-01-06T10:00');
     await shows(page.locator('[data-status=ready] .tag'), 'Ready', 'Ready');
+    await dialog(page)
+      .getByText(/^Presales: .*6 Jan.*2020/)
+      .nth(1)
+      .waitFor();
     await look(page, 'presales');
     await button(dialog(page), 'Change 2 performances').click();
     await page.locator('[data-presale]').nth(1).waitFor();
@@ -85,17 +89,23 @@ export const staffMemberships = (demo) => ({
     await closed(page);
     await button(page, 'Print the card').click();
     const [{ number }] = (await call('GET', `/customers/${ada}`)).memberships;
-    assert.match((await printed(page, 0)).text, new RegExp(`Friends.*Ada Byron.*${number}.*2099`, 's'));
+    const card = await printed(page, 0);
+    assert.match(card.text, new RegExp(`Friends.*Ada Byron.*${number}.*2099`, 's'));
+    assert.equal(card.codes.length, 1);
 
     await open(`desk/${run[0]}`);
     await page.locator('.override').waitFor();
     await look(page, 'desk-before-presale');
-    await pick(page, number);
+    // A scanner types the card's number and Enter without a pause.
+    await button(page, /^Name, contact/).click();
+    await page.getByRole('combobox', { name: /^Name/ }).pressSequentially(`${number}\n`);
     await page.locator('[data-benefits]').getByText('2 of 2 left').waitFor();
     assert.equal(await page.locator('.override').count(), 0);
-    await page.locator('[data-cell]').first().focus();
-    await hold(page, 3);
+    await page.getByRole('textbox', { name: /€8$/ }).fill('3');
     // Two tickets at 10 less 20%, and the third at 10.
+    await shows(total(page), '€26.00');
+    await look(page, 'desk-member-estimate');
+    await page.keyboard.press('Enter');
     await shows(total(page), '€26.00');
     await page.locator('[data-benefits]').getByText('0 of 2 left').waitFor();
     await look(page, 'desk-member');
@@ -172,6 +182,7 @@ export const staffMemberships = (demo) => ({
     await button(page, 'Sell a membership').click();
     await page.getByLabel('Renew').check();
     await page.getByLabel('As a gift').check();
+    await page.getByLabel(/^Message/).fill('For Will');
     await button(dialog(page), /^Card/).click();
     await look(page, 'membership-sell');
     await button(page, 'Sell for €80.00').click();
@@ -180,15 +191,20 @@ export const staffMemberships = (demo) => ({
     await look(page, 'order-memberships');
 
     await open(`order/${id}`);
+    await shows(page.locator('[data-benefit]'), 'Member’s price', 'Member’s price');
     await button(page, 'Refund items').click();
+    await dialog(page).getByText('Their later period moves too').waitFor();
     await dialog(page).locator('[data-uses]').getByText('2 tickets').waitFor();
     await look(page, 'membership-refund');
     await button(page, 'Refund €40.00').click();
     await dialog(page).getByRole('button', { name: 'Pay out €40.00' }).waitFor();
     await open(`customer/${ada}`);
     await page.locator('[data-membership=refunded]').waitFor();
+    await page.locator('[data-membership=active]').waitFor();
     await open(`month/${venueDate().slice(0, 7)}`);
     await page.getByRole('row', { name: /Memberships.*€80\.00/ }).waitFor();
+    await page.getByText('Memberships paid for later months').waitFor();
+    await look(page, 'month-memberships');
   },
 
   'staff memberships: presales are copied and set for a subscription, and somebody joins to get in': async () => {
