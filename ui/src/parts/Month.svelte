@@ -45,5 +45,6 @@
 
 <style>
   .calendar td > .presale { background: none; color: inherit; box-shadow: inset 0 0 0 1px; }
+  @media (max-width: 640px) { .presale > span:last-child { margin-inline: -2px; font-size: 0.85em; font-weight: 400; white-space: nowrap; } }
   h2 { font-size: var(--t-l); }
 </style>

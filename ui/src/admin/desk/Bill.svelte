@@ -7,6 +7,7 @@
   import { lineName } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import { includedReductions, reductionLines } from '../../parts/reductions';
+  import { amountIn } from '../books/format';
   import { totalOf } from '../lines/wanted';
   import { estimate, sumOf } from './basket';
   import Items from './Items.svelte';
@@ -16,7 +17,7 @@
 
   let { sale, onremove }: { sale: Sale; onremove: (item: SaleItem) => void } = $props();
   type Line = { text: string; amount: number };
-  const show = (amount: number) => money({ amount, currency: sale.currency });
+  const show = $derived(amountIn(sale.currency));
 
   function held({ places, areas = [] }: Schemas['Hold']): Line[] {
     const tickets = new Map<string, { quantity: number; amount: number }>();
