@@ -217,6 +217,9 @@ export const staffExtras = (demo) => ({
     await button(page, 'Take a donation').click();
     await page.getByLabel('Donation: New roof').fill('7,5');
     await dialog(page).getByLabel('Name').fill('Grace Hopper');
+    await dialog(page)
+      .getByLabel(/^E-mail/)
+      .fill('grace@example.org');
     await look(page, 'take-donation');
     await button(page, 'Take €7.50').click();
     await page.getByRole('heading', { name: 'Grace Hopper' }).waitFor();
