@@ -93,7 +93,7 @@ export const renewing = (demo) => ({
   'one link: a subscriber without their code finds the season ticket and each renewal once': async () => {
     const [{ sell, openRenewal }, page] = [await theatre(demo, false), await visitor(SMALL_PHONE)];
     const email = `okri${Date.now()}@example.org`;
-    await sell({ name: 'Ben Okri', email }, 'D-1', 'D-2');
+    const forwarded = await sell({ name: 'Ben Okri', email }, 'D-1', 'D-2');
     const details = { name: 'Ben Okri', emails: [email] };
     const other = await theatre(demo, false);
     await other.call('POST', `/packages/${other.next.id}/subscriber-imports`, {
@@ -101,7 +101,11 @@ export const renewing = (demo) => ({
     });
     const codes = [await openRenewal(), await other.openRenewal()].map((byName) => byName['Ben Okri']);
 
-    await page.goto(`${demo.url}/renew`);
+    await page.goto(forwarded);
+    await page.locator('[data-renewal]', { hasText: 'You’ll need the code' }).waitFor();
+    await checkAllViews(page, 'renewal on a forwarded order');
+    await link(page, 'See your renewal').click();
+    await page.getByLabel('Renewal code').waitFor();
     await signInByLink(demo, page, email);
     await page.locator('[data-season] [data-renewal]').waitFor();
     await page.locator(`a[href$="${codes[1]}"]`).waitFor();
@@ -140,6 +144,8 @@ export const renewing = (demo) => ({
     await page.reload();
     await page.locator('[data-renewal]', { hasText: 'It’s time to renew: Tuesday Nights 2099' }).waitFor();
     await link(page, 'See your renewal').click();
+    await page.getByLabel('Renewal code').fill(codes['Ada Lovelace']);
+    await button(page, 'Show my seats').click();
     await state(page, 'same');
     await page.getByRole('heading', { name: 'Stalls, Row A, Seats 1 and 2' }).waitFor();
     await page.locator('[data-price]', { hasText: /€60\s*Saves you €20/ }).waitFor();
@@ -218,7 +224,10 @@ export const renewing = (demo) => ({
     const bensOrder = await sell({ name: 'Ben Okri', email: 'ben.continues@example.org' }, 'D-1');
     const codes = await openRenewal();
 
-    await page.reload();
+    const adasOrder = page.url();
+    await page.goto(`${demo.url}/find`);
+    await signInByLink(demo, page, 'ada.continues@example.org');
+    await page.goto(adasOrder);
     await link(page, 'See your renewal').click();
     await page.getByText('we’ll renew your subscription and send you an invoice').waitFor();
     await checkAllViews(page, 'renewal-continuing');

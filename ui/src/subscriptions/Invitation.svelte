@@ -1,4 +1,4 @@
-<!-- Leads from this season's tickets to the renewal for the next. -->
+<!-- Leads from this season's tickets to the renewal for the next. People forward an order’s link, so that alone gets no code. -->
 <script lang="ts">
   import Filled from '../parts/Filled.svelte';
   import { renewalLink } from '../router.svelte';
@@ -17,6 +17,7 @@
     {#if isOpen && renewal.answer_by}
       <br /><Filled text={tell('season.renew.by')} when={deadline(renewal.answer_by, zone)} />
     {/if}
+    {#if !renewal.code}<br />{tell('season.renew.proof')}{/if}
   </p>
   <a class="button small" class:main={isOpen} href={renewalLink(renewal.code)}>{tell('season.renew.go')}</a>
 </div>
