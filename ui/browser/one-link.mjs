@@ -75,7 +75,7 @@ export const oneLink = (demo) => ({
     assert.equal(await button(page, 'Add Friends membership').count(), 0);
     await until('the name is filled in', async () => (await page.locator('#name').inputValue()) === ada.name);
     await button(scanner, 'Sign in on this device').click();
-    await scanner.getByText('This link has expired or has already been used.').waitFor();
+    await scanner.getByText('has expired or has already been used.').waitFor();
 
     await page.setViewportSize(PHONE.viewport);
     await page.goto(`${demo.url}/find`);
@@ -108,7 +108,10 @@ export const oneLink = (demo) => ({
     await tonightsCode.waitFor();
     await page.context().setOffline(false);
 
-    await page.reload();
+    // An order with a token of its own, like one that was bought here, goes too.
+    await page.goto(`${demo.url}/o/${later.id}#${later.token}`);
+    await until('the token is kept', async () => (await leftOn(page)).includes(later.token));
+    await page.goto(`${demo.url}/find`);
     await page.locator('[data-signed-in]', { hasText: ada.email }).getByRole('button', { name: 'Sign out' }).click();
     await page.getByText('Tickets you book on this device will appear here.').waitFor();
     await checkAllViews(page, 'My tickets signed out');

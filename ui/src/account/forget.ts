@@ -1,4 +1,4 @@
-// Removes what a proved address has brought into this browser. Orders that were bought here have their own tokens, and stay.
+// Removes what a proved address has brought into this browser. Orders with their own tokens only go on signing out.
 import { client, given } from '../api/client';
 import { allKept, keep, knownAs, rememberBuyer, rememberedBuyer } from '../api/kept';
 import { visit } from '../api/storage';
@@ -7,7 +7,7 @@ import { forgetJoined } from '../members/joined.svelte';
 import { keepMemberToken } from '../members/proof';
 import { dropOrders, dropTickets } from '../pages/drop-offline';
 import { shelf, whenWritten } from '../pages/keep-offline';
-import { keepOwnOrders } from '../pages/tickets/own-orders';
+import { keepOwnOrders, keptOwnOrders, readOwnOrders } from '../pages/tickets/own-orders';
 import { allReceived, forgetReceived } from '../pages/tickets/received';
 import { changeAddress } from './session';
 
@@ -25,7 +25,10 @@ export async function forgetAddress(): Promise<void> {
 
 /** The basket is emptied too, because its seats may have a member's price or be a subscriber's own. */
 export async function signOut(hasAccount: boolean): Promise<void> {
+  // A session that has run out lists nothing, which must not stop signing out.
+  const own = await readOwnOrders().then((orders) => orders.map(({ id }) => id), keptOwnOrders);
   await given(client.POST('/api/v1/sessions/sign-out', {}));
+  for (const item of allKept()) if (own.includes(item.order ?? '')) dropItem(item);
   if (rememberedBuyer()?.email.trim().toLowerCase() === knownAs()?.toLowerCase()) rememberBuyer(undefined);
   keepMemberToken();
   forgetJoined();

@@ -27,6 +27,7 @@
     </button>
     {#if hasAccount}<a href="/account">{say('account')}</a>{/if}
   </div>
+  <p class="small dim">{tell('account.out.more')}</p>
   {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 </section>
 <details bind:open={showsRecords}>
