@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { button, clerk, hold, look, nav, shows } from './clerk.mjs';
 import { letters, until } from './demo.mjs';
+import { signInByLink } from './sign-in-link.mjs';
 import { smallHouse } from './small-house.mjs';
+import { PHONE, visitor } from './visitor.mjs';
 
 const FRIENDS = { name: 'Friends', price: { amount: 6_000, currency: 'EUR' } };
 const HOME = 'Lindenweg 4\n10115 Berlin';
@@ -136,7 +138,6 @@ export const households = (demo) => ({
     const moved = await read(kaethe);
     assert.deepEqual([moved.emails, moved.postal_address], [[`new.${email}`], 'Erlenweg 9']);
     await button(page, 'Leave the household…').click();
-    await button(dialog, 'Leave the household').click();
     await dialog.getByText('They still share an e-mail address.').waitFor();
 
     await page.goto(`${demo.url}/admin/customer/${lena}`);
@@ -216,6 +217,79 @@ export const households = (demo) => ({
     await shows(page.locator('[data-customer] a'), 'Dr. Hans Schäfer');
     await page.getByText('No. 0418 · schaefer@example.org').waitFor();
     await look(page, 'household-list');
+  },
+
+  'households: a suggested duplicate is a couple, and an order goes from one to the other': async () => {
+    const { owner, call, sell: sellTo, kaethe, email, read } = await houseWithKaethe(demo, 'Elm Hall');
+    const home = { postal_address: HOME, phone: '030 5550177' };
+    await call('PATCH', `/customers/${kaethe}`, home);
+    const { id: hans } = await call('POST', '/customers', { name: 'Hans Schäfer', ...home });
+    const { id } = await sellTo(['adult'], 'cash', { name: 'Käthe Schäfer', email });
+    const page = await clerk(demo, `/admin/customer/${kaethe}`, owner);
+    await button(page, 'Same household').waitFor();
+    await look(page, 'household-duplicate');
+    await button(page, 'Same household').click();
+    await shows(members(page), 'Hans Schäfer');
+    assert.equal(await button(page, 'Same household').count(), 0);
+
+    await page.goto(`${demo.url}/admin/order/${id}`);
+    await button(page, 'Link to another customer…').click();
+    await page.keyboard.type('Hans');
+    await page.getByRole('option', { name: /Hans/ }).click();
+    await page.getByLabel('Put their name and contact details').check();
+    await look(page, 'order-customer');
+    await button(page, 'Link order').click();
+    await closed(page);
+    const { buyer, customer } = await call('GET', `/orders/${id}`);
+    assert.deepEqual([buyer.name, customer], ['Hans Schäfer', hans]);
+    assert.equal((await call('GET', '/customers')).items.length, 2);
+    assert.equal((await read(kaethe)).name, 'Käthe Schäfer');
+  },
+
+  'links: an address that was somebody else’s loses the codes of tickets and credit': async () => {
+    const { owner, call, sell: sellTo, email, kaethe, read } = await houseWithKaethe(demo, 'Aspen Hall');
+    const buy = (...types) => sellTo(types, 'cash', { name: 'Käthe Schäfer', email });
+    const [coming, refunded] = [await buy('adult', 'adult'), await buy('adult')];
+    const toCredit = ({ id, tickets }) =>
+      call('POST', `/orders/${id}/refunds`, { tickets: [tickets[0].id], to_gift_voucher: true });
+    await toCredit(refunded);
+    const generation = async () => (await call('GET', `/orders/${coming.id}`)).tickets[1].generation;
+    const [page, stranger] = [await clerk(demo, `/admin/customer/${kaethe}`, owner), await visitor(PHONE)];
+    const stateOf = async ({ id }) => (await call('GET', `/gift-vouchers/${id}`)).state;
+
+    const [first] = (await read(kaethe)).credit;
+    await button(page, 'Edit details').click();
+    await textbox(page.getByRole('dialog'), /^E-mail/).fill(`second.${email}`);
+    await page.getByLabel('The old address was somebody else’s').check();
+    await look(page, 'link-codes-customer');
+    await button(page.getByRole('dialog'), 'Save').click();
+    await closed(page);
+    assert.deepEqual([await stateOf(first), await generation()], ['replaced', 1]);
+    assert.deepEqual((await read(kaethe)).credit[0].balance, first.balance);
+    await stranger.goto(`${demo.url}/find`);
+    await signInByLink(demo, stranger, email);
+    await stranger.getByText(refunded.booking_reference).waitFor();
+    assert.equal(await stranger.locator('[data-credit], [data-group=upcoming]').count(), 0);
+
+    await toCredit(coming);
+    const [second] = (await call('GET', `/orders/${coming.id}`)).credit;
+    await page.goto(`${demo.url}/admin/order/${coming.id}`);
+    await page.getByText('Change customer or note').click();
+    await textbox(page, 'E-mail').fill(`third.${email}`);
+    await page.getByLabel('The old address was somebody else’s').check();
+    await look(page, 'link-codes-order');
+    await button(page, 'Save').click();
+    await page.getByLabel('The old address was somebody else’s').waitFor({ state: 'detached' });
+    assert.deepEqual([await stateOf(second), await generation()], ['replaced', 2]);
+    const { credit } = await read((await call('GET', `/orders/${coming.id}`)).customer);
+    assert.deepEqual(credit[0].balance, second.balance);
+
+    await button(page, 'Replace link…').click();
+    await page.getByLabel('Somebody else had access').check();
+    await button(page.getByRole('dialog'), 'Replace link').click();
+    await closed(page);
+    assert.equal(await generation(), 3);
+    assert.deepEqual(page.complaints, []);
   },
 
   'links: staff replace the link of an order, and all of a customer’s': async () => {

@@ -4,7 +4,10 @@
   import { say } from '../i18n/words.svelte';
   import { Work } from '../parts/work.svelte';
   import { split } from './customers/form';
+  import { hasEmail } from './customers/household';
+  import { replaceCodes } from './links/codes';
   import NewAddress from './links/NewAddress.svelte';
+  import NewCodes from './links/NewCodes.svelte';
   import Refusal from './Refusal.svelte';
   import { tell } from 'texts:admin';
 
@@ -15,6 +18,8 @@
   const known = () => ({ name: order.buyer.name ?? '', email: order.buyer.email ?? '', phone: order.buyer.phone ?? '', note: order.note ?? '' });
   // Made anew for each order.
   let now = $state(known());
+  let replacesCodes = $state(false);
+  const isMoving = $derived(!!order.buyer.email && !!now.email.trim() && !hasEmail([order.buyer.email], now.email.trim()));
 
   /** Only what is different: what somebody else changed meanwhile stays. */
   const save = (event: Event) => {
@@ -24,8 +29,14 @@
     const buyer = Object.fromEntries((['name', 'email', 'phone'] as const).filter((one) => now[one].trim() !== before[one]).map((one) => [one, now[one].trim()]));
     const note = now.note.trim() === before.note ? {} : { note: now.note.trim() };
     void work.do(async () => {
-      onsaved(await given(client.PATCH('/api/v1/orders/{order}', { params: { path: { order: order.id } }, body: { buyer, ...note } })));
-      saved = true;
+      const params = { path: { order: order.id } };
+      let changed = await given(client.PATCH('/api/v1/orders/{order}', { params, body: { buyer, ...note } }));
+      if (isMoving && replacesCodes) {
+        await replaceCodes(changed);
+        changed = await given(client.GET('/api/v1/orders/{order}', { params }));
+      }
+      onsaved(changed);
+      [saved, replacesCodes] = [true, false];
     });
   };
 </script>
@@ -36,6 +47,7 @@
     <label class="field"><span>{say('form.name')}</span><input maxlength="200" autocomplete="off" bind:value={now.name} /></label>
     <label class="field"><span>{say('form.email')}</span><input type="email" maxlength="200" autocomplete="off" bind:value={now.email} /></label>
     <NewAddress before={split(order.buyer.email ?? '')} now={split(now.email)} />
+    <NewCodes owners={isMoving ? [order] : []} why="address" bind:checked={replacesCodes} />
     <label class="field"><span>{say('form.phone')}</span><input type="tel" maxlength="64" autocomplete="off" bind:value={now.phone} /></label>
     <p class="small" aria-live="polite">{order.text_messages_to ? tell(order.text_messages_stopped ? 'order.texts.stopped' : 'order.texts', { phone: order.text_messages_to }) : tell('order.texts.none')}</p>
     <label class="field"><span>{tell('order.note')}</span><textarea rows="3" maxlength="2000" bind:value={now.note}></textarea></label>

@@ -132,7 +132,9 @@
             <dd>{text || '–'}</dd>
           {/each}
         </dl>
-        <div class="row links"><ReplaceLink of="customer" id={customer.id} email={emails[0]} /></div>
+        <div class="row links">
+          <ReplaceLink of="customer" id={customer.id} email={emails[0]} owner={customer} ondone={load} />
+        </div>
       </section>
       <Household {customer} onchange={load} />
       <Account {customer} />

@@ -1,9 +1,9 @@
-<!-- The two answers to a suggested duplicate. -->
+<!-- The answers to a suggested duplicate. -->
 <script lang="ts">
   import { client, given } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
-  import { type Customer, pairOf, type Profile } from './customer';
+  import { type Customer, type Details, pairOf, pathOf, type Profile } from './customer';
   import Merge from './Merge.svelte';
   import { word } from 'texts:admin-customers';
 
@@ -16,10 +16,21 @@
       await given(client.DELETE('/api/v1/customers/{customer}/duplicates/{other}', pairOf(customer.id, other.id)));
       await ondone();
     });
+  const joinHousehold = () =>
+    work.do(async () => {
+      // Whoever lives with others already stays with them.
+      const [joiner, host] = other.household_members?.length ? [customer, other] : [other, customer];
+      const body = { household: host.id } as Details;
+      await given(client.PATCH('/api/v1/customers/{customer}', { ...pathOf(joiner.id), body }));
+      await ondone();
+    });
 </script>
 
 <div class="row push">
   <button class="button" type="button" disabled={work.busy} onclick={dismiss}>{word('cus.not_same')}</button>
+  <button class="button" type="button" disabled={work.busy} onclick={joinHousehold}>
+    {word('cus.same_household')}
+  </button>
   <button class="button" type="button" onclick={() => (isMerging = true)}>{word('cus.merge.review')}</button>
 </div>
 {#if work.problem}<Refusal problem={work.problem} />{/if}

@@ -8,12 +8,14 @@
   import Confirm from '../Confirm.svelte';
   import Field from '../kit/Field.svelte';
   import { LABEL_CHARS_MAX } from '../limits';
+  import { replaceCodes } from '../links/codes';
   import NewAddress from '../links/NewAddress.svelte';
+  import NewCodes from '../links/NewCodes.svelte';
   import Refusal from '../Refusal.svelte';
   import { type Bookings, countBookings } from './bookings';
   import { customerName, type Details, pathOf, type Profile } from './customer';
   import { changedFields, type Form, formOf, patchOf, split } from './form';
-  import type { Addresses } from './household';
+  import { type Addresses, emailsExcept } from './household';
   import Offer from './Offer.svelte';
   import { Sharing } from './sharing.svelte';
   import UpdateBookings from './UpdateBookings.svelte';
@@ -48,13 +50,21 @@
   const latest = $derived(formOf(customer));
   const patch = $derived({ ...patchOf(before, form), ...(household && { household }) });
   let updatesBookings = $state(true);
+  let replacesCodes = $state(false);
+  const lost = $derived(form.emails.trim() ? emailsExcept(split(before.emails), split(form.emails)) : []);
+  const movers = $derived(
+    customer && lost.length ? [customer, ...(sharing.moves.emails ? sharing.followers('emails') : [])] : [],
+  );
+  const exposed = $derived(replacesCodes ? movers : []);
 
   const save = () =>
     work.do(async () => {
       const body = patch as Details;
       // Save may be pressed before the box has appeared, or while it shows the number for an earlier input.
       const count = customer ? await countBookings(customer.id, body) : 0;
-      const areUpdated = updatesBookings && count > 0;
+      // A booking that kept the old address would show it the new codes.
+      const movesBookings = updatesBookings || exposed.length > 0;
+      const areUpdated = movesBookings && count > 0;
       const query = areUpdated ? { update_bookings: true } : {};
       const request = customer
         ? client.PATCH('/api/v1/customers/{customer}', {
@@ -66,7 +76,8 @@
       if ((await request).response.status === 412) await onstale?.();
       const saved = await given(request);
       try {
-        await sharing.moveOthers(updatesBookings);
+        await sharing.moveOthers(movesBookings);
+        for (const owner of exposed) await replaceCodes(owner);
       } catch (error) {
         // This customer has been saved, so another attempt needs their new ETag.
         await onstale?.();
@@ -132,7 +143,8 @@
     {/if}
     {#if field === 'emails' && customer}
       <NewAddress before={split(before.emails)} now={split(form.emails)} />
-      <UpdateBookings customer={customer.id} {patch} bind:checked={updatesBookings} />
+      <NewCodes owners={movers} why="address" bind:checked={replacesCodes} />
+      {#if !exposed.length}<UpdateBookings customer={customer.id} {patch} bind:checked={updatesBookings} />{/if}
       {@render move(field)}
     {/if}
   {/each}

@@ -3,9 +3,10 @@
   import { client, given } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import Choose from './Choose.svelte';
-  import { customerName, type Details, pathOf, type Profile } from './customer';
+  import { customerName, customersAt, type Details, pathOf, type Profile } from './customer';
   import Edit from './Edit.svelte';
   import { word } from 'texts:admin-customers';
 
@@ -13,6 +14,11 @@
   const work = new Work();
   const members = $derived(customer.household_members ?? []);
   let asks: 'add' | 'join' | 'leave' | undefined = $state();
+  const sharers = new Query(
+    () => (asks === 'leave' ? customer.emails : undefined),
+    async (emails) => (await Promise.all(emails.map(customersAt))).flat(),
+  );
+  const sharesEmail = $derived(!!sharers.current?.some(({ id }) => id !== customer.id));
 
   function close(): void {
     asks = work.problem = undefined;
@@ -56,13 +62,14 @@
   <Confirm
     title={word('cus.household.leave.title', { name: customerName(customer) })}
     does={word('cus.household.leave')}
+    ready={!sharesEmail}
     busy={work.busy}
     onyes={() => work.do(() => moveTo(null))}
     onno={close}
   >
     <p>{word('cus.household.leave.more')}</p>
-    {#if work.problem?.reason === 'email-of-other-customer'}
-      <p class="note bad" role="alert">{word('cus.household.leave.shared')}</p>
+    {#if sharesEmail || work.problem?.reason === 'email-of-other-customer'}
+      <p class="note warn" role="alert">{word('cus.household.leave.shared')}</p>
     {:else if work.problem}<Refusal problem={work.problem} />{/if}
   </Confirm>
 {/if}

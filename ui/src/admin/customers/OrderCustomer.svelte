@@ -4,17 +4,27 @@
   import Choose from './Choose.svelte';
   import Chosen from './Chosen.svelte';
   import type { Customer } from './customer';
+  import Offer from './Offer.svelte';
   import { word } from 'texts:admin-customers';
 
   let { order, onchange }: { order: Schemas['Order']; onchange: () => Promise<void> } = $props();
   let isChoosing = $state(false);
+  let changesBuyer = $state(false);
+  const named = $derived(order.buyer.name || order.buyer.email);
   const title = $derived(word(order.customer ? 'cus.order.move' : 'cus.order.link'));
 
-  async function link({ id }: Customer): Promise<void> {
+  async function link({ id, name, emails: [email], phone }: Customer): Promise<void> {
     const params = { path: { customer: id, order: order.id } };
-    await given(client.PUT('/api/v1/customers/{customer}/orders/{order}', { params }));
+    const move = () => given(client.PUT('/api/v1/customers/{customer}/orders/{order}', { params }));
+    await move();
+    if (changesBuyer) {
+      const body = { buyer: { name: name || undefined, email, phone } };
+      const changed = await given(client.PATCH('/api/v1/orders/{order}', { params, body }));
+      // The server chooses the customer anew when an order's address changes.
+      if (changed.customer !== id) await move();
+    }
     await onchange();
-    isChoosing = false;
+    isChoosing = changesBuyer = false;
   }
 </script>
 
@@ -27,8 +37,16 @@
     hint={word('cus.order.more')}
     except={order.customer ?? undefined}
     onchosen={link}
-    onno={() => (isChoosing = false)}
-  />
+    onno={() => (isChoosing = changesBuyer = false)}
+  >
+    {#if named}
+      <Offer
+        label={word('cus.order.buyer')}
+        more={word('cus.order.buyer.more', { name: named })}
+        bind:checked={changesBuyer}
+      />
+    {/if}
+  </Choose>
 {/if}
 
 <style>

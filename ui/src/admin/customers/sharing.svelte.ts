@@ -43,7 +43,7 @@ export class Sharing {
   }
 
   /** The others in the household who have the address that is being replaced in this field. */
-  followers(field: keyof Addresses): Customer[] {
+  followers(field: keyof Addresses): Profile[] {
     if (this.owner) return [];
     return (this.#members.value ?? []).filter((member) => followingPatch(member, this.before, this.now())[field]);
   }

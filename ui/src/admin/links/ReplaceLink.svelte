@@ -2,13 +2,22 @@
 <script lang="ts">
   import { client, given } from '../../api/client';
   import ActionDialog from '../kit/ActionDialog.svelte';
+  import { type Owner, replaceCodes } from './codes';
+  import NewCodes from './NewCodes.svelte';
   import { word } from 'texts:admin-links';
 
-  type Props = { of: 'order' | 'right' | 'customer'; id: string; email?: string | null; ondone?: () => unknown };
-  let { of, id, email, ondone }: Props = $props();
+  type Props = {
+    of: 'order' | 'right' | 'customer';
+    id: string;
+    email?: string | null;
+    owner?: Owner;
+    ondone?: () => unknown;
+  };
+  let { of, id, email, owner, ondone }: Props = $props();
   const amount = $derived(of === 'customer' ? 'all' : 'one');
   let isAsking = $state(false);
   let isDone = $state(false);
+  let replacesCodes = $state(false);
 
   function request(headers: Record<string, string>) {
     if (of === 'order') return client.POST('/api/v1/orders/{order}/link', { params: { path: { order: id } }, headers });
@@ -18,13 +27,14 @@
   }
   async function replace(headers: Record<string, string>): Promise<void> {
     await given(request(headers));
+    if (owner && replacesCodes) await replaceCodes(owner);
     await ondone?.();
     isAsking = false;
     isDone = true;
   }
   function ask(): void {
     isAsking = true;
-    isDone = false;
+    isDone = replacesCodes = false;
   }
 </script>
 
@@ -40,6 +50,7 @@
   >
     <p>{word(`links.${of}.ends`)}</p>
     <p>{email ? word(`links.${of}.sent`, { email }) : word('links.unsent')}</p>
+    {#if owner}<NewCodes owners={[owner]} why="link" bind:checked={replacesCodes} />{/if}
   </ActionDialog>
 {/if}
 
