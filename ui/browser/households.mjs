@@ -231,6 +231,11 @@ export const households = (demo) => ({
     await button(page, 'Same household').click();
     await shows(members(page), 'Hans Schäfer');
     assert.equal(await button(page, 'Same household').count(), 0);
+    await button(page, /^Merge/).click();
+    await page.keyboard.type('Hans');
+    await page.getByRole('option', { name: /Hans/ }).click();
+    await button(page, /^Review merge/).click();
+    await page.getByText('recorded as different people in one household').waitFor();
 
     await page.goto(`${demo.url}/admin/order/${id}`);
     await button(page, 'Link to another customer…').click();

@@ -173,7 +173,7 @@ export const memberships = (demo) => ({
     await payButton(page, '€90.00').tap();
     await pay(page);
     await state(page, 'paid');
-    await told.waitFor();
+    await page.locator('[data-joined]', { hasText: 'Welcome!' }).waitFor();
 
     await page.goto(`${demo.url}/join?of=${house.id}`);
     await told.waitFor();

@@ -172,12 +172,21 @@ export const oneLink = (demo) => ({
     await payButton(page, '€30.00').click();
     await pay(page);
     await state(page, 'paid');
+    await page.locator('[data-joined]', { hasText: 'Welcome!' }).waitFor();
     assert.doesNotMatch(await page.content(), /Käthe/);
+    await page.goto(`${demo.url}/find`);
+    await page.locator('[data-group=other]', { hasText: 'Friends' }).waitFor();
 
     const daughter = await visitor(PHONE);
     await daughter.goto(`${demo.url}/s/${showtime}`);
     await takeBest(daughter);
     await button(daughter, 'Add Friends membership').tap();
+    await fillIn(daughter, 'L. S.', email);
+    await payButton(daughter, '€60.00').tap();
+    await daughter.getByLabel('The same person').check();
+    await payButton(daughter, '€60.00').tap();
+    await daughter.getByText('Several people use this e-mail address.').waitFor();
+    await checkAllViews(daughter, 'whose name');
     await fillIn(daughter, 'Lena Schäfer', email);
     await payButton(daughter, '€60.00').tap();
     await daughter.getByLabel('Lena Schäfer, who shares this address').check();
@@ -210,11 +219,24 @@ export const oneLink = (demo) => ({
     // Lena has used her two member’s tickets for this performance.
     await choice.getByLabel('Lena Schäfer').check();
     await payButton(page, '€40.00').waitFor();
+    await page.goto(`${demo.url}/s/${showtime}`);
+    await page.locator('[data-allowance]', { hasText: 'Schäfer has some left' }).waitFor({ state: 'attached' });
+    await checkAllViews(page, 'another member has tickets left');
+    await page.goto(`${demo.url}/basket`);
     await choice.getByLabel('Hans Schäfer').check();
     await payButton(page, '€30.00').waitFor();
     await page.reload();
     await choice.getByRole('radio', { name: 'Hans Schäfer', checked: true }).waitFor();
     await checkAllViews(page, 'whose membership');
+    await page.getByRole('link', { name: 'someone else in your household' }).click();
+    await page.getByText('Who is it for?').waitFor();
+    const typed = (field) => page.locator(field).inputValue();
+    assert.deepEqual([await typed('#name'), await typed('#email')], ['', email]);
+
+    await page.goto(`${demo.url}/find`);
+    await button(page, 'Sign out').click();
+    await page.getByText('Tickets you book on this device will appear here.').waitFor();
+    assert.deepEqual((await leftOn(page)).match(/(ord|uht)_[^"]*/g), null);
     assert.deepEqual([...page.complaints, ...daughter.complaints], []);
   },
 });

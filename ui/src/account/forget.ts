@@ -3,6 +3,7 @@ import { client, given } from '../api/client';
 import { allKept, keep, knownAs, rememberBuyer, rememberedBuyer } from '../api/kept';
 import { visit } from '../api/storage';
 import { dropItem, releaseHold } from '../basket/store.svelte';
+import { forgetPlaced } from '../lines/buying/placed';
 import { forgetJoined } from '../members/joined.svelte';
 import { keepMemberToken } from '../members/proof';
 import { dropOrders, dropTickets } from '../pages/drop-offline';
@@ -29,6 +30,7 @@ export async function signOut(hasAccount: boolean): Promise<void> {
   const own = await readOwnOrders().then((orders) => orders.map(({ id }) => id), keptOwnOrders);
   await given(client.POST('/api/v1/sessions/sign-out', {}));
   for (const item of allKept()) if (own.includes(item.order ?? '')) dropItem(item);
+  forgetPlaced(own);
   if (rememberedBuyer()?.email.trim().toLowerCase() === knownAs()?.toLowerCase()) rememberBuyer(undefined);
   keepMemberToken();
   forgetJoined();

@@ -81,7 +81,14 @@
   {#each access.memberships as one (one.scheme)}
     {@const values = { name: inLanguage(one.name), n: one.tickets_left }}
     {#if one.discount || one.ticket_types.length}
-      <p class="own" data-allowance>{tell(one.tickets_left ? 'presale.left' : 'presale.left.none', values)}</p>
+      <p class="own" data-allowance>
+        {#if one.tickets_left}{tell('presale.left', values)}
+        {:else}
+          {#await access.findOtherMember() then other}
+            {other ? tell('presale.left.other', { ...values, other }) : tell('presale.left.none', values)}
+          {/await}
+        {/if}
+      </p>
     {/if}
     {#if one.free_companion}<p class="own">{tell('presale.companion', values)}</p>{/if}
   {/each}

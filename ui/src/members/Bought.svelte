@@ -29,7 +29,7 @@
     {#await readHousehold(organization).catch(() => []) then people}
       {#if !people.flatMap(currentMemberships).some(({ scheme }) => scheme === membership.scheme)}
         <div class="link" data-joined>
-          <AskForLink lead={tell('joined')} address={order.buyer.email ?? undefined} />
+          <AskForLink lead={tell('welcome')} address={order.buyer.email ?? undefined} />
         </div>
       {/if}
     {/await}

@@ -173,6 +173,9 @@
   </section>
 {:else}
   <BookingAs {contents} {lines} {members} />
+  {#if members.length && schemes.length}
+    <p class="small"><a href="/join?of={organization}&another">{tell('offer.another')}</a></p>
+  {/if}
 {/if}
 
 <style>

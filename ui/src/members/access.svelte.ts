@@ -10,7 +10,7 @@ import { currentMemberships, earliest, presaleFor, presalesOf, type Sale } from 
 type Chosen = { joining?: string; code?: string; codeFrom?: string | undefined };
 
 export class Access {
-  private people: Member[] = $state.raw([]);
+  protected people: Member[] = $state.raw([]);
   /** Those on sale that the visitor is not in. */
   schemes: PricedScheme[] = $state.raw([]);
   benefits: Schemas['MemberBenefits'] | undefined = $state.raw();

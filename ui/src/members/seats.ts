@@ -4,6 +4,7 @@ import { type Hold, joiningAt } from '../basket/store.svelte';
 import { WHEELCHAIR } from '../seats/house';
 import { type Tier, tiersOf } from '../seats/tiers';
 import { Access } from './access.svelte';
+import { readBenefits } from './api';
 import AtSeats from './AtSeats.svelte';
 import { MemberPrices, type Tickets, withoutHold } from './prices';
 import { withTypesOf } from './rules';
@@ -25,6 +26,18 @@ export class SeatAccess extends Access {
 
   get memberships(): Schemas['MemberEntitlement'][] {
     return withoutHold(this.benefits?.memberships ?? [], this.hold);
+  }
+
+  /** The name of somebody else with the address who has member's tickets left, if the visitor has none. */
+  async findOtherMember(): Promise<string | undefined> {
+    const hasLeft = (one: Schemas['MemberEntitlement']) =>
+      one.tickets_left && (one.discount || one.ticket_types.length);
+    if (this.people.length < 2 || this.memberships.some(hasLeft)) return undefined;
+    for (const { customer, name } of this.people) {
+      const benefits = await readBenefits(this.showtime.id, { customer }).catch(() => undefined);
+      if (benefits?.memberships.some(hasLeft)) return name;
+    }
+    return undefined;
   }
 
   get tiers(): Tier[] {

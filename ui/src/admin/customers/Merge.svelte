@@ -62,6 +62,9 @@
   run={merge}
   {onno}
 >
+  {#if first.household && first.household === second.household}<p class="note warn">
+      {word('cus.merge.household')}
+    </p>{/if}
   {#each [first, second] as one (one.id)}
     <label class="check">
       <input type="radio" name="kept" value={one.id} bind:group={keptId} />

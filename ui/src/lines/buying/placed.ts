@@ -8,5 +8,11 @@ const KEPT_MAX = 5;
 export const keepPlaced = (placed: Placed): void =>
   store(PLACED, [placed, ...stored<Placed[]>(PLACED, [])].slice(0, KEPT_MAX));
 
+export const forgetPlaced = (orders: string[]): void =>
+  store(
+    PLACED,
+    stored<Placed[]>(PLACED, []).filter(({ link }) => !orders.some((order) => link.includes(order))),
+  );
+
 export const linkToPlaced = (key: string): string | undefined =>
   stored<Placed[]>(PLACED, []).find((one) => one.key === key)?.link;

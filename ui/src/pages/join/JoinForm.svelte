@@ -54,7 +54,7 @@
   total={scheme.price}
   isFree={!scheme.price.amount}
   {transfer}
-  known={member}
+  known={member && query.has('another') ? { email: member.email, name: '' } : member}
   texts={{
     emailHint: tell(isGift ? 'join.email.gift' : 'join.email'),
     name: say('form.name'),

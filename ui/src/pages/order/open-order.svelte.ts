@@ -6,7 +6,7 @@ import { codeOf } from '../../api/pictures';
 import { lostReason, type Problem, problemOf, read } from '../../api/problem';
 import { wouldGoBack } from '../../api/refunds.svelte';
 import { dayShort, time } from '../../i18n/format';
-import { giftLineOf, hasOnlyLines, linesOf, showsLines } from '../../lines/lines';
+import { giftLineOf, hasOnlyLines, lineName, linesOf, showsLines } from '../../lines/lines';
 import { Offers } from '../../lines/offers.svelte';
 import { brandOf, inLanguage } from '../../parts/brand.svelte';
 import { inWords } from '../../show/rows';
@@ -366,6 +366,10 @@ export class OpenOrder {
     for (const { hold, showtime, title, starts_at: startsAt, zone } of items.filter((item) => !item.package)) {
       if (!this.items.some((item) => item.hold === hold)) forget(hold);
       else if (!ofHold(hold)?.order) keep({ hold, token, showtime, title, startsAt, zone, order, organization });
+    }
+    if (hasOnlyLines(whole) && !whole.adds_to && !ofOrder(order)) {
+      const title = linesOf(whole).map(lineName).join(' · ');
+      keep({ hold: order, token, showtime: '', title, startsAt: whole.placed_at, zone: 'UTC', order, organization });
     }
     noteCredit(order, !!credit?.length);
     const [gift, kept] = [giftLineOf(whole), ofOrder(order)];

@@ -172,6 +172,7 @@ export function groupBookings(
             startsAt,
             zone,
             giftValue: gift?.value,
+            isOther: !showtime,
           },
         ],
   );
