@@ -245,6 +245,8 @@ export const households = (demo) => ({
     await look(page, 'order-customer');
     await button(page, 'Link order').click();
     await closed(page);
+    await page.getByText('Change customer or note').click();
+    assert.equal(await textbox(page, 'Name').inputValue(), 'Hans Schäfer');
     const { buyer, customer } = await call('GET', `/orders/${id}`);
     assert.deepEqual([buyer.name, customer], ['Hans Schäfer', hans]);
     assert.equal((await call('GET', '/customers')).items.length, 2);

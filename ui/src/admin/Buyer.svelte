@@ -18,6 +18,9 @@
   const known = () => ({ name: order.buyer.name ?? '', email: order.buyer.email ?? '', phone: order.buyer.phone ?? '', note: order.note ?? '' });
   // Made anew for each order.
   let now = $state(known());
+  // Linking the order to another customer can change its buyer, which saving this form must not undo.
+  const { name, email, phone } = $derived(known());
+  $effect(() => void Object.assign(now, { name, email, phone }));
   let replacesCodes = $state(false);
   const isMoving = $derived(!!order.buyer.email && !!now.email.trim() && !hasEmail([order.buyer.email], now.email.trim()));
 
