@@ -185,7 +185,7 @@ export const oneLink = (demo) => ({
     await payButton(daughter, '€60.00').tap();
     await daughter.getByLabel('The same person').check();
     await payButton(daughter, '€60.00').tap();
-    await daughter.getByText('Several people use this e-mail address.').waitFor();
+    await daughter.getByText('Several people use this e-mail address').waitFor();
     await checkAllViews(daughter, 'whose name');
     await fillIn(daughter, 'Lena Schäfer', email);
     await payButton(daughter, '€60.00').tap();
