@@ -67,6 +67,8 @@
   const isBasket = $derived(route.page === 'basket' || route.page === 'checkout');
   /** Looked up again on each page. Visitors with nothing to come back to never load the link. */
   const hasBasket = $derived(isBasket || (!!here.path && allKept().some((item) => !item.order || item.paysUntil)));
+  /** The programme of several houses, any of which may sell what can be withdrawn from or cancelled. */
+  const isShared = $derived(!brand() && route.page === 'browse' && !meta('house').length);
   const logo = $derived(brand()?.logo?.files?.[0]);
   const links = $derived(brand()?.links ?? []);
   /** From this width on, a head beside a column of paper does not lie on it. */
@@ -132,8 +134,8 @@
       <a href="/terms{ofHouse()}">{say('nav.terms')}</a>
       <a href="/privacy{ofHouse()}">{say('nav.privacy')}</a>
       <a href="/legal{ofHouse()}">{say('nav.legal')}</a>
-      {#if brand() ? brand()?.sells_gifts : route.page === 'browse' && !meta('house').length}<a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a>{/if}
-      {#if brand()?.sells_continuing}<a href="/find?cancel">{say('nav.cancel')}</a>{/if}
+      {#if brand()?.sells_gifts || brand()?.sells_memberships || isShared}<a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a>{/if}
+      {#if brand()?.sells_memberships || brand()?.sells_packages || brand()?.sells_continuing || isShared}<a href="/withdraw?cancel{ofHouse().replace('?', '&')}">{say('nav.cancel')}</a>{/if}
       <a href="/account">{say('account')}</a>
     </div>
     <div class="choices"><Choices /></div>

@@ -3,7 +3,7 @@
   import type { Schemas } from '../api/client';
   import { say } from '../i18n/words.svelte';
   import { lastDay, receivedAt } from './dates';
-  import { tell } from 'texts:legal';
+  import { tell } from 'texts:withdraw';
 
   type Props = { order: string; withdrawal: Schemas['Withdrawal']; token: string };
   let { order, withdrawal, token }: Props = $props();

@@ -1,5 +1,6 @@
 <!-- "My tickets": the orders of this browser and everything of the proved address, and ways to get at others. -->
 <script lang="ts">
+  import { onMount } from 'svelte';
   import AskForLink from '../account/AskForLink.svelte';
   import { checkSession } from '../account/session';
   import { say } from '../i18n/words.svelte';
@@ -15,7 +16,8 @@
   const session = $derived(token ? undefined : checkSession());
   let link = $state('');
   let wrong = $state(false);
-  const wantsToCancel = $derived(new URLSearchParams(here.query).has('cancel'));
+  // Houses may have linked to this older address of the cancellation form.
+  if (new URLSearchParams(here.query).has('cancel')) onMount(() => go(`/withdraw${here.query}`, true));
 
   function open(event: SubmitEvent): void {
     event.preventDefault();
@@ -29,10 +31,6 @@
 
 <Title text={say('nav.find')} />
 <h1>{say('find.title')}</h1>
-<!-- The footer's link may be followed from this very page, which then keeps its scroll position. -->
-{#if wantsToCancel}<p class="note" {@attach (note) => note.scrollIntoView({ block: 'nearest' })}>
-    {tell('find.cancel')}
-  </p>{/if}
 {#if token}
   {#await import('../account/FollowLink.svelte') then { default: FollowLink }}
     {#key token}<FollowLink {token} />{/key}

@@ -1,93 +1,95 @@
-<!-- Withdrawing from the purchase of a gift voucher: choosing the order, or proving the address to find it; then confirming. -->
+<!-- The one form for withdrawing from a contract or, with `?cancel`, cancelling it; and a notice that has been sent. -->
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
-  import AskForLink from '../account/AskForLink.svelte';
-  import { checkSession } from '../account/session';
-  import { allKept, ofOrder, tokenIn } from '../api/kept';
-  import { money } from '../i18n/format';
+  import { untrack } from 'svelte';
+  import { client, given, meta, type Schemas } from '../api/client';
+  import { holdToken, ofOrder, tokenIn } from '../api/kept';
   import { say } from '../i18n/words.svelte';
-  import ConfirmWithdrawal from '../legal/ConfirmWithdrawal.svelte';
-  import { receivedAt } from '../legal/dates';
-  import { giftLineOf } from '../lines/lines';
-  import { tell } from 'texts:legal';
+  import NoticeForm from '../legal/NoticeForm.svelte';
+  import SentNotice from '../legal/SentNotice.svelte';
   import { brand, ofHouse, sellerLine, wear } from '../parts/brand.svelte';
-  import Exact from '../parts/Exact.svelte';
-  import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
-  import { Work } from '../parts/work.svelte';
-  import { here } from '../router.svelte';
-  import { readOwnOrders } from './tickets/own-orders';
+  import { go, here } from '../router.svelte';
+  import { tell } from 'texts:withdraw';
+
+  type Notice = Schemas['Termination'];
+  type Found = { notice?: Notice; order?: Schemas['Order']; problem?: 'withdraw.no_notice' | 'withdraw.no_order' };
 
   let { id: _ }: { id: string } = $props();
-  const work = new Work();
-  const kept = allKept().flatMap(({ order, token, gift, addedGift, startsAt }) => {
-    const bought = gift ? { value: gift.value, reference: gift.reference, orderedAt: startsAt } : addedGift;
-    return order && bought ? [{ order, token, ...bought }] : [];
-  });
-  let own: typeof kept = $state.raw([]);
-  const gifts = $derived([...kept, ...own.filter(({ order }) => !kept.some((one) => one.order === order))]);
-  /** The order and the token of a link that did not work. */
-  let unknown = $state('');
-
-  const order = $derived(new URLSearchParams(here.query).get('order'));
-  const token = $derived(tokenIn(here.hash) ?? ofOrder(order ?? '')?.token ?? '');
+  const query = $derived(new URLSearchParams(here.query));
+  const token = $derived(tokenIn(here.hash) ?? ofOrder(query.get('order') ?? '')?.token ?? '');
+  const headers = $derived(token ? holdToken(token) : {});
   const contact = $derived([sellerLine() || brand()?.name, brand()?.email].filter(Boolean).join(', '));
+  let found: Found | undefined = $state.raw();
+  const kind = $derived(found?.notice?.kind ?? (query.has('cancel') ? 'cancellation' : 'withdrawal'));
+  const title = $derived(say(kind === 'withdrawal' ? 'nav.withdraw' : 'nav.cancel'));
+  const organization = $derived((found?.notice ?? found?.order)?.organization ?? query.get('of') ?? meta('house')[0]);
+  /** A sender who has proved nothing cannot read their notice again. */
+  let sent: Notice | undefined;
 
-  // With an order, the page gets the branding of its seller once that has loaded.
+  /** Whatever goes wrong here, the form is still offered. */
+  async function read(termination: string | null, order: string | null): Promise<Found> {
+    try {
+      if (termination === sent?.id) return { notice: sent };
+      if (termination) {
+        const params = { path: { termination } };
+        return { notice: await given(client.GET('/api/v1/terminations/{termination}', { params, headers })) };
+      }
+      if (!order) return {};
+      return { order: await given(client.GET('/api/v1/orders/{order}', { params: { path: { order } }, headers })) };
+    } catch {
+      return { problem: termination ? 'withdraw.no_notice' : 'withdraw.no_order' };
+    }
+  }
+
   $effect(() => {
-    const organization = new URLSearchParams(here.query).get('of') ?? undefined;
-    untrack(() => void wear(organization));
+    let isCurrent = true;
+    found = undefined;
+    void read(query.get('notice'), query.get('order')).then((value) => {
+      if (!isCurrent) return;
+      found = value;
+      // The footer's links may be followed from this very page, which then keeps its scroll position.
+      scrollTo(0, 0);
+    });
+    return () => (isCurrent = false);
+  });
+  $effect(() => {
+    const house = organization;
+    if (found) untrack(() => void wear(house));
   });
 
-  async function loadOwn(): Promise<void> {
-    if (!(await checkSession()).email) return;
-    own = (await readOwnOrders()).flatMap((one) => {
-      const value = one.gift?.value ?? giftLineOf(one)?.total;
-      return value
-        ? { order: one.id, token: '', value, reference: one.booking_reference, orderedAt: one.placed_at }
-        : [];
-    });
+  function show(notice: Notice): void {
+    sent = notice;
+    const more = notice.kind === 'cancellation' ? '&cancel' : '';
+    go(`/withdraw?notice=${notice.id}&of=${notice.organization}${more}${token && `#${token}`}`, true);
   }
-  onMount(() => void work.do(loadOwn));
 </script>
 
-<Title text={say('nav.withdraw')} />
+<Title text={title} />
 <div class="page">
-  <h1>{say('nav.withdraw')}</h1>
-  {#if order && order + token !== unknown}
-    {#key order + token}<ConfirmWithdrawal id={order} {token} onunknown={() => (unknown = order + token)} />{/key}
-  {:else}
-    <p class="say">{tell('withdraw.lead')}</p>
-    {#if order}<p class="note warn" role="alert">{tell('withdraw.unknown')}</p>{/if}
-    {#if gifts.length}
-      <h2 class="rule">{tell('withdraw.here')}</h2>
-      {#each gifts as { order, token, value, reference, orderedAt } (order)}
-        <p>
-          <a href="/withdraw?order={order}{token && `#${token}`}">
-            {say('gift')}, <Exact text={[reference, money(value)].filter(Boolean).join(', ')} />, {receivedAt(
-              orderedAt,
-            )}
-          </a>
-        </p>
-      {/each}
+  <h1>{title}</h1>
+  {#if found?.notice}
+    <SentNotice notice={found.notice} {token} onchange={(notice) => (found = { notice: (sent = notice) })} />
+  {:else if found}
+    <p class="say">{tell(`withdraw.lead.${kind}`)}</p>
+    {#if found.problem}<p class="note warn" role="alert">{tell(found.problem)}</p>{/if}
+    <NoticeForm {kind} {organization} order={found.order} {headers} onsent={show} />
+    {#if kind === 'withdrawal'}
+      <h2 class="rule">{tell('withdraw.right')}</h2>
+      <p>{tell('withdraw.right.period')}</p>
+      <p>{tell('withdraw.right.letter')} <a href="/legal{ofHouse()}">{contact || say('nav.legal')}</a></p>
+      <p>{tell('withdraw.right.effect')}</p>
+      <p>{tell('withdraw.right.not')}</p>
+    {:else}
+      <p>{tell('withdraw.instead')} <a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a></p>
     {/if}
-    {#if work.problem}<ProblemBox problem={work.problem} retry={() => work.do(loadOwn)} />{/if}
-    <div class="panel">
-      <AskForLink lead={tell('withdraw.link')} next="/withdraw{ofHouse()}" isMain={!own.length} />
-    </div>
+  {:else}
+    <div class="skeleton" aria-hidden="true"><div></div></div>
   {/if}
-  <h2 class="rule">{tell('withdraw.right')}</h2>
-  <p>{tell('withdraw.right.period')}</p>
-  <p>{tell('withdraw.right.letter')} <a href="/legal{ofHouse()}">{contact || say('nav.legal')}</a></p>
-  <p>{tell('withdraw.right.effect')}</p>
-  <p>{tell('sale.no_withdrawal')}</p>
 </div>
 
 <style>
   .page {
     max-inline-size: 38rem;
-  }
-  .panel {
-    margin-block: var(--s5);
+    overflow-wrap: anywhere;
   }
 </style>

@@ -111,9 +111,10 @@
     <h2>{tell('season.already')}</h2>
     <p class="row">
       <a class="button small" href="/renew?of={offer.organization}">{tell('season.renew.code')}</a>
-      {#if offer.continuing}<a class="button small" href="/find?cancel">{tell('season.cancel')}</a>{/if}
+      {#if offer.continuing}<a class="button small" href="/withdraw?cancel&of={offer.organization}">
+          {tell('season.cancel')}
+        </a>{/if}
     </p>
-    {#if offer.continuing}<p class="small dim">{tell('season.cancel.where')}</p>{/if}
   </section>
 </div>
 

@@ -8,8 +8,8 @@
   import type { OpenOrder } from '../pages/order/open-order.svelte';
   import Exact from '../parts/Exact.svelte';
   import { byNumber } from '../show/rows';
-  import Cancel from './Cancel.svelte';
   import Card from './Card.svelte';
+  import Continuing from './Continuing.svelte';
   import { whenOf } from './describe';
   import Invitation from './Invitation.svelte';
   import NightRow from './NightRow.svelte';
@@ -86,7 +86,7 @@
   <article aria-label={tickets[0].package_name} data-season={id}>
     {#if renewal}<Invitation {renewal} zone={tickets[0].evenings[0]?.zone ?? 'UTC'} />{/if}
     <Card {open} {tickets} {href} now={minute} />
-    <Cancel {open} {tickets} />
+    <Continuing {open} order={order.id} {tickets} />
     {#if href}
       <details>
         <summary>{toCome ? tell('season.coming.change', { n: toCome }) : tell('season.over')}</summary>

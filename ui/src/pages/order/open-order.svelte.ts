@@ -6,7 +6,7 @@ import { codeOf } from '../../api/pictures';
 import { lostReason, type Problem, problemOf, read } from '../../api/problem';
 import { wouldGoBack } from '../../api/refunds.svelte';
 import { dayShort, time } from '../../i18n/format';
-import { giftLineOf, hasOnlyLines, lineName, linesOf, showsLines } from '../../lines/lines';
+import { hasOnlyLines, lineName, linesOf, showsLines } from '../../lines/lines';
 import { Offers } from '../../lines/offers.svelte';
 import { brandOf, inLanguage } from '../../parts/brand.svelte';
 import { inWords } from '../../show/rows';
@@ -372,12 +372,6 @@ export class OpenOrder {
       keep({ hold: order, token, showtime: '', title, startsAt: whole.placed_at, zone: 'UTC', order, organization });
     }
     noteCredit(order, !!credit?.length);
-    const [gift, kept] = [giftLineOf(whole), ofOrder(order)];
-    if (gift && kept && !allKept().some((one) => one.order === order && one.addedGift))
-      keep({
-        ...kept,
-        addedGift: { value: gift.total, reference: whole.booking_reference, orderedAt: whole.placed_at },
-      });
   }
 
   private async loadCodes(tickets: Ticket[]): Promise<void> {

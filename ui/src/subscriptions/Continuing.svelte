@@ -1,0 +1,44 @@
+<!-- Under a continuing subscription: the way to cancel it, or that it has ended. -->
+<script lang="ts">
+  import { now } from '../api/now.svelte';
+  import type { OpenOrder } from '../pages/order/open-order.svelte';
+  import { renewalLink } from '../router.svelte';
+  import { hasEnded, nextEvening, type SeasonTicket } from './nights';
+  import { tell } from 'texts:subscriptions';
+
+  let { open, order, tickets }: { open: OpenOrder; order: string; tickets: SeasonTicket[] } = $props();
+  const ticket = $derived(tickets.find(({ continuing, state }) => continuing && state === 'active'));
+  /** The next season, if that has been ordered already. Cancelling this one leaves it as it is. */
+  const renewed = $derived(
+    tickets.find(({ renewal }) => renewal?.state === 'kept' || renewal?.state === 'ordered')?.renewal,
+  );
+</script>
+
+{#snippet nextSeason({ package_name: name, code }: NonNullable<typeof renewed>)}
+  {tell('season.cancel.renewed', { name })} <a href={renewalLink(code)}>{tell('season.renew.go')}</a>
+{/snippet}
+
+{#if hasEnded(tickets)}
+  <p class="note" data-ended>
+    <strong>{tell('season.ended')}</strong>
+    {#if tickets.some((one) => nextEvening(one, now()))}{tell('season.ended.valid')}{/if}
+    {#if renewed}{@render nextSeason(renewed)}{/if}
+  </p>
+{:else if ticket && !open.keptAt}
+  <div class="row no-print" data-continuing>
+    {#if renewed}<p class="small">{@render nextSeason(renewed)}</p>
+    {:else if !ticket.renewal || ticket.renewal.state === 'open'}<p class="small dim">
+        {tell('season.continues')}
+      </p>{/if}
+    <a class="button small" href="/withdraw?cancel&order={order}{open.token && `#${open.token}`}">
+      {tell('season.cancel')}
+    </a>
+  </div>
+{/if}
+
+<style>
+  .row p {
+    flex: 1 1 14rem;
+    margin: 0;
+  }
+</style>
