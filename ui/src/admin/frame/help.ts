@@ -4,6 +4,7 @@
 export const HELP: Record<string, string> = {
   '': 'guide/finding-your-way',
   'lost-sales': 'guide/lost-sales',
+  withdrawals: 'guide/withdrawals-and-cancellations',
   desk: 'guide/desk',
   sale: 'guide/desk',
   door: 'guide/tickets-and-doors',

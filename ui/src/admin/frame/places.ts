@@ -32,6 +32,7 @@ export const places: Record<string, Place> = {
     for: ['finance'],
     load: () => import('../lost-sales/LostSales.svelte'),
   },
+  withdrawals: { under: ['today'], for: ['sell'], load: () => import('../withdrawals/Withdrawals.svelte') },
   desk: { under: ['desk'], for: ['sell'], load: () => import('../desk/Desk.svelte') },
   sale: { under: ['desk'], for: ['sell'], load: () => import('../desk/Desk.svelte') },
   door: { under: ['door'], for: ['door'], load: () => import('../Door.svelte') },

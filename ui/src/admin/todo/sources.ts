@@ -69,6 +69,11 @@ async function tasks(): Promise<Chore[]> {
   return counted('tasks', '#troubles', await given(client.GET('/api/v1/tasks', { params: { query } })));
 }
 
+async function notices(): Promise<Chore[]> {
+  const page = await given(client.GET('/api/v1/terminations', { params: { query: { state: 'open', limit } } }));
+  return counted('notices', '/admin/withdrawals', page);
+}
+
 async function payouts(): Promise<Chore[]> {
   const page = await given(client.GET('/api/v1/payouts', { params: { query: { limit } } }));
   return counted('payouts', '/admin/orders?view=payouts', page);
@@ -146,6 +151,7 @@ export const SOURCES: Source[] = [
   { right: 'finance', read: tasks, isUrgent: true },
   { right: 'orders', read: selling },
   { right: 'orders', read: sending },
+  { right: 'sell', read: notices },
   { right: 'orders', read: payouts },
   { right: 'orders', read: unpaid, everyMs: 300_000 },
   { right: 'sell', read: toInvoice },

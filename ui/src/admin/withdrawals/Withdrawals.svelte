@@ -1,0 +1,119 @@
+<!-- The withdrawals and cancellations that wait for staff, and those that have been dealt with. -->
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { client, given, type Schemas } from '../../api/client';
+  import { say } from '../../i18n/words.svelte';
+  import Declaration from '../../legal/Declaration.svelte';
+  import Effect from '../../legal/Effect.svelte';
+  import { Work } from '../../parts/work.svelte';
+  import Head from '../frame/Head.svelte';
+  import ActionDialog from '../kit/ActionDialog.svelte';
+  import { Paged } from '../kit/paged.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { word } from 'texts:admin-withdrawals';
+
+  type Notice = Schemas['Termination'];
+  let { id }: { id: string } = $props();
+  const isDone = $derived(id === 'done');
+  const [list, work] = [new Paged<Notice>(), new Work()];
+  let asks: Notice | undefined = $state.raw();
+
+  $effect(() => {
+    const wanted = isDone ? { state: 'done', sort: 'newest' } : { state: 'open' };
+    untrack(() =>
+      list.load((page) => given(client.GET('/api/v1/terminations', { params: { query: { ...wanted, ...page } } }))),
+    );
+  });
+
+  /** A changed notice stays in its place, where the change can be undone. */
+  async function show(changed: Notice): Promise<void> {
+    list.items = list.items?.map((one) => (one.id === changed.id ? changed : one));
+    asks = undefined;
+    await tick();
+    document.getElementById(changed.id)?.focus();
+  }
+  const about = ({ id: termination }: Notice) => ({ params: { path: { termination } } });
+  const change = (notice: Notice, state: Notice['state'], headers = {}) =>
+    given(client.PATCH('/api/v1/terminations/{termination}', { ...about(notice), headers, body: { state } })).then(
+      show,
+    );
+
+  /** The refund may have changed since the list was read. */
+  async function ask(notice: Notice): Promise<void> {
+    const fresh = await given(client.GET('/api/v1/terminations/{termination}', about(notice)));
+    if (fresh.state === 'open' && fresh.effect) asks = fresh;
+    else await show(fresh);
+  }
+</script>
+
+<Head title={word('notices')} sub={word('notices.sub')} />
+<nav class="tabs" aria-label={word('notices')}>
+  <a href="/admin/withdrawals" aria-current={isDone ? undefined : 'page'}>{word('notices.open')}</a>
+  <a href="/admin/withdrawals/done" aria-current={isDone ? 'page' : undefined}>{word('notices.done')}</a>
+</nav>
+{#if list.problem}<Refusal problem={list.problem} retry={() => list.load()} />{/if}
+{#if work.problem}<Refusal problem={work.problem} />{/if}
+{#if list.items?.length}
+  <div class="card">
+    <ul class="plain">
+      {#each list.items as notice (notice.id)}
+        <li id={notice.id} tabindex="-1" data-notice={notice.state}>
+          <div><Declaration {notice} /></div>
+          <div>
+            <p>
+              {#if notice.state === 'open'}{word(`notices.why.${notice.obstacle ?? 'unconfirmed'}`)}
+              {:else}<span class="tag">{word(`notices.${notice.state}`)}</span>
+                {#if notice.effect}<Effect {notice} />{/if}{/if}
+            </p>
+            <div class="row">
+              {#if notice.state === 'open' && notice.effect}
+                <button class="button main" type="button" onclick={() => work.do(() => ask(notice))}>
+                  {word('notices.carry_out')}
+                </button>
+              {/if}
+              {#if notice.state !== 'carried_out'}
+                {@const next = notice.state === 'open' ? 'closed' : 'open'}
+                <button class="button" type="button" onclick={() => work.do(() => change(notice, next))}>
+                  {word(next === 'closed' ? 'notices.close' : 'notices.undo')}
+                </button>
+              {/if}
+              {#if notice.order}<a href="/admin/order/{notice.order}">{word('notices.order')}</a>
+              {:else}<a href="/admin/customers?q={encodeURIComponent(notice.email)}">{word('notices.customer')}</a>{/if}
+            </div>
+          </div>
+        </li>
+      {/each}
+    </ul>
+    {#if list.next}
+      <footer><button class="button" type="button" onclick={() => list.more()}>{say('more')}</button></footer>
+    {/if}
+  </div>
+{:else if list.items}
+  <div class="card empty"><p>{word(isDone ? 'notices.done.none' : 'notices.open.none')}</p></div>
+{/if}
+{#if asks}
+  {@const notice = asks}
+  <ActionDialog
+    title={word(`notices.sure.${notice.kind}`)}
+    does={word('notices.carry_out')}
+    run={(headers) => change(notice, 'carried_out', headers)}
+    onno={() => (asks = undefined)}
+  >
+    <Declaration {notice} />
+    <p><Effect {notice} /></p>
+    <p>{word('notices.sure')}</p>
+  </ActionDialog>
+{/if}
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+    gap: 0 var(--s5);
+    padding: var(--s4);
+    overflow-wrap: anywhere;
+  }
+  li:not(:last-child) {
+    border-block-end: 1px solid var(--hair);
+  }
+</style>
