@@ -58,6 +58,7 @@
   let redeem: ReturnType<Paying['Redeem']> | undefined = $state();
   let promoCode: ReturnType<typeof PromoCode> | undefined = $state();
   let form: ReturnType<typeof BuyerForm> | undefined = $state();
+  let start: { finish: () => boolean } | undefined = $state();
   let heading: HTMLElement | undefined = $state();
   let refusal: Problem | undefined = $state.raw();
   let isOrdering = $state(false);
@@ -131,7 +132,7 @@
   });
 
   async function order(): Promise<void> {
-    if (isOrdering || !isSettled || awaitsTransfer || !method || !due || needsCorrection()) return;
+    if (isOrdering || !isSettled || awaitsTransfer || !method || !due || needsCorrection() || start?.finish()) return;
     [isOrdering, refusal] = [true, undefined];
     if ((await promoCode?.finish()) || (await redeem?.finish())) {
       isOrdering = false;
@@ -146,6 +147,7 @@
           body: {
             holds,
             ...wanted,
+            memberships: wanted.memberships?.map((one) => ({ ...one, start_requested: !!start })),
             ...campaign,
             buyer: {
               name: name.trim(),
@@ -311,6 +313,12 @@
       </div>{/if}
     {#if method && receipt && due}
       {#each lines as { hold, season } (hold.id)}{#if season}<season.Terms {hold} offer={season.offer} />{/if}{/each}
+      {#if wanted.memberships?.length}
+        {#await import('../members/StartNow.svelte') then { default: StartNow }}<StartNow
+            bind:this={start}
+            {organization}
+          />{/await}
+      {/if}
       <SaleTerms {organization} sold={singles.map(({ show }) => show)} currency={due.currency} hasGift={!!wanted.gift}>
         <button
           class="button main wide pay"

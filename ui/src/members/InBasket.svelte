@@ -121,9 +121,7 @@
           </p>
         {/if}
         <p class="small dim">{without.length ? '' : tell('offer.added.more')} {tell('scheme.once')}</p>
-        <p class="small">
-          {tell('scheme.further')} <a href="/withdraw?of={organization}" target="_blank">{tell('offer.withdrawal')}</a>
-        </p>
+        <p class="small">{tell('scheme.further')}</p>
         {#if blocked?.scheme === id}
           {@const asked = blocked}
           {@const titles = list([...new Set(asked.lines.map(({ title }) => title))])}

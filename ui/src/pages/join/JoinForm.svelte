@@ -8,6 +8,7 @@
   import Benefits from '../../members/Benefits.svelte';
   import { notePlaced } from '../../members/joined.svelte';
   import Price from '../../members/Price.svelte';
+  import StartNow from '../../members/StartNow.svelte';
   import { tell } from '../../members/words';
   import { inLanguage } from '../../parts/brand.svelte';
   import SaleTerms from '../../parts/SaleTerms.svelte';
@@ -22,7 +23,10 @@
   const { id } = $derived(scheme);
   const MESSAGE_MAX = 500;
   let message = $state('');
-  const memberships = $derived([{ scheme: id, gift: isGift, message: (isGift && message.trim()) || undefined }]);
+  const memberships = $derived([
+    { scheme: id, gift: isGift, message: (isGift && message.trim()) || undefined, start_requested: !isGift },
+  ]);
+  let start: ReturnType<typeof StartNow> | undefined = $state();
   let transfer: Schemas['PaymentOptions']['transfer'] = $state.raw();
 
   // The price is the scheme's, so the quote is only needed to learn whether a bank transfer is offered.
@@ -60,6 +64,7 @@
     name: say('form.name'),
     none: tell('join.none'),
   }}
+  needsCorrection={() => !!start?.finish()}
   {labelFor}
   {place}
 >
@@ -104,6 +109,7 @@
       <span class="hint" id="message-about">{tellPaying('shop.message.hint', { n: MESSAGE_MAX })}</span>
     </div>
   {/if}
+  <StartNow bind:this={start} {organization} {isGift} />
   {#snippet terms()}
     <p class="small dim">{tell('scheme.once')}</p>
     <SaleTerms {organization} hasGift={false} />
