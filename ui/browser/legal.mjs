@@ -1,10 +1,9 @@
 //! The seller's details, from the reminder for staff to the legal notice, and withdrawing from a gift voucher.
 import assert from 'node:assert/strict';
-import { api, letters, signIn, until } from './demo.mjs';
+import { api, signIn } from './demo.mjs';
 import { newHouse } from './season.mjs';
-import { signInByLink } from './sign-in-link.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
-import { DESK, visitor } from './visitor.mjs';
+import { DESK, fillIn, visitor } from './visitor.mjs';
 
 const ACCOUNT = { holder: 'Lantern', iban: 'DE89370400440532013000', bic: '', days: 7, grace_days: 3, share: 100 };
 const SHOP = { amounts: [2_000], min: 1_000, max: 5_000 };
@@ -46,17 +45,17 @@ export const legal = (demo) => ({
     await checkAllViews(page, 'legal');
 
     await footer.getByRole('link', { name: 'Withdraw from contract' }).click();
-    await signInByLink(demo, page, email);
-    const sent = await letters(demo, email);
-    await page.getByRole('link', { name: /^Gift voucher,.*€20/ }).click();
-    await page.getByText('We’ll take €20.00 off the voucher').waitFor();
+    await fillIn(page, 'Ada Lovelace', email);
     await page.getByRole('main').getByText('1 Tallow Lane, Leeds').waitFor();
     await checkAllViews(page, 'withdraw');
     await page.getByRole('button', { name: 'Confirm withdrawal' }).click();
-    await page.locator('[data-withdrawn]').getByText('€20.00 goes back to the bank account').waitFor();
-    await until('the acknowledgement is written', async () => (await letters(demo, email)).length > sent.length);
-    await page.getByRole('link', { name: 'View your order' }).click();
-    await page.locator('[data-state=refunded]').waitFor();
+    await page.getByRole('heading', { name: 'We’ve received your withdrawal' }).waitFor();
+
+    await staff.goto(`${demo.url}/admin/withdrawals`);
+    await staff.getByRole('button', { name: 'Carry out' }).click();
+    await staff.getByRole('dialog').getByText('The refund is €20.00').waitFor();
+    await staff.getByRole('dialog').getByRole('button', { name: 'Carry out' }).click();
+    await staff.locator('[data-notice=carried_out]').waitFor();
 
     await staff.goto(`${demo.url}/admin/order/${byLetter}`);
     await staff.getByRole('button', { name: 'Record a withdrawal' }).click();

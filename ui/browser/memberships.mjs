@@ -1,11 +1,13 @@
 // Customers join a scheme, book in a presale, open a member's link, and give a membership.
 import assert from 'node:assert/strict';
-import { letters, until } from './demo.mjs';
+import { letters, signIn, until } from './demo.mjs';
 import { theatre } from './more-than-seats.mjs';
+import { newOwner } from './season.mjs';
 import { askForLink, followLink, signInByLink } from './sign-in-link.mjs';
 import { checkAllViews } from './views.mjs';
 import {
   addToBasket,
+  DESK,
   fillIn,
   findBest,
   pay,
@@ -21,6 +23,7 @@ import { originOf, pageWith } from './website.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const payButton = (page, amount) => page.getByRole('button', { name: `Pay ${amount}`, disabled: false });
+const startNow = (page) => page.getByLabel('Start my benefits now').check();
 const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
 const address = (name) => `${name}${Date.now()}@example.org`;
 
@@ -80,6 +83,9 @@ export const memberships = (demo) => ({
     await page.reload();
     await fillIn(page, 'Ada Lovelace', email);
     await payButton(page, '€71.50').tap();
+    await page.getByText('Please tick this box to join.').waitFor();
+    await startNow(page);
+    await payButton(page, '€71.50').click();
     await pay(page);
     await state(page, 'paid');
     await page.locator('[data-line=membership]', { hasText: 'Your card' }).waitFor();
@@ -97,6 +103,7 @@ export const memberships = (demo) => ({
 
     await page.goto(`${demo.url}/member`);
     await page.getByRole('link', { name: 'Renew for €30' }).tap();
+    await startNow(page);
     await payButton(page, '€30.00').tap();
     await pay(page);
     await state(page, 'paid');
@@ -166,10 +173,12 @@ export const memberships = (demo) => ({
     await payButton(page, '€90.00').waitFor();
     await page.getByText('this adds a further period').waitFor();
     await fillIn(page, 'Mary Somerville', email);
+    await startNow(page);
     await payButton(page, '€90.00').tap();
     await reachPaymentPage(page);
     await page.goBack();
     await button(page, 'Change my order').tap();
+    await startNow(page);
     await payButton(page, '€90.00').tap();
     await pay(page);
     await state(page, 'paid');
@@ -191,10 +200,58 @@ export const memberships = (demo) => ({
     await button(page, 'Not you? Forget me').tap();
     await joinAndBook();
     await fillIn(page, 'Mary Somerville', email);
+    await startNow(page);
     await payButton(page, '€90.00').tap();
     await page.locator('[data-join-refused]', { hasText: 'already has this membership' }).waitFor();
     await signInByLink(demo, page, email);
     await payButton(page, '€80.00').waitFor();
+  },
+
+  'memberships: a member withdraws by the e-mailed link, and a stranger’s cancellation reaches To do': async () => {
+    const [house, member, email] = [await withFriends(demo), await visitor(PHONE), address('rosalind')];
+    await member.goto(`${demo.url}/s/${house.later}`);
+    await takeBest(member);
+    await button(member, 'Add Friends membership').tap();
+    await fillIn(member, 'Rosalind Franklin', email);
+    await startNow(member);
+    await payButton(member, '€60.00').tap();
+    await pay(member);
+    await state(member, 'paid');
+
+    const page = await visitor(PHONE);
+    const footer = (name) => page.getByRole('contentinfo').getByRole('link', { name });
+    await page.goto(`${demo.url}/help?of=${house.id}`);
+    await footer('Withdraw from contract').tap();
+    await fillIn(page, 'Rosalind Franklin', email);
+    await button(page, 'Confirm withdrawal').tap();
+    await page.locator('[data-notice=open]').waitFor();
+    const link = async () =>
+      (await letters(demo, email)).flatMap(({ text }) => /\/withdraw\?notice\S+/.exec(text) ?? [])[0];
+    await page.goto(demo.url + (await until('the acknowledgement is written', link)));
+    await page.getByText(/The refund is €20.00.*€10.00 that the membership saved/s).waitFor();
+    await checkAllViews(page, 'withdrawal to confirm');
+    await button(page, 'Confirm withdrawal').tap();
+    await page.locator('[data-notice=carried_out]').waitFor();
+
+    await footer('Cancel a contract').tap();
+    await fillIn(page, 'Sam <b>Stranger</b>', address('sam'));
+    await page.getByLabel('Exceptional reason').fill('Moving abroad');
+    await checkAllViews(page, 'cancellation form');
+    await button(page, 'Cancel now').tap();
+    await page.getByText('I hereby cancel this contract for the end of its current term').waitFor();
+    await checkAllViews(page, 'cancellation sent');
+
+    const staff = await visitor(DESK);
+    await signIn(demo, staff, await newOwner(demo, house));
+    await staff.goto(`${demo.url}/admin`);
+    await staff.locator('[data-need=notices]', { hasText: '1 withdrawal or cancellation' }).getByRole('link').click();
+    await staff
+      .locator('[data-notice=open]', { hasText: /Sam <b>Stranger.*Moving abroad.*No single order/s })
+      .waitFor();
+    await button(staff, 'Mark as done').click();
+    await button(staff, 'Undo').click();
+    await staff.locator('[data-notice=open]').waitFor();
+    assert.deepEqual([...page.complaints, ...staff.complaints], []);
   },
 
   'memberships: a gift is activated, and only the e-mailed link lets its member in': async () => {

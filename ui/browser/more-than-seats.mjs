@@ -39,7 +39,7 @@ export async function theatre(demo) {
   await call('POST', '/funds', { name: 'Schools Fund', description, amounts: [200, 500, 1_000] });
   const hold = (quantity, extras = []) =>
     call('POST', `/showtimes/${showtime}/holds`, { best_available: { quantity }, extras });
-  return { id, event: event.id, call, showtime, addDate, parking, hold };
+  return { id, key, event: event.id, call, showtime, addDate, parking, hold };
 }
 
 const openBasket = (page, demo, { id, token }) => page.goto(`${demo.url}/basket#${id}=${token}`);
@@ -162,13 +162,12 @@ export const moreThanSeats = (demo) => ({
       await page.getByLabel('Gift voucher code').fill(code);
       await button(page, 'Redeem').tap();
       await payButton(page, '€4.00 by gift voucher').click();
-      await page.getByRole('link', { name: 'Open the order with the tickets' }).waitFor();
+      await page.getByRole('link', { name: 'Open the order with the tickets' }).tap();
 
-      await page.getByRole('link', { name: 'Withdraw from contract' }).tap();
-      await page.getByRole('link', { name: /^Gift voucher, .*€25.00/ }).tap();
-      await page.getByText('The rest of your order stays as it is.').waitFor();
+      await page.getByRole('main').getByRole('link', { name: 'Withdraw from contract' }).tap();
+      await page.getByText('The refund is €21.00').waitFor();
       await button(page, 'Confirm withdrawal').tap();
-      await page.getByText('€21.00 goes back').waitFor();
+      await page.locator('[data-notice=carried_out]', { hasText: '€21.00' }).waitFor();
 
       await openBasket(page, demo, await hold(2));
       await page.locator('[data-fund]').waitFor();

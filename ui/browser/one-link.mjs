@@ -161,6 +161,7 @@ export const oneLink = (demo) => ({
 
     await page.goto(`${demo.url}/join?of=${id}`);
     await fillIn(page, 'Hans Schäfer', email);
+    await page.getByLabel('Start my benefits now').check();
     const [refusal] = await Promise.all([
       page.waitForResponse('**/membership-orders'),
       payButton(page, '€30.00').tap(),
@@ -188,6 +189,7 @@ export const oneLink = (demo) => ({
     await daughter.getByText('Several people use this e-mail address').waitFor();
     await checkAllViews(daughter, 'whose name');
     await fillIn(daughter, 'Lena Schäfer', email);
+    await daughter.getByLabel('Start my benefits now').check();
     await payButton(daughter, '€60.00').tap();
     await daughter.getByLabel('Lena Schäfer, who shares this address').check();
     assert.doesNotMatch(await daughter.content(), /Käthe|Hans/);

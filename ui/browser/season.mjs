@@ -55,11 +55,15 @@ const keyboard = (page) => {
 /** A house that has nothing yet, and its owner. */
 export async function newHouse(demo, name) {
   const { id, key } = await api(demo, 'POST', '/api/v1/organizations', { name });
+  return { id, house: { ...demo, key }, owner: await newOwner(demo, { id, key }) };
+}
+
+export async function newOwner(demo, { id, key }) {
   const email = `${id.slice(4).toLowerCase()}@example.org`;
   await api({ ...demo, key }, 'POST', `/api/v1/organizations/${id}/invitations`, { email, role: 'owner' });
   const { items: [mail] } = await api(demo, 'GET', `/api/v1/mails?sort=newest&limit=1&consistency=linearizable&to=${email}`);
   await api(demo, 'POST', '/api/v1/account/links/follow', { token: /#(usl_[\w-]+)/.exec(mail.text)[1], name: 'Mara Lind', password: PASSWORD });
-  return { id, house: { ...demo, key }, owner: { email, password: PASSWORD } };
+  return { email, password: PASSWORD };
 }
 
 /** From the first page to the published event, each time by what the page before offers. */
