@@ -50,7 +50,7 @@
 </div>
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
 <div class="panel">
-  <p class="dim"><Exact text={sellerLine() || houseName()} /></p>
+  <p><Exact text={sellerLine() || houseName()} /></p>
   <Declaration {notice} />
   <div class="row no-print">
     <button class="button" type="button" onclick={() => print()}>{tell('withdraw.print')}</button>
@@ -61,5 +61,11 @@
 <style>
   .note {
     outline: none;
+  }
+  @media print {
+    .note,
+    .panel {
+      background: none;
+    }
   }
 </style>
