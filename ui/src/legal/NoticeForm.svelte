@@ -43,11 +43,11 @@
 
   function isLikely(one: Notice['contract']): unknown {
     const { sells_gifts, sells_memberships, sells_packages, sells_continuing } = brand() ?? {};
-    if (one !== 'subscription') {
-      if (order) return order.lines?.some((line) => line.kind === one);
-      return one === 'membership' ? sells_memberships : sells_gifts;
+    if (one === 'subscription') {
+      return kind === 'cancellation' && (order ? order.season_tickets?.length : sells_packages || sells_continuing);
     }
-    return order ? order.season_tickets?.length : kind === 'cancellation' && (sells_packages || sells_continuing);
+    if (order) return order.lines?.some((line) => line.kind === one);
+    return one === 'membership' ? sells_memberships : sells_gifts;
   }
   const likely = $derived(CONTRACTS[kind].filter(isLikely));
   const contract = $derived(chosen ?? (likely.length === 1 ? likely[0] : undefined));
