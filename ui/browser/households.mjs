@@ -56,6 +56,7 @@ export const households = (demo) => ({
     await page.locator('[data-add-lines]').click();
     await page.getByLabel('Join', { exact: true }).check();
     await button(page, 'Add for €60.00').click();
+    await closed(page);
     await page.getByRole('combobox', { name: 'Name' }).fill(email);
     await page.getByRole('option', { name: /Käthe Schäfer.*No\. 0417/ }).waitFor();
     await page.getByRole('option', { name: /Hans Schäfer/ }).waitFor();

@@ -134,8 +134,8 @@
       <a href="/terms{ofHouse()}">{say('nav.terms')}</a>
       <a href="/privacy{ofHouse()}">{say('nav.privacy')}</a>
       <a href="/legal{ofHouse()}">{say('nav.legal')}</a>
-      {#if brand()?.sells_gifts || brand()?.sells_memberships || isShared}<a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a>{/if}
-      {#if brand()?.sells_memberships || brand()?.sells_packages || brand()?.sells_continuing || isShared}<a href="/withdraw?cancel{ofHouse().replace('?', '&')}">{say('nav.cancel')}</a>{/if}
+      {#if brand()?.sells_gifts || brand()?.has_contracts || isShared}<a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a>{/if}
+      {#if brand()?.has_contracts || isShared}<a href="/withdraw?cancel{ofHouse().replace('?', '&')}">{say('nav.cancel')}</a>{/if}
       <a href="/account">{say('account')}</a>
     </div>
     <div class="choices"><Choices /></div>

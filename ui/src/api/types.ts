@@ -8171,6 +8171,8 @@ export interface components {
             accent?: string | null;
             /** @description The e-mail address for buyers' questions. */
             email?: string;
+            /** @description Whether it may have members or subscribers, who must be able to cancel after the sale has ended. Read only. */
+            has_contracts?: boolean | null;
             icon?: components["schemas"]["EventImage"] | null;
             id: string;
             /** @description Shown on every page for buyers. */

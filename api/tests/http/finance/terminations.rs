@@ -93,7 +93,7 @@ async fn a_subscription_that_ends_by_itself_can_be_cancelled_after_its_sale() {
     let (node, season) = (&shop.node, Season::create(&shop.node, &shop.fixture).await);
     let (order, season_ticket) = season.sell(node, &["1-1"]).await;
     call(node, "PATCH", &format!("packages/{}", season.package), &json!({"state": "closed"})).await.expect(200);
-    let brand = get(node, &format!("organizations/{}/brand", order["organization"].as_str().unwrap())).await;
+    let brand = get(node, &format!("organizations/{}", order["organization"].as_str().unwrap())).await;
     assert_eq!(json!([brand["sells_packages"], brand["has_contracts"]]), json!([null, true]));
     let notice = json!({"organization": order["organization"], "kind": "cancellation", "contract": "subscription",
         "ends": "term", "name": order["buyer"]["name"], "email": order["buyer"]["email"]});

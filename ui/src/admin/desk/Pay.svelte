@@ -80,7 +80,8 @@
     else if (hold !== focusedFor) {
       if (sale.total) focusedFor = hold;
       void tick().then(() => {
-        tenders?.focus();
+        // New prices can arrive while the clerk is typing who the customer is.
+        if (!document.activeElement?.matches('[role=combobox], [type=tel], [type=email]')) tenders?.focus();
         // A member's prices arrive after they were picked, and the new total must not be scrolled out of sight.
         if (hold === sale.repriced) scrollTo(0, 0);
       });
