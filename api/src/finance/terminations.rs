@@ -122,12 +122,14 @@ struct EffectJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = Date)]
     last_day: Option<String>,
+    /// Whether another period takes the place of one that is withdrawn from.
+    stays_member: bool,
 }
 
 impl From<Effect> for EffectJson {
-    fn from(Effect { refund, set_off, last_day_ms }: Effect) -> Self {
+    fn from(Effect { refund, set_off, last_day_ms, stays_member }: Effect) -> Self {
         let set_off = (set_off > 0).then(|| MoneyJson::new(set_off, refund.currency));
-        Self { refund: refund.into(), set_off, last_day: last_day_ms.map(day) }
+        Self { refund: refund.into(), set_off, last_day: last_day_ms.map(day), stays_member }
     }
 }
 
@@ -140,6 +142,7 @@ enum ObstacleJson {
     NoRight,
     Late,
     Used,
+    Held,
     NeedsDecision,
 }
 
@@ -151,6 +154,7 @@ impl From<Obstacle> for ObstacleJson {
             Obstacle::NoRight => Self::NoRight,
             Obstacle::Late => Self::Late,
             Obstacle::Used => Self::Used,
+            Obstacle::Held => Self::Held,
             Obstacle::NeedsDecision => Self::NeedsDecision,
         }
     }
@@ -183,7 +187,7 @@ pub(crate) struct TerminationJson {
     reason: String,
     /// `closed` if staff have dealt with it in another way.
     state: StateJson,
-    /// The order that is meant beyond doubt. This and the next two are only for its buyer and for staff.
+    /// The order that is meant beyond doubt. This and what follows are only for its buyer and for staff.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     order: Option<OrderId>,
@@ -191,9 +195,16 @@ pub(crate) struct TerminationJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     effect: Option<EffectJson>,
     /// Why an open one needs staff: no order is certain, the contract is already over, there is no right of withdrawal,
-    /// it came too late, the voucher or the benefits have been used, or the contract does not provide for it.
+    /// it came too late, the voucher or the benefits have been used, seats are held at the member's price, or the
+    /// contract does not provide for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     obstacle: Option<ObstacleJson>,
+    /// Whether the sender has proved that the order is theirs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    proved: Option<bool>,
+    /// The part of `effect.set_off` that is owed, because its tickets have been refunded or exchanged since.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    refund_due: Option<MoneyJson>,
 }
 
 impl TerminationJson {
@@ -223,6 +234,8 @@ impl TerminationJson {
             order: None,
             effect: None,
             obstacle: None,
+            proved: None,
+            refund_due: None,
         }
     }
 
@@ -233,9 +246,14 @@ impl TerminationJson {
             TerminationState::Closed => (StateJson::Closed, None),
         };
         let (effect, obstacle) = (outcome.and_then(Result::ok), outcome.and_then(Result::err));
-        let (effect, obstacle) = (effect.map(Into::into), obstacle.map(Into::into));
-        Self { state: name, order: one.order, effect, obstacle, ..Self::for_stranger(one) }
+        let refund_due = effect.zip(due(state, one)).map(|(effect, due)| MoneyJson::new(due, effect.refund.currency));
+        let (effect, obstacle, proved) = (effect.map(Into::into), obstacle.map(Into::into), Some(one.is_proved));
+        Self { state: name, order: one.order, effect, obstacle, proved, refund_due, ..Self::for_stranger(one) }
     }
+}
+
+fn due(state: &State, one: &Termination) -> Option<i64> {
+    state.set_off(one).map(|set_off| set_off.due).filter(|due| *due > 0)
 }
 
 fn json(app: &App, id: TerminationId, is_shown: bool) -> Result<TerminationJson, Problem> {
@@ -282,7 +300,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
 
 #[utoipa::path(get, path = "/api/v1/terminations", tag = "Holds and orders", summary = "List withdrawals and cancellations",
     description = "They are kept for a year after they have been dealt with.",
-    params(SortParam, ("state" = Option<String>, Query, description = "`open` or `done`")),
+    params(SortParam, ("state" = Option<String>, Query, description = "`open`, which includes those with `refund_due`, or `done`")),
     responses((status = 200, description = "A page of notices", body = Page<TerminationJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
@@ -297,7 +315,8 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let all: Vec<_> = state.terminations_of(organization).collect();
     let all = query.sorted(all.into_iter(), |one| one.id)?;
-    let all = all.filter(|one| is_open.is_none_or(|wanted| wanted == (one.state == TerminationState::Open)));
+    let is_to_do = |one: &Termination| one.state == TerminationState::Open || due(&state, one).is_some();
+    let all = all.filter(|one| is_open.is_none_or(|wanted| wanted == is_to_do(one)));
     let page = pagination::page(all, limit, |one| one.id, |one: &Arc<Termination>| TerminationJson::new(&state, one));
     Ok(state.ok(&page)?.with_body_etag())
 }
@@ -332,11 +351,25 @@ pub(crate) async fn read(
     Ok(ApiResponse::ok(&json(&app, id, true)?)?.at_index(app.cluster.applied()).with_body_etag())
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = SetOffRefund)]
+enum SetOffBody {
+    Due,
+    All,
+}
+
+/// Exactly one of these.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = TerminationChange)]
 pub(crate) struct ChangeBody {
-    state: StateJson,
+    state: Option<StateJson>,
+    /// Staff only: the order that an open one means.
+    #[schema(value_type = Option<String>)]
+    order: Option<OrderId>,
+    /// Staff only: refunds `refund_due`, or all that has been set off.
+    refund_set_off: Option<SetOffBody>,
 }
 
 #[utoipa::path(patch, path = "/api/v1/terminations/{termination}", tag = "Holds and orders",
@@ -351,13 +384,15 @@ pub(crate) async fn update(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let (organization, tenant) = authorize(&app, &request.caller, id).await?;
-    let change = match (request.json::<ChangeBody>()?.state, organization) {
-        (StateJson::CarriedOut, _) => TerminationChange::CarryOut(app.mint(RefundId::mint)),
-        (StateJson::Closed, Some(_)) => TerminationChange::Close,
-        (StateJson::Open, Some(_)) => TerminationChange::Reopen,
-        (StateJson::Closed | StateJson::Open, None) => {
-            return Err(Problem::malformed("body", "/state", "a buyer can only set carried_out"));
-        }
+    let (ChangeBody { state, order, refund_set_off }, refund) = (request.json()?, app.mint(RefundId::mint));
+    let change = match (state, order, refund_set_off) {
+        (Some(StateJson::CarriedOut), None, None) => TerminationChange::CarryOut(refund),
+        _ if organization.is_none() => return Err(Problem::malformed("body", "", "a buyer can only set carried_out")),
+        (Some(StateJson::Closed), None, None) => TerminationChange::Close,
+        (Some(StateJson::Open), None, None) => TerminationChange::Reopen,
+        (None, Some(order), None) => TerminationChange::Match(order),
+        (None, None, Some(part)) => TerminationChange::RefundSetOff { refund, is_all: part == SetOffBody::All },
+        _ => return Err(Problem::malformed("body", "", "expected exactly one of state, order and refund_set_off")),
     };
     app.write(&request, tenant, ChangeTermination { id, organization, change }).await?.ok(&json(&app, id, true)?)
 }

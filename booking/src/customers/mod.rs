@@ -17,6 +17,7 @@
 //!
 //! - `linking`, `editing`, `bookings`, `separating`, `erasure` → `selling`: orders and reservations name their
 //!   customer, follow its details, and are erased with it.
+//! - `merging` → `selling`: the periods of merged members follow each other.
 //! - `separating`, `erasure` → `finance`: credit names its customer.
 //! - `mailed_links` → `selling`, `identity`: their records have the links.
 //! - `erasure` → `identity`: waitlist entries are erased as they are for an address.

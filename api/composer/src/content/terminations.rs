@@ -37,6 +37,7 @@ fn outcome(notice: &Termination, effect: Effect, texts: &Messages, formatter: Fo
     let end = match effect.last_day_ms {
         Some(ms) => fill(own.ends_on, &[("day", &formatter.format_short_date(ms, "UTC"))]),
         None if notice.declaration.cancels_at == Some(Ending::Term) => own.ends_with_season.to_owned(),
+        None if effect.stays_member => own.stays_member.to_owned(),
         None => own.ended.to_owned(),
     };
     let amounts = [(own.refund, effect.refund.amount), (own.set_off, effect.set_off)];

@@ -92,6 +92,8 @@ pub(crate) struct MembershipJson {
     valid_until: Option<String>,
     /// Whether the customer has a later one in the same scheme.
     renewed: bool,
+    /// Whether the member has given notice for its end, and has not joined again.
+    cancelled: bool,
     /// `order`, `staff` or `import`.
     origin: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -135,6 +137,7 @@ impl MembershipJson {
             valid_from: membership.days_ms().map(|[first_ms, _]| day(first_ms)),
             valid_until: membership.days_ms().map(|[_, last_ms]| day(last_ms)),
             renewed: state.is_renewed(membership),
+            cancelled: membership.is_cancelled.is_some() && !state.is_renewed(membership),
             origin,
             order,
             uses: state.uses_of_membership(membership.id).into_iter().filter_map(used).collect(),

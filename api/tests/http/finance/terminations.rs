@@ -84,6 +84,7 @@ async fn the_link_in_the_receipt_carries_a_notice_out_at_once() {
     notice["preview"] = json!(false);
     let done = node.with_token(&token, "POST", PATH, &notice).await.expect(201);
     assert_eq!(json!([done["state"], done["effect"]]), json!(["carried_out", preview["effect"]]));
+    assert_eq!(get(node, "memberships").await["items"][0]["cancelled"], true);
     assert!(notices(node, "received your cancellation").await[0].1.contains("Your membership ends on"));
 }
 

@@ -325,7 +325,7 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
     let notice = json!({"organization": organization, "kind": "cancellation", "contract": "subscription", "ends": "now",
         "name": "A", "email": "ada@example.org", "reference": own["booking_reference"], "preview": true});
     let effect = node.with_token(token, "POST", "/api/v1/terminations", &notice).await.expect(200)["effect"].take();
-    assert_eq!(effect, json!({"refund": preview["refund"], "set_off": preview["ended_saving"]}));
+    assert_eq!(effect, json!({"refund": preview["refund"], "set_off": preview["ended_saving"], "stays_member": false}));
     assert_eq!(node.with_token(token, "POST", &path, &json!({"at": "now"})).await.expect(200), preview);
     assert_eq!(house.right("ada").await["state"], "cancelled");
     let refund = get(node, &format!("orders/{}", id(&order))).await["refunds"][0].take();

@@ -25,6 +25,13 @@ pub enum TerminationChange {
     /// Staff have dealt with it in another way.
     Close,
     Reopen,
+    /// Staff have found the order that is meant.
+    Match(OrderId),
+    /// Refunds what a withdrawal has set off: all of it, or what was saved on tickets that have since gone back.
+    RefundSetOff {
+        refund: RefundId,
+        is_all: bool,
+    },
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

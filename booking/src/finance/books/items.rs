@@ -296,7 +296,9 @@ impl State {
         }
         let lines = order.lines();
         items.extend(order.refunded_lines(refund).into_iter().filter_map(|one| {
-            Some(Item::of_line(one.line, lines.get(usize::from(one.line))?, -i64::from(one.quantity), -one.amount))
+            // An invoice has no lines without a quantity.
+            let quantity = -i64::from(one.quantity.max(1));
+            Some(Item::of_line(one.line, lines.get(usize::from(one.line))?, quantity, -one.amount))
         }));
         items.extend(order.donation_of(refund).map(|(index, line)| Item::of_line(index, line, 1, line.price)));
         let unexplained = |items: &[Item]| total + items.iter().map(|item| item.gross).sum::<i64>();

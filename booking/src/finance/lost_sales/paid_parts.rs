@@ -184,7 +184,8 @@ pub(super) fn is_booked(state: &State, order: &Order, lost: &LostRefund) -> bool
             && order.left_of_line(one.line) < one.quantity
     };
     let has_ended = order.place_state().is_none() && order.state != OrderState::PartlyRefunded;
-    let has_gone = (has_ended && (order.was_paid() || order.received() > 0))
+    let is_kept = contents.lines.iter().flatten().any(|one| one.quantity == 0 && one.is_possible(state, order));
+    let has_gone = (has_ended && !is_kept && (order.was_paid() || order.received() > 0))
         || contents.lines.iter().flatten().any(is_refunded)
         || tickets.iter().any(|ticket| !ticket.is_paid_for());
     order.refund(contents.id).is_some() || (has_gone && contents.credit.is_empty())

@@ -17,6 +17,7 @@ use crate::state::State;
 pub struct LineRefund {
     /// The position of the line in its order.
     pub line: u16,
+    /// 0 if it returns what an earlier refund of the line has left out.
     pub quantity: u32,
     /// In minor units. Of a gift voucher, only what has not been spent goes back. A withdrawal from a membership
     /// leaves out what it has saved.
@@ -36,6 +37,9 @@ impl LineRefund {
     /// Whether the order could have this refund now.
     pub(crate) fn is_possible(self, state: &State, order: &Order) -> bool {
         let is_membership = order.memberships().any(|(line, _)| line == self.line);
+        if self.quantity == 0 {
+            return is_membership && (1..=order.kept_of_refunded_line(self.line)).contains(&self.amount);
+        }
         Self::new(state, order, self.line, self.quantity)
             .is_some_and(|whole| whole == self || (is_membership && (0..whole.amount).contains(&self.amount)))
     }
@@ -91,6 +95,13 @@ impl Order {
             return vec![LineRefund { line: 0, quantity: 1, amount: self.refund_total(refund.id) }];
         }
         refund.lines.as_deref().unwrap_or_default().to_vec()
+    }
+
+    /// What the refunds of a line have left out of its price, in minor units. 0 while any of it is left.
+    pub(crate) fn kept_of_refunded_line(&self, nth: u16) -> i64 {
+        let line = self.stored_lines().get(usize::from(nth)).filter(|_| self.was_paid() && self.left_of_line(nth) == 0);
+        let refunded = self.refunds.iter().flat_map(|refund| refund.lines.iter().flatten());
+        line.map_or(0, |line| line.total() - refunded.filter(|one| one.line == nth).map(|one| one.amount).sum::<i64>())
     }
 
     /// What a refund takes off the gift voucher that the order bought, in minor units.

@@ -11,8 +11,7 @@ use crate::command::{Actor, CancelSubscription};
 use crate::customers::CustomerDetails;
 use crate::finance::gift_vouchers::withdrawal::{self, WithdrawalStatus};
 use crate::finance::money::Money;
-use crate::finance::refunds::lines::LineRefund;
-use crate::finance::refunds::{self, Fees, NewRefund};
+use crate::finance::refunds;
 use crate::ids::{MembershipId, OrganizationId, RefundId};
 use crate::limits;
 use crate::operations::archive::ArchiveKey;
@@ -29,6 +28,8 @@ pub struct Effect {
     pub set_off: i64,
     /// The last day of a membership that runs to its end, as its midnight in UTC.
     pub last_day_ms: Option<u64>,
+    /// Whether another period takes the place of one that is withdrawn from.
+    pub stays_member: bool,
 }
 
 /// Why staff have to deal with a notice.
@@ -43,13 +44,15 @@ pub enum Obstacle {
     Late,
     /// It has been spent or given away, or has benefits that cannot be set off.
     Used,
+    /// Seats are held, or not paid yet, at the member's price.
+    Held,
     /// The contract does not provide for it, as with an extraordinary cancellation.
     NeedsDecision,
 }
 
 enum Step {
     WithdrawGift,
-    RefundMembership(LineRefund),
+    RefundMembership(membership::Withdrawal),
     LetLapse(MembershipId),
     Cancel(CancelSubscription),
     /// The subscription ends with its season anyway.
@@ -115,15 +118,21 @@ impl State {
     fn plan_termination(&self, notice: &Termination, refund: RefundId) -> Result<(Effect, Step), Obstacle> {
         let order = notice.order.and_then(|id| self.order(id)).filter(|one| one.organization == notice.organization);
         let (order, declaration) = (order.ok_or(Obstacle::Unmatched)?, &notice.declaration);
-        let effect = |amount, set_off| Effect { refund: Money { amount, ..order.total }, set_off, last_day_ms: None };
+        let effect = |amount, set_off| Effect {
+            refund: Money { amount, ..order.total },
+            set_off,
+            last_day_ms: None,
+            stays_member: false,
+        };
         match (declaration.contract, declaration.cancels_at) {
             (_, Some(_)) if !declaration.reason.is_empty() => Err(Obstacle::NeedsDecision),
             (Contract::GiftVoucher, None) => {
                 Ok((effect(self.plan_gift(order, notice.received_at_ms)?, 0), Step::WithdrawGift))
             }
             (Contract::Membership, None) => {
-                let (line, set_off) = self.plan_membership_withdrawal(order, notice.received_at_ms)?;
-                Ok((effect(line.amount, set_off), Step::RefundMembership(line)))
+                let plan = self.plan_membership_withdrawal(order, notice.received_at_ms)?;
+                let effect = Effect { stays_member: plan.stays_member, ..effect(plan.line.amount, plan.set_off) };
+                Ok((effect, Step::RefundMembership(plan)))
             }
             (Contract::Subscription, None) => Err(Obstacle::NoRight),
             (Contract::Membership, Some(Ending::Term)) => {
@@ -163,7 +172,7 @@ pub(super) fn carry_out(
     state: &mut State,
     cx: &mut Context,
     by: Actor,
-    notice: &Termination,
+    notice: &mut Termination,
     refund: RefundId,
 ) -> Result<Option<Effect>, Rejection> {
     let Some(id) = notice.order else { return Ok(None) };
@@ -175,11 +184,11 @@ pub(super) fn carry_out(
     let order = refunds::find(state, id, None)?;
     match step {
         Step::WithdrawGift => drop(withdrawal::end_order(state, cx, by, &order, refund, None)?),
-        Step::RefundMembership(line) => {
-            let new = NewRefund { id: refund, fees: Fees::Returned, reason: "", lines: Some(&[line]) };
-            refunds::start_refund(state, cx, by, &order, &[], new, None);
+        Step::RefundMembership(plan) => {
+            membership::refund_line(state, cx, by, &order, refund, plan.line);
+            notice.discounted_orders = plan.discounted_orders;
         }
-        Step::LetLapse(membership) => notices::stop_reminding(state, cx, membership),
+        Step::LetLapse(membership) => notices::cancel(state, cx, membership),
         Step::Cancel(cancel) => cancelling::cancel(state, cx, by, &cancel)?,
         Step::Nothing => {}
     }

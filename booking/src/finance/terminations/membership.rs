@@ -6,14 +6,18 @@ use std::sync::Arc;
 
 use itertools::Itertools as _;
 
-use super::Obstacle;
+use super::{Obstacle, Termination};
+use crate::command::Actor;
+use crate::command::rejection::{Conflict, Rejection};
 use crate::finance::refunds::lines::LineRefund;
-use crate::ids::{MembershipId, OrderId, OrganizationId, compose, time_of};
+use crate::finance::refunds::{self, Fees, NewRefund};
+use crate::ids::{MembershipId, OrderId, OrganizationId, RefundId, compose, time_of};
 use crate::limits::DAY_MS;
 use crate::operations::archive::ArchiveKey;
+use crate::selling::memberships::periods::Phase;
 use crate::selling::memberships::{Membership, MembershipState};
 use crate::selling::orders::{Order, OrderState, Ticket};
-use crate::state::State;
+use crate::state::{Context, State};
 
 /// For how many days after its order a membership's savings are counted. The notice itself comes within about 14.
 const SAVINGS_DAYS: u64 = 60;
@@ -26,6 +30,53 @@ const fn days_after(order: OrderId) -> RangeInclusive<u64> {
 
 pub(super) fn later_orders(organization: OrganizationId, order: OrderId) -> impl Iterator<Item = ArchiveKey> {
     days_after(order).map(move |day| ArchiveKey::OrderDay(organization, day))
+}
+
+pub(super) struct Withdrawal {
+    pub(super) line: LineRefund,
+    /// The savings that `line` leaves out, in minor units.
+    pub(super) set_off: i64,
+    pub(super) discounted_orders: Vec<OrderId>,
+    pub(super) stays_member: bool,
+}
+
+/// What is still kept of a membership that was withdrawn from, in minor units.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct SetOff {
+    line: u16,
+    pub kept: i64,
+    /// The part that was saved on tickets which have been refunded or exchanged since.
+    pub due: i64,
+}
+
+pub(super) fn refund_line(
+    state: &mut State,
+    cx: &mut Context,
+    by: Actor,
+    order: &Order,
+    id: RefundId,
+    line: LineRefund,
+) {
+    let new = NewRefund { id, fees: Fees::Returned, reason: "", lines: Some(&[line]) };
+    refunds::start_refund(state, cx, by, order, &[], new, None);
+}
+
+/// Returns the amount.
+pub(super) fn refund_set_off(
+    state: &mut State,
+    cx: &mut Context,
+    by: Actor,
+    notice: &Termination,
+    refund: RefundId,
+    is_all: bool,
+) -> Result<i64, Rejection> {
+    state.require_in_memory(notice.order.iter().chain(&notice.discounted_orders).map(|id| ArchiveKey::Order(*id)))?;
+    let found = state.set_off(notice).map(|one| (one.line, if is_all { one.kept } else { one.due }));
+    let ((line, amount), id) =
+        found.filter(|(_, amount)| *amount > 0).zip(notice.order).ok_or(Conflict::LineAlreadyRefunded)?;
+    let order = refunds::find(state, id, None)?;
+    refund_line(state, cx, by, &order, refund, LineRefund { line, quantity: 0, amount });
+    Ok(amount)
 }
 
 impl State {
@@ -50,28 +101,42 @@ impl State {
         Some((prices.ticket_total(line.tier, ticket_type, price) - line.unit_total()).max(0))
     }
 
-    /// What a membership has saved on the tickets that are paid for. `None` while others are held with its benefits.
-    fn savings(&self, bought_in: &Order, membership: MembershipId) -> Option<i64> {
+    /// What a membership has saved on an order's tickets that are paid for.
+    fn savings_in(&self, order: &Order, membership: MembershipId) -> i64 {
+        let paid = order.tickets.iter().filter(|ticket| ticket.is_paid_for());
+        paid.filter_map(|ticket| self.saving(order, ticket, membership)).sum()
+    }
+
+    /// The orders on which a membership has saved something, with the amounts.
+    fn savings(&self, bought_in: &Order, membership: MembershipId) -> Result<Vec<(OrderId, i64)>, Obstacle> {
         let days = days_after(bought_in.id);
         let [first, end] = [*days.start(), days.end() + 1].map(|day| compose(day * DAY_MS, 0));
-        let mut sum = 0;
+        let mut all = Vec::new();
         for order in self.orders_of(bought_in.organization, OrderId(first)..=OrderId(end - 1)) {
             let mut terms = order.held_parts().flat_map(|part| part.places.member_terms());
             if terms.any(|(terms, _)| terms.membership == Some(membership)) {
-                return None;
+                return Err(Obstacle::Held);
             }
-            let paid = order.tickets.iter().filter(|ticket| ticket.is_paid_for());
-            sum += paid.filter_map(|ticket| self.saving(order, ticket, membership)).sum::<i64>();
+            all.extend(Some((order.id, self.savings_in(order, membership))).filter(|(_, saved)| *saved > 0));
         }
-        (!self.held_uses().has_any(membership)).then_some(sum)
+        if self.held_uses().has_any(membership) { Err(Obstacle::Held) } else { Ok(all) }
     }
 
-    /// The refund, and the savings that it leaves out.
+    /// `None` unless the notice has withdrawn from a membership, of whose price something is still kept.
+    pub fn set_off(&self, notice: &Termination) -> Option<SetOff> {
+        let order = self.order(notice.order.filter(|_| !notice.discounted_orders.is_empty())?)?;
+        let (line, sold) = order.memberships().find(|(line, _)| order.kept_of_refunded_line(*line) > 0)?;
+        let orders = notice.discounted_orders.iter().filter_map(|id| self.order(*id));
+        let (kept, saved) =
+            (order.kept_of_refunded_line(line), orders.map(|one| self.savings_in(one, sold.id)).sum::<i64>());
+        Some(SetOff { line, kept, due: (kept - saved).max(0) })
+    }
+
     pub(super) fn plan_membership_withdrawal(
         &self,
         order: &Order,
         received_at_ms: u64,
-    ) -> Result<(LineRefund, i64), Obstacle> {
+    ) -> Result<Withdrawal, Obstacle> {
         let (line, membership) = self.only_membership(order)?;
         let (_, sold) = order.memberships().find(|(nth, _)| *nth == line).ok_or(Obstacle::Over)?;
         if order.payment.is_at_desk() {
@@ -84,8 +149,17 @@ impl State {
             return Err(Obstacle::Used);
         }
         let whole = LineRefund::rest_of(self, order, line).ok_or(Obstacle::Over)?;
-        let savings = self.savings(order, membership.id).filter(|sum| *sum == 0 || sold.starts_on_request.is_some());
-        let set_off = savings.ok_or(Obstacle::Used)?.min(whole.amount);
-        Ok((LineRefund { amount: whole.amount - set_off, ..whole }, set_off))
+        let (discounted_orders, saved): (Vec<_>, Vec<_>) = self.savings(order, membership.id)?.into_iter().unzip();
+        if !saved.is_empty() && sold.starts_on_request.is_none() {
+            return Err(Obstacle::Used);
+        }
+        let set_off = saved.iter().sum::<i64>().min(whole.amount);
+        let mut own = membership.customer.into_iter().flat_map(|id| self.memberships_of_customer(id));
+        let stays_member = own.any(|other| {
+            (other.scheme == membership.scheme && other.id != membership.id && other.state == MembershipState::Active)
+                && self.phase(other, self.now_ms()) != Phase::Lapsed
+        });
+        let line = LineRefund { amount: whole.amount - set_off, ..whole };
+        Ok(Withdrawal { line, set_off, discounted_orders, stays_member })
     }
 }

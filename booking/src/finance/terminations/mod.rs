@@ -1,6 +1,6 @@
 //! Terminations: notices that somebody withdraws from a contract (Article 11a of Directive 2011/83/EU) or cancels it
-//! (section 312k of the German Civil Code). Anybody can send one, and it counts from the moment it arrives. It is carried
-//! out if its order is beyond doubt and the buyer has proved who they are. The rest wait for staff.
+//! (section 312k of the German Civil Code). Anybody can send one, and it counts from the moment it arrives. It is
+//! carried out if its order is beyond doubt and the buyer has proved who they are. The rest wait for staff.
 //!
 //! - `mod`: the record, and what happens to it
 //! - `effect`: which order is meant, and what carrying it out would do
@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{Actor, ChangeTermination, DeclareTermination, TerminationChange, text};
 use crate::finance::books::require_organization;
+use crate::finance::refunds;
 use crate::identity::accounts::check_email;
 use crate::ids::{OrderId, OrganizationId, TerminationId};
 use crate::limits::{self, DAY_MS};
@@ -25,6 +26,7 @@ use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
 pub use effect::{Effect, Obstacle};
+pub use membership::SetOff;
 
 /// Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -73,6 +75,10 @@ pub struct Termination {
     pub received_at_ms: u64,
     /// The order that is meant beyond doubt.
     pub order: Option<OrderId>,
+    /// Whether the sender has proved that the order is theirs.
+    pub is_proved: bool,
+    /// The orders whose savings have been set off.
+    pub discounted_orders: Vec<OrderId>,
     pub state: TerminationState,
     /// When it reached that state.
     pub since_ms: u64,
@@ -125,6 +131,8 @@ impl Termination {
             declaration: c.declaration.clone(),
             received_at_ms: c.received_at_ms.unwrap_or(now_ms),
             order: c.order,
+            is_proved: c.refund.is_some(),
+            discounted_orders: Vec::new(),
             state: TerminationState::Open,
             since_ms: now_ms,
         }
@@ -132,7 +140,8 @@ impl Termination {
 
     fn store(self, state: &mut State, cx: &mut Context, new: TerminationState) {
         let (to, about) = (self.declaration.sender.email.clone(), (self.organization, self.id));
-        let is_news = state.termination(self.id).is_none() || matches!(new, TerminationState::CarriedOut(_));
+        let is_carried_out = |state| matches!(state, TerminationState::CarriedOut(_));
+        let is_news = state.termination(self.id).is_none_or(|old| is_carried_out(new) && !is_carried_out(old.state));
         let stored = Self { state: new, since_ms: cx.now_ms, ..self };
         state.terminations.all.insert(&mut cx.journal, stored.id, Arc::new(stored));
         if is_news {
@@ -164,22 +173,32 @@ pub(crate) fn declare(
         return Ok(c.id);
     }
     check_room(state, c, cx.now_ms)?;
-    let termination = Termination::new(c, cx.now_ms);
-    let effect = c.refund.map(|refund| effect::carry_out(state, cx, by, &termination, refund)).transpose()?;
+    let mut termination = Termination::new(c, cx.now_ms);
+    let effect = c.refund.map(|refund| effect::carry_out(state, cx, by, &mut termination, refund)).transpose()?;
     termination.store(state, cx, effect.flatten().map_or(TerminationState::Open, TerminationState::CarriedOut));
     Ok(c.id)
 }
 
 pub(crate) fn change(state: &mut State, cx: &mut Context, by: Actor, c: &ChangeTermination) -> Result<(), Rejection> {
     let found = state.termination(c.id).filter(|one| c.organization.is_none_or(|own| own == one.organization));
-    let termination = Termination::clone(found.ok_or(Rejection::NotFound(Resource::Termination))?);
+    let mut termination = Termination::clone(found.ok_or(Rejection::NotFound(Resource::Termination))?);
     let new = match (c.change, termination.state) {
         (TerminationChange::CarryOut(refund), TerminationState::Open) => {
-            let effect = effect::carry_out(state, cx, by, &termination, refund)?;
+            let effect = effect::carry_out(state, cx, by, &mut termination, refund)?;
             TerminationState::CarriedOut(effect.ok_or(Conflict::TerminationNeedsStaff)?)
         }
         (TerminationChange::Close, TerminationState::Open) => TerminationState::Closed,
         (TerminationChange::Reopen, TerminationState::Closed) => TerminationState::Open,
+        (TerminationChange::Match(order), TerminationState::Open) => {
+            refunds::find(state, order, Some(termination.organization))?;
+            termination.is_proved &= termination.order.replace(order) == Some(order);
+            TerminationState::Open
+        }
+        (TerminationChange::RefundSetOff { refund, is_all }, TerminationState::CarriedOut(mut effect)) => {
+            let amount = membership::refund_set_off(state, cx, by, &termination, refund, is_all)?;
+            (effect.refund.amount, effect.set_off) = (effect.refund.amount + amount, effect.set_off - amount);
+            TerminationState::CarriedOut(effect)
+        }
         // The reply shows the state that it already has.
         _ => return Ok(()),
     };

@@ -54,14 +54,15 @@ impl State {
     }
 
     /// The part of the memberships' net price that is for the days after the end of a month. A gift that has not been
-    /// activated counts in full, and a membership that staff have ended no longer counts.
+    /// activated counts in full, and one that was ended or refunded by then does not.
     pub(crate) fn prepaid_memberships(&self, organization: OrganizationId, end_ms: u64) -> BTreeMap<Currency, i64> {
         // The month may have ended in summer time and be calculated in winter, so this takes the nearest midnight.
         let midnight_ms = start_of_day(self.house_ms(organization, end_ms).saturating_add(DAY_MS / 2));
         let mut sums = BTreeMap::new();
         for one in self.memberships_of(organization, MembershipId(0)) {
             let [later, all] = one.days_from(midnight_ms);
-            let has_stopped = matches!(one.state, MembershipState::Ended(at_ms) if at_ms < end_ms);
+            let has_stopped =
+                matches!(one.state, MembershipState::Ended(at_ms) | MembershipState::Refunded(at_ms) if at_ms < end_ms);
             let counts = later > 0 && !has_stopped && self.follows(rules_version::PERIODS);
             if let Some((currency, net)) = counts.then(|| self.net_price(one, end_ms)).flatten() {
                 *sums.entry(currency).or_insert(0) += (net.saturating_mul(later) + all / 2) / all;

@@ -83,6 +83,8 @@ pub struct Membership {
     pub language: Option<Box<str>>,
     pub next_step: Option<NextStep>,
     pub period: Added<Period, 12>,
+    /// The member has given notice for the end of this period.
+    pub is_cancelled: Added<(), 12>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -144,6 +146,7 @@ impl Membership {
             language,
             next_step,
             period: Added(None),
+            is_cancelled: Added(None),
         }
     }
 

@@ -102,9 +102,9 @@ pub(crate) fn remove_messages(state: &mut State, cx: &mut Context, customer: Cus
     }
 }
 
-/// A member who has cancelled is not asked to renew.
-pub(crate) fn stop_reminding(state: &mut State, cx: &mut Context, id: MembershipId) {
-    state.memberships.all.update(&mut cx.journal, id, |one| one.next_step = one.next_step.and(Some(NextStep::Release)));
+/// It runs to its end, and the member is not asked to renew.
+pub(crate) fn cancel(state: &mut State, cx: &mut Context, id: MembershipId) {
+    state.memberships.all.update(&mut cx.journal, id, |one| *one.is_cancelled = Some(()));
 }
 
 /// After a restore, a membership may have been renewed without this cluster knowing it yet.
@@ -119,7 +119,8 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
         let Some(found) = first.filter(|_| next_ms(state).is_some_and(|due_ms| due_ms <= cx.now_ms)) else { return };
         let mut membership = Membership::clone(found);
         if membership.next_step == Some(NextStep::Reminder) && !membership.is_withdrawn() {
-            let can_renew = state.scheme(membership.scheme).is_some_and(|scheme| scheme.is_sold_online());
+            let can_renew = state.scheme(membership.scheme).is_some_and(|scheme| scheme.is_sold_online())
+                && membership.is_cancelled.is_none();
             if can_renew && state.is_running(&membership, cx.now_ms) && !state.is_renewed(&membership) {
                 notify(state, cx, &membership, "", MemberNews::Reminder);
             }

@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 
 use booking::catalogue::prices::calculation::Discount;
 use booking::catalogue::prices::terms::Benefit;
-use booking::command::{LineQuantity, NewMembership, PlaceHold, RefundOrder};
+use booking::command::{ChangeTermination, LineQuantity, NewMembership, PlaceHold, RefundOrder, TerminationChange};
+use booking::finance::books::items::ItemKind;
 use booking::finance::terminations::Contract;
-use booking::ids::{MembershipId, OrderId};
+use booking::ids::{MembershipId, OrderId, RefundId};
 use booking::selling::memberships::MembershipOrigin;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::orders::{Order, Ticket};
@@ -173,8 +174,23 @@ impl Story {
         (saved, tickets)
     }
 
+    /// Staff refund all that a withdrawal has set off, if there is one.
+    fn refund_set_off(&mut self) -> Result<Option<OrderId>, Rejection> {
+        let state = self.house.state();
+        let found = state.terminations_of(SHOP).find(|one| state.set_off(one).is_some());
+        let Some((id, order)) = found.and_then(|one| Some((one.id, one.order?))) else { return Ok(None) };
+        let change = TerminationChange::RefundSetOff { refund: RefundId(self.house.office.next_id()), is_all: true };
+        self.house.apply(CLERK, ChangeTermination { id, organization: Some(SHOP), change })?;
+        let kept = self.house.office.latest(order).kept_for(ItemKind::Membership);
+        self.require(4, kept == 0, || format!("{kept} of a membership is still kept"));
+        Ok(Some(order))
+    }
+
     /// Staff refund a membership, or its buyer withdraws from it.
     pub(super) fn refund_membership(&mut self, rng: &mut Rng) -> Result<Vec<OrderId>, Rejection> {
+        if let Some(affected) = self.refund_set_off()? {
+            return Ok(vec![affected]);
+        }
         let running: Vec<_> = self
             .house
             .state()

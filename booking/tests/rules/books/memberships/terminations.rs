@@ -72,6 +72,7 @@ fn a_withdrawal_sets_off_what_the_membership_has_saved() {
         office.month_figures(office.this_month()).memberships(),
         [TaxSum { rate: 1_900, gross: 1_800, tax: 287 }]
     );
+    assert_eq!(*office.month_figures(office.this_month()).prepaid_memberships, None);
     let credit_note = office.fixture.state.invoices_of(order.id).last().unwrap().total();
     assert_eq!((credit_note, office.latest(order.id).refunded_amount()), (1_800 - PRICE, PRICE - 1_800));
     assert_eq!(office.withdraw_membership(order.id), Err(Obstacle::Over));
@@ -81,6 +82,45 @@ fn a_withdrawal_sets_off_what_the_membership_has_saved() {
         office.book("bea", showtime, 2);
     }
     assert_eq!(office.withdraw_membership(order.id), Ok([0, PRICE]), "nobody owes more than the price");
+}
+
+#[test]
+fn a_saving_that_was_set_off_is_owed_once_its_ticket_goes_back() {
+    let mut office = BoxOffice::with_friends();
+    office.set_invoicing(TaxRounding::PerTicket);
+    let order = office.order_paid("ada", &[], Some(false));
+    office.invoice(order.id, "Firm").unwrap();
+    let tickets = office.book("ada", SHOW, 2);
+    office.withdraw_membership(order.id).unwrap();
+    let id = office.fixture.state.terminations_of(SHOP).next().unwrap().id;
+    let refund = |office: &mut BoxOffice, is_all| {
+        let change = TerminationChange::RefundSetOff { refund: RefundId(office.next_id()), is_all };
+        office.change_notice(id, change).map(|_| office.latest(order.id).refunded_amount())
+    };
+    assert_eq!(refund(&mut office, false), Err(Conflict::LineAlreadyRefunded.into()));
+    office.give_back(super::CLERK, &tickets, &[0], None).unwrap();
+    let set_off = office.fixture.state.set_off(office.fixture.state.termination(id).unwrap()).unwrap();
+    assert_eq!([set_off.kept, set_off.due], [1_800, 900]);
+    assert_eq!([false, true].map(|is_all| refund(&mut office, is_all)), [Ok(PRICE - 900), Ok(PRICE)]);
+    assert_eq!(refund(&mut office, true), Err(Conflict::LineAlreadyRefunded.into()));
+    assert_eq!(office.fixture.state.invoices_of(order.id).map(|invoice| invoice.total()).sum::<i64>(), 0);
+}
+
+#[test]
+fn staff_match_a_notice_and_somebody_with_a_second_period_stays_a_member() {
+    let mut office = BoxOffice::with_friends();
+    let [first, _] = [(); 2].map(|()| office.order_paid("ada", &[], Some(false)));
+    let notice =
+        DeclareTermination { order: None, refund: None, ..office.notice(first.id, Contract::Membership, None) };
+    let id = notice.id;
+    assert_eq!(office.declare(notice), Err(Obstacle::Unmatched));
+    office.change_notice(id, TerminationChange::Match(first.id)).unwrap();
+    let effect = Effect { refund: euros(PRICE), set_off: 0, last_day_ms: None, stays_member: true };
+    assert_eq!(
+        office.change_notice(id, TerminationChange::CarryOut(RefundId(1))),
+        Ok(TerminationState::CarriedOut(effect))
+    );
+    assert!(office.fixture.state.is_running(&office.memberships()[1], office.fixture.now_ms));
 }
 
 #[test]
@@ -98,7 +138,7 @@ fn a_withdrawal_that_is_not_beyond_doubt_waits_for_staff() {
     let [holding, gift, late] = [("ada", false), ("bea", true), ("cy", false)]
         .map(|(name, is_gift)| office.order_paid(name, &[], Some(is_gift)).id);
     office.hold_for(member(office.known("ada").unwrap()), SHOW, 1).unwrap();
-    assert_eq!(office.withdraw_membership(holding), Err(Obstacle::Used));
+    assert_eq!(office.withdraw_membership(holding), Err(Obstacle::Held));
     let id = office.memberships()[1].id;
     office.as_buyer(booking::command::ActivateMembership { id, member: person("di") }).unwrap();
     assert_eq!(office.withdraw_membership(gift), Err(Obstacle::Used));
@@ -131,7 +171,12 @@ fn a_notice_without_proof_counts_from_its_arrival_and_changes_nothing_until_it_i
     assert_eq!(office.change_notice(id, carry_out), Ok(TerminationState::Closed));
     assert_eq!(office.change_notice(id, TerminationChange::Reopen), Ok(TerminationState::Open));
     assert_eq!(office.latest(order.id).refunded_amount(), 0);
-    let done = TerminationState::CarriedOut(Effect { refund: euros(PRICE), set_off: 0, last_day_ms: None });
+    let done = TerminationState::CarriedOut(Effect {
+        refund: euros(PRICE),
+        set_off: 0,
+        last_day_ms: None,
+        stays_member: false,
+    });
     for _ in 0..2 {
         assert_eq!((office.change_notice(id, carry_out), office.latest(order.id).refunded_amount()), (Ok(done), PRICE));
     }
@@ -153,7 +198,10 @@ fn a_cancelled_membership_runs_to_its_end_without_a_reminder() {
         office.notice(order.id, Contract::Membership, Some(Ending::Term)),
         office.memberships()[0].ends_at_ms - DAY_MS,
     );
-    assert_eq!(office.declare(notice), Ok(Effect { refund: euros(0), set_off: 0, last_day_ms: Some(last_day_ms) }));
+    assert_eq!(
+        office.declare(notice),
+        Ok(Effect { refund: euros(0), set_off: 0, last_day_ms: Some(last_day_ms), stays_member: false })
+    );
     office.advance(350 * DAY_MS);
     assert!(office.fixture.state.is_running(&office.memberships()[0], office.fixture.now_ms));
     assert!(office.news().iter().all(|(_, news)| *news != MemberNews::Reminder));
