@@ -320,7 +320,7 @@
         {#if may('sell')}{#key order.id}<Buyer {order} onsaved={(now) => (order = now)} />{/key}{/if}
       </section>
       <section class="slip">
-        {#if order.tickets.length || (order.adds_to && order.history.some(({ step }) => step === 'paid'))}{#key order}<OrderInvoices {order} bind:issuing onissued={load} />{/key}{/if}
+        {#if order.tickets.length || ((order.adds_to || order.lines?.some(({ membership }) => membership)) && order.history.some(({ step }) => step === 'paid'))}{#key order}<OrderInvoices {order} bind:issuing onissued={load} />{/key}{/if}
         {#key order}<Letters order={order.id} valid={valid.length > 0 && !!order.buyer.email} />{/key}
         {#if may('sell')}<div class="row"><ReplaceLink of="order" id={order.id} email={order.buyer.email} owner={order} ondone={load} /></div>{/if}
       </section>

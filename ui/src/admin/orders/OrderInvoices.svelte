@@ -31,7 +31,7 @@
       <li><span>{name}</span><span class="num push"><Exact text={money({ amount: invoice.total, currency: invoice.currency })} /></span><button class="button quiet" type="button" aria-label="{name}, PDF" onclick={() => work.do(() => savePdf(invoice))}>PDF</button></li>
     {:else}<li class="dim">{word('billing.none')}</li>{/each}
   </ul>
-  {#if may('sell') && order.tickets.some((ticket) => ticket.state === 'valid')}<p><button class="button quiet" type="button" onclick={() => (issuing = true)}>{word(latest && !order.invoice_missing?.length ? 'billing.correct' : 'billing.issue')}</button></p>{/if}
+  {#if may('sell') && (order.tickets.some((ticket) => ticket.state === 'valid') || order.lines?.some(({ membership, refunded }) => membership && !refunded))}<p><button class="button quiet" type="button" onclick={() => (issuing = true)}>{word(latest && !order.invoice_missing?.length ? 'billing.correct' : 'billing.issue')}</button></p>{/if}
 {/if}
 {#if issuing && (items || work.problem)}<IssueInvoice {order} replaces={latest} ondone={() => { issuing = false; void load(); onissued(); }} onno={() => (issuing = false)} />{/if}
 
