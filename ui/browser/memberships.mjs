@@ -251,6 +251,23 @@ export const memberships = (demo) => ({
     await button(staff, 'Mark as done').click();
     await button(staff, 'Undo').click();
     await staff.locator('[data-notice=open]').waitFor();
+
+    const order = await house.call('GET', `/orders/${/ord_\w+/.exec(member.url())[0]}`);
+    await button(staff, 'Match to an order').click();
+    await staff.getByRole('dialog').getByLabel('Booking reference').fill(order.booking_reference);
+    await staff.getByRole('dialog').getByText('Rosalind Franklin').waitFor();
+    await button(staff, 'Use this order').click();
+    await staff.locator('[data-notice=open]').getByRole('link', { name: 'Open the order' }).waitFor();
+
+    await house.call('POST', `/orders/${order.id}/refunds`, { tickets: [order.tickets[0].id] });
+    await staff.reload();
+    await staff.getByText('You now owe the customer €5.00').waitFor();
+    await button(staff, 'Refund what’s owed').click();
+    await button(staff, 'Refund €5.00').click();
+    await staff.locator('[data-notice=carried_out]', { hasText: 'The refund is €25.00' }).waitFor();
+    await button(staff, 'Refund the deduction').click();
+    await button(staff, 'Refund €5.00').click();
+    await staff.locator('[data-notice=carried_out]', { hasText: 'The refund is €30.00' }).waitFor();
     assert.deepEqual([...page.complaints, ...staff.complaints], []);
   },
 

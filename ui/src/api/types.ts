@@ -8954,6 +8954,7 @@ export interface components {
             reason?: string | null;
         };
         CustomerMembership: {
+            cancelled: boolean;
             customer?: string | null;
             id: string;
             /** @description Of the customer. */
@@ -14784,6 +14785,8 @@ export interface components {
             reference?: string;
         };
         Termination: {
+            proved?: boolean | null;
+            refund_due?: components["schemas"]["Money"] | null;
             contract: components["schemas"]["TerminationContract"];
             effect?: components["schemas"]["TerminationEffect"] | null;
             email: string;
@@ -14802,11 +14805,14 @@ export interface components {
             state: components["schemas"]["TerminationState"];
         };
         TerminationChange: {
-            state: components["schemas"]["TerminationState"];
+            order?: string | null;
+            refund_set_off?: "due" | "all" | null;
+            state?: components["schemas"]["TerminationState"];
         };
         /** @enum {string} */
         TerminationContract: "membership" | "subscription" | "gift_voucher";
         TerminationEffect: {
+            stays_member: boolean;
             /**
              * Format: date
              * @description Of a membership that runs to its end.
@@ -14819,7 +14825,7 @@ export interface components {
         /** @enum {string} */
         TerminationKind: "withdrawal" | "cancellation";
         /** @enum {string} */
-        TerminationObstacle: "unmatched" | "over" | "no_right" | "late" | "used" | "needs_decision";
+        TerminationObstacle: "unmatched" | "over" | "no_right" | "late" | "used" | "held" | "needs_decision";
         /** @enum {string} */
         TerminationState: "open" | "carried_out" | "closed";
         TestPayment: {

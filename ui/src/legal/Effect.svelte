@@ -10,6 +10,7 @@
 </script>
 
 {#if effect?.last_day}<Filled text={tell('withdraw.effect.last_day')} day={day(effect.last_day, 'UTC')} />
+{:else if effect?.stays_member}{tell('withdraw.effect.stays_member')}
 {:else}{tell(`withdraw.effect.${ends === 'term' && contract === 'subscription' ? 'season' : contract}`)}{/if}
 {#if effect?.refund.amount}<strong><Filled text={tell('withdraw.refund')} sum={money(effect.refund)} /></strong>
   {tell('withdraw.refund.way')}{/if}

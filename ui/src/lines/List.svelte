@@ -17,6 +17,13 @@
   };
   let { order, performanceOf, linkTo, isForBuyer = false }: Props = $props();
 
+  /** What went back for a membership, if that is less than its price because its savings were deducted. */
+  function partRefunded({ line, membership, total }: Schemas['OrderLine']): Schemas['Money'] | undefined {
+    const own = order.refunds.flatMap(({ lines = [] }) => lines.filter((one) => one.line === line));
+    const amount = own.reduce((sum, one) => sum + one.amount.amount, 0);
+    return membership && own.length && amount < total.amount ? { ...total, amount } : undefined;
+  }
+
   $effect(() => {
     const shown = order;
     if (isForBuyer && shown.lines?.some(({ membership }) => membership))
@@ -30,12 +37,14 @@
 {#snippet row(line: Schemas['OrderLine'], state: string, addition?: Schemas['OrderAddition'])}
   {@const status = statusOf(line, state)}
   {@const performance = line.showtime && performanceOf(line.showtime)}
+  {@const part = !addition && partRefunded(line)}
   <li data-line={line.kind}>
     <div>
       <strong>{lineName(line)}</strong>
       {#if status}
         <span class="tag" class:ok={status === 'to_collect'} class:warn={status === 'unpaid'}>
-          {tell(`lines.${status}`)}
+          {#if part}<Filled text={tell('lines.partly_refunded')} sum={money(part)} />
+          {:else}{tell(`lines.${status}`)}{/if}
         </span>
       {/if}
       {#if line.refunded && status !== 'refunded'}

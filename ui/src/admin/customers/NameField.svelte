@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { say } from '../../i18n/words.svelte';
   import { Latest } from '../kit/latest';
+  import { readMembershipsOf } from '../memberships/read';
   import Badges from './Badges.svelte';
   import { contactLine, type Customer, customerName, findCustomers } from './customer';
   import { word } from 'texts:admin-customers';
@@ -59,13 +60,22 @@
   /** A scanner types the number and Enter faster than suggestions come, and that Enter must not send the form. */
   function scan(text: string): void {
     const plain = (number: string) => number.toUpperCase().replace(/[ -]/g, '');
-    function onvalue(all: Customer[]): void {
+    const isScanned = ({ number }: { number: string }) => plain(number) === plain(text);
+    async function read(): Promise<{ all: Customer[]; member: Customer | undefined }> {
+      const all = await findCustomers(text, SHOWN);
+      for (const member of all) {
+        // A customer comes only with their current memberships.
+        const hasCard = member.memberships?.some(isScanned) || (await readMembershipsOf(member.id)).some(isScanned);
+        if (hasCard) return { all, member };
+      }
+      return { all, member: undefined };
+    }
+    function onvalue({ all, member }: Awaited<ReturnType<typeof read>>): void {
       suggest(all);
-      const member = found.find((one) => one.memberships?.some(({ number }) => plain(number) === plain(text)));
-      if (member) pick(member);
+      if (member && member.id !== except) pick(member);
       else unknownNumber = text;
     }
-    void latest.run({ read: () => findCustomers(text, SHOWN), onvalue, onproblem: () => suggest() });
+    void latest.run({ read, onvalue, onproblem: () => suggest() });
   }
   function onkeydown(event: KeyboardEvent): void {
     const text = value.trim();

@@ -66,7 +66,7 @@
             <td>{#if type}
               {@const rest = left.get(type.id)}
               {@const { further, usual } = sale.member.priceOf(offer, type)}
-              <label class="cell" class:on={counts[n]}><span><Exact text={money(further, true)} />{#if usual && usual.further.amount > further.amount}<br /><Usual price={money(usual.further, true)} />{/if}</span>
+              <label class="cell" class:on={counts[n]}><span><Exact text={money(further, true)} />{#if usual && usual.further.amount > further.amount && !counts[n]}<br /><Usual price={money(usual.further, true)} />{/if}</span>
                 <input inputmode="numeric" autocomplete="off" data-cell="{row} {column}" aria-label={[offer.name, type.id && type.name, money(further, true)].filter(Boolean).join(', ')} aria-describedby={rest === undefined ? undefined : `quota-${row}-${column}`} readonly={sale.busy} value={counts[n] || ''}
                   onfocus={(e) => e.currentTarget.select()} oninput={(e) => set(e.currentTarget, offer, n)} onkeydown={(e) => move(e, row, column)} /></label>
               {#if rest !== undefined}<span class="dim small" id="quota-{row}-{column}" data-quota>{rest ? word('desk.left', { n: rest }) : word('desk.gone')}</span>{/if}

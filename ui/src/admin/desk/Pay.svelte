@@ -10,6 +10,7 @@
   import type { Customer } from '../customers/customer';
   import NameField from '../customers/NameField.svelte';
   import UseCredit from '../customers/UseCredit.svelte';
+  import Former from '../memberships/Former.svelte';
   import WhoIsMeant from '../customers/WhoIsMeant.svelte';
   import { GROUP_PLACES_MAX } from '../limits';
   import Choose from '../lines/Choose.svelte';
@@ -137,7 +138,10 @@
   {#if offer}<button class="button wide" type="button" data-add-lines onclick={addLines}>{word(offer.schemes?.length ? (offer.performances.length ? 'desk.lines.all' : 'desk.lines.membership') : !offer.funds.length ? 'desk.lines.extras' : offer.performances.length ? 'desk.lines' : 'desk.lines.donation')}<kbd aria-hidden="true">X</kbd></button>{/if}
   {#if sale.buyer.customer}
     <Chosen id={sale.buyer.customer} onremove={() => setCustomer(sale)}>
-      {#snippet children(customer)}<UseCredit {customer} {payment} onused={focus} />{/snippet}
+      {#snippet children(customer)}
+        {#if sale.member.schemes.length && !customer.memberships?.length}<Former customer={customer.id} />{/if}
+        <UseCredit {customer} {payment} onused={focus} />
+      {/snippet}
     </Chosen>
   {/if}
   {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} isRestLarge={false} />{/if}

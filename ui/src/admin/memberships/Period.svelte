@@ -3,6 +3,7 @@
   import { client, given } from '../../api/client';
   import { hasMailServer } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { calendarDay } from '../books/format';
   import Confirm from '../Confirm.svelte';
@@ -57,6 +58,9 @@
   <div class="row">
     <strong>{membership.scheme_name}</strong>
     <span class="tag" class:ok={is === 'active'} class:warn={is === 'pending'}>{word(`mem.state.${is}`)}</span>
+    {#if isRunning && membership.cancelled && until}
+      <span class="tag warn"><Filled text={word('mem.cancelled')} day={calendarDay(until)} /></span>
+    {/if}
     {#if starts && until}<Exact text="{calendarDay(starts)} – {calendarDay(until)}" />{/if}
     {#if number}<span class="dim">{word('mem.number')} <Exact text={number} /></span>{/if}
     {#if isOnOrder}

@@ -2,14 +2,18 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Declaration from '../../legal/Declaration.svelte';
   import Effect from '../../legal/Effect.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Head from '../frame/Head.svelte';
   import ActionDialog from '../kit/ActionDialog.svelte';
   import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
+  import MatchOrder from './MatchOrder.svelte';
+  import { tell } from 'texts:withdraw';
   import { word } from 'texts:admin-withdrawals';
 
   type Notice = Schemas['Termination'];
@@ -17,6 +21,7 @@
   const isDone = $derived(id === 'done');
   const [list, work] = [new Paged<Notice>(), new Work()];
   let asks: Notice | undefined = $state.raw();
+  let matching: Notice | undefined = $state.raw();
 
   $effect(() => {
     const wanted = isDone ? { state: 'done', sort: 'newest' } : { state: 'open' };
@@ -28,20 +33,24 @@
   /** A changed notice stays in its place, where the change can be undone. */
   async function show(changed: Notice): Promise<void> {
     list.items = list.items?.map((one) => (one.id === changed.id ? changed : one));
-    asks = undefined;
+    asks = matching = undefined;
     await tick();
     document.getElementById(changed.id)?.focus();
   }
   const about = ({ id: termination }: Notice) => ({ params: { path: { termination } } });
-  const change = (notice: Notice, state: Notice['state'], headers = {}) =>
-    given(client.PATCH('/api/v1/terminations/{termination}', { ...about(notice), headers, body: { state } })).then(
-      show,
-    );
+  const change = (notice: Notice, body: Schemas['TerminationChange'], headers = {}) =>
+    given(client.PATCH('/api/v1/terminations/{termination}', { ...about(notice), headers, body })).then(show);
+
+  /** What can still go back of a member's deducted savings: what is owed, or else all of it. */
+  const refundable = ({ state, contract, effect, refund_due }: Notice) =>
+    state === 'carried_out' && contract === 'membership' ? (refund_due ?? effect?.set_off) : undefined;
+  const partOf = (notice: Notice) => (notice.refund_due ? 'due' : 'all');
+  const sum = $derived(asks && refundable(asks));
 
   /** The refund may have changed since the list was read. */
   async function ask(notice: Notice): Promise<void> {
     const fresh = await given(client.GET('/api/v1/terminations/{termination}', about(notice)));
-    if (fresh.state === 'open' && fresh.effect) asks = fresh;
+    if (fresh.state === notice.state && (fresh.state === 'open' ? fresh.effect : refundable(fresh))) asks = fresh;
     else await show(fresh);
   }
 </script>
@@ -61,7 +70,10 @@
           <div><Declaration {notice} /></div>
           <div>
             <p>
-              {#if notice.state === 'open'}{word(`notices.why.${notice.obstacle ?? 'unconfirmed'}`)}
+              {#if notice.state === 'open'}
+                {word(`notices.why.${notice.obstacle ?? (notice.proved ? 'ready' : 'unconfirmed')}`)}
+                {#if notice.effect}<Effect {notice} />{/if}
+              {:else if notice.refund_due}<Filled text={word('notices.why.due')} sum={money(notice.refund_due)} />
               {:else}<span class="tag">{word(`notices.${notice.state}`)}</span>
                 {#if notice.effect}<Effect {notice} />{/if}{/if}
             </p>
@@ -70,15 +82,31 @@
                 <button class="button main" type="button" onclick={() => work.do(() => ask(notice))}>
                   {word('notices.carry_out')}
                 </button>
+              {:else if refundable(notice)}
+                <button
+                  class="button"
+                  class:main={notice.refund_due}
+                  type="button"
+                  onclick={() => work.do(() => ask(notice))}
+                >
+                  {word(`notices.refund.${partOf(notice)}`)}
+                </button>
+              {/if}
+              {#if notice.state === 'open' && !notice.proved}
+                <button class="button" type="button" onclick={() => (matching = notice)}>
+                  {word('notices.match')}
+                </button>
               {/if}
               {#if notice.state !== 'carried_out'}
                 {@const next = notice.state === 'open' ? 'closed' : 'open'}
-                <button class="button" type="button" onclick={() => work.do(() => change(notice, next))}>
+                <button class="button" type="button" onclick={() => work.do(() => change(notice, { state: next }))}>
                   {word(next === 'closed' ? 'notices.close' : 'notices.undo')}
                 </button>
               {/if}
               {#if notice.order}<a href="/admin/order/{notice.order}">{word('notices.order')}</a>
-              {:else}<a href="/admin/customers?q={encodeURIComponent(notice.email)}">{word('notices.customer')}</a>{/if}
+              {:else}<a href="/admin/customers?q={encodeURIComponent(notice.reference || notice.email)}">
+                  {word('notices.customer')}
+                </a>{/if}
             </div>
           </div>
         </li>
@@ -91,12 +119,32 @@
 {:else if list.items}
   <div class="card empty"><p>{word(isDone ? 'notices.done.none' : 'notices.open.none')}</p></div>
 {/if}
-{#if asks}
+{#if matching}
+  {@const notice = matching}
+  <MatchOrder
+    {notice}
+    match={(order, headers) => change(notice, { order }, headers)}
+    onno={() => (matching = undefined)}
+  />
+{:else if asks && sum}
+  {@const notice = asks}
+  <ActionDialog
+    title={word(`notices.refund.${partOf(notice)}`)}
+    does={word('notices.refund')}
+    amount={money(sum)}
+    run={(headers) => change(notice, { refund_set_off: partOf(notice) }, headers)}
+    onno={() => (asks = undefined)}
+  >
+    <Declaration {notice} />
+    <p><strong><Filled text={tell('withdraw.refund')} sum={money(sum)} /></strong> {tell('withdraw.refund.way')}</p>
+    <p>{word('notices.refund.sure')}</p>
+  </ActionDialog>
+{:else if asks}
   {@const notice = asks}
   <ActionDialog
     title={word(`notices.sure.${notice.kind}`)}
     does={word('notices.carry_out')}
-    run={(headers) => change(notice, 'carried_out', headers)}
+    run={(headers) => change(notice, { state: 'carried_out' }, headers)}
     onno={() => (asks = undefined)}
   >
     <Declaration {notice} />

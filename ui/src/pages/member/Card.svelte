@@ -21,6 +21,7 @@
   let { card, member, house, isReminded = false, isBrief = false }: Props = $props();
   const scheme = $derived(member.schemes.find(({ id }) => id === card.scheme));
   const isGood = $derived(isValid(card.state));
+  const isCancelled = $derived(isGood && card.cancelled);
   const until = $derived(date(card.valid_until ?? '', 'UTC', { day: 'numeric', month: 'long', year: 'numeric' }));
 </script>
 
@@ -41,7 +42,15 @@
       <strong translate="no">{member.name}</strong>
       <span>
         <Filled
-          text={tell(isGood ? 'member.until' : card.state === 'lapsed' ? 'member.lapsed' : 'member.ended')}
+          text={tell(
+            isCancelled
+              ? 'member.cancelled'
+              : isGood
+                ? 'member.until'
+                : card.state === 'lapsed'
+                  ? 'member.lapsed'
+                  : 'member.ended',
+          )}
           day={until}
         />
       </span>
@@ -50,7 +59,7 @@
   {#if isBrief && isGood}
     <p><a href="/member?of={member.organization}">{tell('join.card')}</a></p>
   {:else if scheme && isGood}<div><Benefits {scheme} /></div>{/if}
-  {#if scheme && isOnSale(scheme) && card.state !== 'upcoming' && !(isBrief && isGood)}
+  {#if scheme && isOnSale(scheme) && card.state !== 'upcoming' && !isCancelled && !(isBrief && isGood)}
     <p>
       <a
         class="button"
