@@ -8954,6 +8954,7 @@ export interface components {
             reason?: string | null;
         };
         CustomerMembership: {
+            /** @description Whether the member has given notice for its end, and has not joined again. */
             cancelled: boolean;
             customer?: string | null;
             id: string;
@@ -14241,6 +14242,8 @@ export interface components {
         Sessions: {
             items: components["schemas"]["Session"][];
         };
+        /** @enum {string} */
+        SetOffRefund: "due" | "all";
         SetTimeBody: {
             /**
              * Format: int64
@@ -14785,8 +14788,6 @@ export interface components {
             reference?: string;
         };
         Termination: {
-            proved?: boolean | null;
-            refund_due?: components["schemas"]["Money"] | null;
             contract: components["schemas"]["TerminationContract"];
             effect?: components["schemas"]["TerminationEffect"] | null;
             email: string;
@@ -14795,24 +14796,28 @@ export interface components {
             kind: components["schemas"]["TerminationKind"];
             name: string;
             obstacle?: components["schemas"]["TerminationObstacle"] | null;
-            /** @description The order that is meant beyond doubt. This and the next two are only for its buyer and for staff. */
+            /** @description The order that is meant beyond doubt. This and what follows are only for its buyer and for staff. */
             order?: string | null;
             organization: string;
+            /** @description Whether the sender has proved that the order is theirs. */
+            proved?: boolean | null;
             reason: string;
             received_at: components["schemas"]["Time"];
             reference: string;
+            refund_due?: components["schemas"]["Money"] | null;
             /** @description `closed` if staff have dealt with it in another way. */
             state: components["schemas"]["TerminationState"];
         };
+        /** @description Exactly one of these. */
         TerminationChange: {
+            /** @description Staff only: the order that an open one means. */
             order?: string | null;
-            refund_set_off?: "due" | "all" | null;
-            state?: components["schemas"]["TerminationState"];
+            refund_set_off?: components["schemas"]["SetOffRefund"] | null;
+            state?: components["schemas"]["TerminationState"] | null;
         };
         /** @enum {string} */
         TerminationContract: "membership" | "subscription" | "gift_voucher";
         TerminationEffect: {
-            stays_member: boolean;
             /**
              * Format: date
              * @description Of a membership that runs to its end.
@@ -14821,6 +14826,8 @@ export interface components {
             /** @description 0 for an unpaid order, and for a contract that runs to its end. It first reduces an unpaid invoice. */
             refund: components["schemas"]["Money"];
             set_off?: components["schemas"]["Money"] | null;
+            /** @description Whether another period takes the place of one that is withdrawn from. */
+            stays_member: boolean;
         };
         /** @enum {string} */
         TerminationKind: "withdrawal" | "cancellation";
@@ -27088,7 +27095,7 @@ export interface operations {
             query?: {
                 /** @description `oldest` (the default) or `newest` first */
                 sort?: components["parameters"]["sort"];
-                /** @description `open` or `done` */
+                /** @description `open`, which includes those with `refund_due`, or `done` */
                 state?: string;
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
