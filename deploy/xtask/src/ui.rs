@@ -13,8 +13,16 @@ use crate::lane::{self, Lane};
 use crate::{outcome, step, test_demo};
 
 /// Entries of `ui/` and `docs/` that are not inputs of the UI build, which includes the manual.
-const NOT_SOURCES: [&str; 7] =
-    ["ui/README.md", "ui/browser", "ui/design", "ui/dist", "ui/node_modules", "ui/screenshots", "docs/internals"];
+const NOT_SOURCES: [&str; 8] = [
+    "ui/README.md",
+    "ui/browser",
+    "ui/design",
+    "ui/dist",
+    "ui/node_modules",
+    "ui/screenshots",
+    "ui/texts.d.ts",
+    "docs/internals",
+];
 /// The timeout for a build or a check, which shares the processor with the compiler.
 const STEP_LIMIT: Duration = Duration::from_mins(15);
 /// The timeout for all scenarios together, which take minutes on two cores.
@@ -83,7 +91,10 @@ fn last_change(folder: &Path) -> Result<SystemTime> {
         if NOT_SOURCES.iter().any(|name| path == step::root().join(name)) {
             continue;
         }
-        last = last.max(path.metadata()?.modified()?);
+        // The build puts temporary files there. A second build would empty `ui/dist` while cargo embeds it.
+        if !path.ends_with(".vitepress") {
+            last = last.max(path.metadata()?.modified()?);
+        }
         if path.is_dir() {
             last = last.max(last_change(&path)?);
         }
