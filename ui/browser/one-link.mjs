@@ -183,13 +183,13 @@ export const oneLink = (demo) => ({
     await takeBest(daughter);
     await button(daughter, 'Add Friends membership').tap();
     await fillIn(daughter, 'L. S.', email);
+    await daughter.getByLabel('Start my benefits now').check();
     await payButton(daughter, '€60.00').tap();
     await daughter.getByLabel('The same person').check();
     await payButton(daughter, '€60.00').tap();
     await daughter.getByText('Several people use this e-mail address').waitFor();
     await checkAllViews(daughter, 'whose name');
     await fillIn(daughter, 'Lena Schäfer', email);
-    await daughter.getByLabel('Start my benefits now').check();
     await payButton(daughter, '€60.00').tap();
     await daughter.getByLabel('Lena Schäfer, who shares this address').check();
     assert.doesNotMatch(await daughter.content(), /Käthe|Hans/);

@@ -261,7 +261,7 @@ export const renewing = (demo) => ({
     await page.locator('[data-notice=carried_out]', { hasText: 'ends with this season' }).waitFor();
     await link(page, 'View your order').click();
     await page.getByRole('img', { name: /^Season ticket code for the door/ }).waitFor();
-    await page.getByText('This subscription has ended and won’t renew.').waitFor();
+    await page.getByText('This subscription won’t renew.').waitFor();
     assert.equal(await link(page, 'Cancel subscription').count(), 0);
     await page.goto(`${demo.url}/renew#${codes['Ben Okri']}`);
     await state(page, 'ended');
