@@ -297,7 +297,7 @@ export const paying = (demo) => ({
     await page.getByText('You transferred this ticket to Zoe').waitFor();
     await friend.goto(`${link.slice(0, -2)}xx`);
     await friend.reload();
-    await friend.getByRole('link', { name: 'My tickets' }).nth(1).waitFor();
+    await friend.getByRole('heading', { name: 'We can’t show this order' }).waitFor();
     await page.getByText('Transfer a ticket').click();
     await page.getByRole('button', { name: /^Take back/ }).click();
     await page.getByRole('button', { name: 'Yes, take back' }).click();

@@ -57,5 +57,5 @@ export const show = { showtime: { ...of, id: 's9', zone: 'Europe/Vienna', starts
 const [now, expires_at] = [0, 2 * 3_600_000].map((ms) => new Date(Date.now() + ms).toISOString());
 export const offered = {
   entry: { id: 'wle', event: 'evt', state: 'offered', now, offer: { hold: 'hld', token: 'uht_0', expires_at } } as unknown as Entry,
-  hold: { id: 'hld', places: places.map((place, i) => ({ ...place, label: `Circle B-${14 + i}` })), together: true, total: euro(17_600), expires_at } as unknown as Schemas['Hold'],
+  hold: { id: 'hld', places: places.map((place, i) => ({ ...place, label: `Circle B-${14 + i}` })), together: true, receipt, total: euro(17_600), expires_at } as unknown as Schemas['Hold'],
 };
