@@ -127,6 +127,9 @@
     white-space: normal;
     overflow-wrap: anywhere;
   }
+  thead th:first-child {
+    width: 35%;
+  }
   th .small {
     font-weight: 400;
   }
