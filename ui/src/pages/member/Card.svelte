@@ -22,6 +22,11 @@
   const scheme = $derived(member.schemes.find(({ id }) => id === card.scheme));
   const isGood = $derived(isValid(card.state));
   const isCancelled = $derived(isGood && card.cancelled);
+  const validity = $derived.by(() => {
+    if (isCancelled) return 'member.cancelled';
+    if (isGood) return 'member.until';
+    return card.state === 'lapsed' ? 'member.lapsed' : 'member.ended';
+  });
   const until = $derived(date(card.valid_until ?? '', 'UTC', { day: 'numeric', month: 'long', year: 'numeric' }));
 </script>
 
@@ -41,18 +46,7 @@
     <div class="row">
       <strong translate="no">{member.name}</strong>
       <span>
-        <Filled
-          text={tell(
-            isCancelled
-              ? 'member.cancelled'
-              : isGood
-                ? 'member.until'
-                : card.state === 'lapsed'
-                  ? 'member.lapsed'
-                  : 'member.ended',
-          )}
-          day={until}
-        />
+        <Filled text={tell(validity)} day={until} />
       </span>
     </div>
   </div>
