@@ -40,7 +40,7 @@ pub(super) struct Withdrawal {
     pub(super) stays_member: bool,
 }
 
-/// What is still kept of a membership that was withdrawn from, in minor units.
+/// The savings that were deducted from a withdrawal's refund and have not been refunded since, in minor units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct SetOff {
     line: u16,
@@ -61,7 +61,7 @@ pub(super) fn refund_line(
     refunds::start_refund(state, cx, by, order, &[], new, None);
 }
 
-/// Returns the amount.
+/// Refunds the whole deduction, or only the part that is due, and returns the amount.
 pub(super) fn refund_set_off(
     state: &mut State,
     cx: &mut Context,
@@ -122,7 +122,7 @@ impl State {
         if self.held_uses().has_any(membership) { Err(Obstacle::Held) } else { Ok(all) }
     }
 
-    /// `None` unless the notice has withdrawn from a membership, of whose price something is still kept.
+    /// `None` unless the notice is a withdrawal from a membership and some of its deduction remains.
     pub fn set_off(&self, notice: &Termination) -> Option<SetOff> {
         let order = self.order(notice.order.filter(|_| !notice.discounted_orders.is_empty())?)?;
         let (line, sold) = order.memberships().find(|(line, _)| order.kept_of_refunded_line(*line) > 0)?;
