@@ -128,12 +128,7 @@ impl Node {
         let response = node.request("POST", "/api/v1/cluster/init", &headers, &json!({"organization": "House"})).await;
         response.expect(201)["key"].as_str().unwrap().clone_into(&mut node.key);
         // A new cluster starts with the first rules version and raises it shortly afterwards.
-        let (began, mut index) = (Instant::now(), node.cluster.applied());
-        while node.cluster.status().rules_version < rules {
-            assert!(began.elapsed() < Duration::from_secs(30), "the rules are not in force");
-            node.wait_past_index(index).await;
-            index += 1;
-        }
+        node.until(async || (node.cluster.status().rules_version >= rules).then_some(())).await;
         node
     }
 
@@ -176,9 +171,17 @@ impl Node {
         serving
     }
 
-    /// Waits until a log entry after `index` has been applied, so that a polling caller can check its condition again.
-    pub(crate) async fn wait_past_index(&self, index: u64) {
-        self.cluster.wait_applied(index + 1, Duration::from_secs(30)).await.expect("nothing changes");
+    /// Checks a condition after each log entry, until it gives a value.
+    pub(crate) async fn until<T>(&self, check: impl AsyncFn() -> Option<T>) -> T {
+        let deadline = Instant::now() + Duration::from_secs(30);
+        loop {
+            let next = self.cluster.applied() + 1;
+            if let Some(found) = check().await {
+                return found;
+            }
+            let left = deadline.saturating_duration_since(Instant::now());
+            self.cluster.wait_applied(next, left).await.expect("the condition is never met");
+        }
     }
 
     /// Passes a request to the API's router, without a network connection. The response must be as the OpenAPI document

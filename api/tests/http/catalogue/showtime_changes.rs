@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::identity::owners::notices;
-use crate::messages::mailings::sell;
+use crate::messages::mailings::{sell, tick};
 use crate::support::{Fixture, Node, id};
 
 const CHANGES: &str = "/api/v1/showtime-changes";
@@ -47,7 +47,8 @@ async fn the_preview_has_the_real_email_and_the_change_waits() {
 
     let applied = node.staff("POST", CHANGES, &preview(&node, &fixture, patch).await.1).await.expect(200);
     let completed = node.staff("POST", &format!("{CHANGES}/{}/complete", id(&applied["pending"])), &Value::Null).await;
-    node.wait_past_index(completed.header("x-log-index").parse().unwrap()).await;
+    assert!(completed.status.is_success());
+    tick(&node).await;
     let sent = notices(&node, shown["email"]["subject"].as_str().unwrap()).await;
     assert_eq!(sent[0].1.split("http").next(), text.split("http").next());
 }

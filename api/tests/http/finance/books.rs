@@ -5,6 +5,7 @@ use std::sync::Arc;
 use raft::ManualClock;
 use serde_json::{Value, json};
 
+use crate::messages::mailings::tick;
 use crate::support::{Fixture, Node, TestResponse, id};
 
 /// The price of one fixture ticket including fees, in cents.
@@ -138,9 +139,8 @@ async fn reports_cover_days_in_a_zone_and_are_sent_in_the_morning() {
 
     let schedule = json!({ "to": ["kim@example.org"], "every": "day", "time_zone": "Europe/Berlin", "language": "en" });
     assert_eq!(node.staff("PUT", "/api/v1/report-schedule", &schedule).await.expect(200), schedule);
-    let index = node.cluster.state().index();
     clock.advance(6 * 3_600_000);
-    node.wait_past_index(index).await;
+    tick(&node).await;
     let mail = &get(&node, "/mails?to=kim").await["items"][0];
     assert_eq!(mail["subject"], "Takings: 2027-01-08");
     let text = mail["text"].as_str().unwrap();

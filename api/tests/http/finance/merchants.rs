@@ -315,13 +315,8 @@ async fn keys_are_resealed_when_the_cluster_secret_is_rotated() {
             vec![FormerSecret { secret: Secret::new(SECRET.as_bytes()).unwrap(), until_ms: u64::MAX }];
     });
     let _serving = rotating.serve().await;
-    loop {
-        let index = node.cluster.state().index();
-        if let Some(keys) = stripe_keys(&rotated, account) {
-            break assert_eq!(keys.webhook_secret, webhook_secret("live", "a"));
-        }
-        node.wait_past_index(index).await;
-    }
+    let keys = node.until(async || stripe_keys(&rotated, account)).await;
+    assert_eq!(keys.webhook_secret, webhook_secret("live", "a"));
 }
 
 #[tokio::test]

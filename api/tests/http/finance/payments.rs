@@ -2,7 +2,6 @@
 //! mocked.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use api::payments::{Payments, ProviderEvent, RawWebhook, WebhookError};
 use booking::Command;
@@ -269,15 +268,7 @@ async fn an_unpaid_order_lapses_and_a_late_payment_revives_it() {
     let shop = Shop::start(clock.clone()).await;
     let (_, order) = shop.order(&json!(["1-1"])).await;
     clock.advance(600_000);
-    let deadline = tokio::time::Instant::now() + Duration::from_secs(10);
-    loop {
-        let index = shop.node.cluster.state().index();
-        if shop.get_order(&order).await["state"] == "failed" {
-            break;
-        }
-        assert!(tokio::time::Instant::now() < deadline, "it does not lapse");
-        shop.node.wait_past_index(index).await;
-    }
+    shop.node.until(async || (shop.get_order(&order).await["state"] == "failed").then_some(())).await;
     let now = shop.get_order(&order).await;
     assert_eq!(now["payments"][0]["state"], "lapsing");
     assert!(now["payments"][0]["page"].is_null(), "there is nothing to pay any more");
@@ -319,16 +310,8 @@ async fn a_cancelled_showtime_is_refunded_as_a_whole() {
     node.buyer("POST", &path, &json!({})).await.problem(401, "token-missing");
     node.staff("POST", &path, &json!({"reason": "fire"})).await.expect(201);
     node.with_token(other_key, "GET", &path, &Value::Null).await.problem(404, "not-found");
-    let deadline = tokio::time::Instant::now() + Duration::from_secs(10);
-    let done = loop {
-        let index = node.cluster.state().index();
-        let now = node.staff("GET", &path, &Value::Null).await.expect(200);
-        if now["state"] == "done" {
-            break now;
-        }
-        assert!(tokio::time::Instant::now() < deadline, "{now}");
-        node.wait_past_index(index).await;
-    };
+    let progress = async || node.staff("GET", &path, &Value::Null).await.expect(200);
+    let done = node.until(async || Some(progress().await).filter(|now| now["state"] == "done")).await;
     assert_eq!(
         (&done["orders"], &done["tickets"], &done["money"]["pending"]),
         (&json!(3), &json!(3), &json!(3)),

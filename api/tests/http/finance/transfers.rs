@@ -144,14 +144,10 @@ async fn unpaid_buyers_and_reservations_are_told_of_a_new_date() {
         [("ada", order["transfer"]["reference"].as_str().unwrap()), ("zoe", "reserved for the new date")]
     {
         // The messages are queued by a later `Tick` command.
-        let text = loop {
-            let index = shop.node.cluster.state().index();
-            let mails = shop.get(&format!("/mails?to={to}&sort=newest")).await;
-            if mails["items"][0]["subject"] == "New date: Play" {
-                break mails["items"][0]["text"].as_str().unwrap().to_owned();
-            }
-            shop.node.wait_past_index(index).await;
-        };
+        let newest = async || shop.get(&format!("/mails?to={to}&sort=newest")).await["items"][0].clone();
+        let mail =
+            shop.node.until(async || Some(newest().await).filter(|mail| mail["subject"] == "New date: Play")).await;
+        let text = mail["text"].as_str().unwrap();
         for part in ["Thursday, 1 January 2099, 20:00", "Friday, 2 January 2099, 20:00", "Illness", advice] {
             assert!(text.contains(part), "{part} is not in {text}");
         }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft::SystemClock;
 use serde_json::{Value, json};
 
-use crate::messages::mailings::{sell, start_node};
+use crate::messages::mailings::{sell, start_node, tick};
 use crate::support::{Fixture, id, without_ids};
 
 #[tokio::test]
@@ -72,7 +72,8 @@ async fn the_preview_says_what_the_buyer_is_still_owed() {
     let showtime = format!("/api/v1/showtimes/{}", fixture.showtime);
     node.staff("PATCH", &showtime, &json!({"state": "cancelled"})).await.expect(200);
     let refunded = node.staff("POST", &format!("{showtime}/refunds"), &json!({})).await;
-    node.wait_past_index(refunded.header("x-log-index").parse().unwrap()).await;
+    assert!(refunded.status.is_success());
+    tick(&node).await;
     let erasures = format!("/api/v1/organizations/{}/erasures", order["organization"].as_str().unwrap());
     let preview = node.staff("POST", &erasures, &json!({"email": "ada@example.org", "preview": true})).await;
     assert_eq!(preview.expect(200)["owed"], json!([order["total"]]));

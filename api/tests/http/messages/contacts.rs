@@ -9,6 +9,7 @@ use composer::Links;
 use raft::SystemClock;
 use serde_json::{Value, json};
 
+use crate::messages::mailings::tick;
 use crate::support::{Fixture, Node, id};
 
 /// A point on P-256: the user agent's public key from RFC 8291, section 5.
@@ -97,7 +98,7 @@ async fn text_messages_follow_a_corrected_phone_number() {
     let path = format!("/api/v1/showtimes/{}", fixture.showtime);
     let postponed = node.staff("PATCH", &path, &json!({"state": "postponed"})).await;
     postponed.expect(200);
-    node.wait_past_index(postponed.header("x-log-index").parse().unwrap()).await;
+    tick(&node).await;
     for (order, expected) in orders {
         let state = node.cluster.state();
         let compose =

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::finance::payments::Shop;
 use crate::identity::owners::notices;
-use crate::messages::mailings::sell;
+use crate::messages::mailings::{sell, tick};
 use crate::support::{Fixture, Node, id, showtime};
 
 pub(crate) async fn friday(node: &Node, fixture: &Fixture, price: i64) -> String {
@@ -150,7 +150,8 @@ async fn a_cancellation_can_offer_a_choice_by_link() {
     body["fingerprint"] = preview["fingerprint"].clone();
     let pending = id(&node.staff("POST", "/api/v1/showtime-changes", &body).await.expect(200)["pending"]);
     let completed = node.staff("POST", &format!("/api/v1/showtime-changes/{pending}/complete"), &Value::Null).await;
-    node.wait_past_index(completed.header("x-log-index").parse().unwrap()).await;
+    assert!(completed.status.is_success());
+    tick(&node).await;
     let options =
         &node.with_token(&token, "GET", &format!("{path}/options"), &Value::Null).await.expect(200)["tickets"][0];
     assert_eq!(json!([options["choice"]["default"], options["exchange"]["fee"]["amount"]]), json!(["credit", 0]));

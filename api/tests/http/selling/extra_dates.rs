@@ -1,12 +1,10 @@
 //! Inviting the waitlist of a sold-out showtime to an extra date, and information for visitors: venue notes, section
 //! views, intervals and door times.
 
-use std::time::Duration;
 
 use booking::ids::MessageId;
 use booking::messages::MessageKind;
 use serde_json::{Value, json};
-use tokio::time::Instant;
 
 use crate::catalogue::images::{png, upload};
 use crate::selling::waitlist::{join_body, newest_email, sell_out, waitlist_path};
@@ -22,16 +20,8 @@ async fn extra_date(node: &Node, fixture: &Fixture) -> String {
 
 /// Waits until all invitations have been sent, and returns the showtimes to which staff can invite the waitlist.
 async fn wait_for_invitations(node: &Node, path: &str) -> Value {
-    let began = Instant::now();
-    loop {
-        let index = node.cluster.state().index();
-        let dates = node.staff("GET", path, &Value::Null).await.expect(200)["items"].clone();
-        if dates[0]["inviting"] == false {
-            return dates;
-        }
-        assert!(began.elapsed() < Duration::from_secs(30), "people are still being invited: {dates}");
-        node.wait_past_index(index).await;
-    }
+    let dates = async || node.staff("GET", path, &Value::Null).await.expect(200)["items"].clone();
+    node.until(async || Some(dates().await).filter(|dates| dates[0]["inviting"] == false)).await
 }
 
 #[tokio::test]
