@@ -74,6 +74,7 @@
         <span class="small"><Exact text={describe(group)} /></span>
       </p>
     {/each}
+    {#if tickets.some(({ season_ticket }) => season_ticket)}<p class="small dim">{word('swap.allowance')}</p>{/if}
     <Performances order={order.id} {tickets} zone={zoneOf(tickets[0])} chosen={target?.showtime} onchoose={choose} />
   </div>
   <div class="stack">

@@ -10,6 +10,7 @@
   import { type Listed, programme } from '../programme';
   import { may, organization, viewer } from '../session.svelte';
   import { settingsFor } from '../settings/list';
+  import { readSubscriptions, spanOf } from '../subscriptions/subscription';
   import { tell as tellStaff } from 'texts:admin';
   import { entriesFor, TABS } from './menu';
   import { hrefOf } from './places';
@@ -28,19 +29,22 @@
   let words = $state('');
   let at = $state(0);
   let dates: Listed[] = $state.raw([]);
+  let subscriptions: Hit[] = $state.raw([]);
   let orders: Hit[] = $state.raw([]);
   let customers: Hit[] = $state.raw([]);
   onMount(() => {
     sheet?.showModal();
     if (organization()) void programme(DATES).then((all) => (dates = all), () => undefined);
+    if (may('orders')) void readSubscriptions().then((all) => (subscriptions = all.map(({ id, name, dates }) => ({ href: `/admin/subscription/${id}`, name, more: spanOf(dates) }))), () => undefined);
   });
 
   const fits = (text: string) => has(text, words);
-  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (TABS[entry.name] ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: entry.name === 'programme' ? tell('palette.also.programme') : '' })));
+  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (TABS[entry.name] ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: entry.name === 'programme' || entry.name === 'subscriptions' ? tell(`palette.also.${entry.name}`) : '' })));
   const places = [...pages, ...settingsFor(viewer()).map(({ href, title, also }) => ({ href, name: title, more: tellStaff('nav.settings'), also }))];
   const groups = $derived.by(() => {
     const shows = words.trim() ? dates.map(({ id, title, starts_at: at, zone }) => ({ href: `/admin/${may('orders') ? 'house' : 'door'}/${id}`, name: title, more: `${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}` })) : [];
-    const found: [FrameKey, Hit[]][] = [['palette.pages', places.filter((hit) => fits(`${hit.name} ${hit.more} ${hit.also}`))], ['palette.dates', shows.filter((hit) => fits(`${hit.name} ${hit.more}`)).slice(0, MOST)], ['palette.customers', customers], ['palette.orders', orders]];
+    const seasons = words.trim() ? subscriptions.filter((hit) => fits(`${hit.name} ${hit.more} ${tell('palette.subscriptions')}`)).slice(0, MOST) : [];
+    const found: [FrameKey, Hit[]][] = [['palette.pages', places.filter((hit) => fits(`${hit.name} ${hit.more} ${hit.also}`))], ['palette.dates', shows.filter((hit) => fits(`${hit.name} ${hit.more}`)).slice(0, MOST)], ['palette.subscriptions', seasons], ['palette.customers', customers], ['palette.orders', orders]];
     return found.filter(([, hits]) => hits.length);
   });
   const hits = $derived(groups.flatMap(([, of]) => of));

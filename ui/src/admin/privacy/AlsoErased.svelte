@@ -5,6 +5,8 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { readCustomer, startOf } from '../customers/customer';
+  import { readRights } from '../renewal/renewal';
+  import { readSeasonTickets } from '../subscriptions/subscription';
   import { tell } from 'texts:admin-privacy';
 
   let { found }: { found: Schemas['Erasure'] } = $props();
@@ -12,6 +14,16 @@
   /** The warning stands even if the reservations cannot be named. */
   const profileOf = async ({ customer }: Schemas['Erasure']) =>
     customer ? readCustomer(customer).catch(() => undefined) : undefined;
+
+  async function subscribedSeats(customer: string): Promise<string[]> {
+    const [tickets, rights] = await Promise.all([readSeasonTickets({ customer }), readRights({ customer })]);
+    const active = tickets.filter(({ state }) => state === 'active');
+    const offered = rights.filter(({ state }) => ['draft', 'open', 'moving', 'paused'].includes(state));
+    return [
+      ...active.map(({ package_name, label }) => `${package_name}: ${label}`),
+      ...offered.flatMap(({ package_name, seats }) => seats.map(({ label }) => `${package_name}: ${label}`)),
+    ];
+  }
 </script>
 
 {#if found.customer}<p>{tell('privacy.record')}</p>{/if}
@@ -33,6 +45,18 @@
     <p>{tell('privacy.household', { names: list(profile.household_members.map(({ name }) => name)) })}</p>
   {/if}
 {/await}
+{#if found.customer}
+  {#await subscribedSeats(found.customer) then seats}
+    {#if seats.length}
+      <p><strong>{tell('privacy.subscription')}</strong></p>
+      <ul>
+        {#each seats as seat, at (at)}<li><Exact text={seat} /></li>{/each}
+      </ul>
+    {/if}
+  {:catch}
+    <p>{tell('privacy.subscription.any')}</p>
+  {/await}
+{/if}
 {#if found.credit?.length}<p>
     <Filled text={tell('privacy.credit')} amount={list(found.credit.map((one) => money(one)))} />
   </p>{/if}
