@@ -64,7 +64,7 @@ function allAddresses({
     ...[`door/${showtime}`, `vouchers/${voucher}`, `gifts/${gift}`, `till/${till}`, `till/${closedTill}`],
     ...[`venues/${venue}`, `month/${new Date().toISOString().slice(0, 7)}`, 'apps/new', 'webhooks/new'],
     ...['subscriptions/new', `subscriptions/${subscription}`, `subscription/${subscription}?view=list`],
-    ...['renewal', 'import', 'next', 'swaps'].map((view) => `subscription/${subscription}?view=${view}`),
+    ...['renewal', 'waitlist', 'import', 'next', 'swaps'].map((view) => `subscription/${subscription}?view=${view}`),
     ...[`desk/${subscription}`, `order/${seasonOrder}`, `extras/${extra}`, `order/${linesOrder}`],
     ...[`memberships/${scheme}`, `memberships/${scheme}?view=import`],
   ];

@@ -39,7 +39,7 @@ export const staffRenewal = (demo) => ({
     const dialog = page.getByRole('dialog').last();
     const figures = page.locator('[data-figure]');
 
-    await nav(page, 'Renew for next season', 'Create next season’s subscription');
+    await nav(page, 'Carry over to next season', 'Create next season’s subscription');
     assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Thursdays 2031/32');
     await page.getByLabel('From', { exact: true }).fill(inDays(300).slice(0, 10));
     await page.getByLabel('Select all 2').check();
@@ -47,6 +47,7 @@ export const staffRenewal = (demo) => ({
     await button(page, 'Save as draft').click();
     await shows(page.locator('[data-count]'), 1, 0, 0, 0);
     await button(page, 'Carry over 1 subscriber').click();
+    await button(page, 'Open the renewal…').and(page.locator(':enabled')).waitFor();
 
     await nav(page, 'Import subscribers');
     const id = /pkg_\w+/.exec(page.url())[0];
@@ -125,8 +126,18 @@ export const staffRenewal = (demo) => ({
     await button(dialog, 'Move 1 subscriber').click();
     await page.getByText('1 subscriber has been moved.').waitFor();
 
+    await button(page, /^Search/).click();
+    await dialog.getByRole('combobox').fill('thursdays 2031');
+    await page.getByRole('group', { name: 'Subscriptions' }).getByRole('option').click();
+    await nav(page, 'Waitlist');
+    await page.getByText('Nobody is waiting.').waitFor();
+    await look(page, 'renewal-waitlist');
+
     await page.goto(`${demo.url}/admin/customer/${theo.customer}`);
     await page.locator('[data-rights]').getByText('House 1 7, 8').waitFor();
+    await button(page, 'Delete data…').click();
+    await dialog.getByText('these seats are freed').waitFor();
+    await look(page, 'renewal-erasure');
     assert.deepEqual(page.complaints, []);
   },
 });

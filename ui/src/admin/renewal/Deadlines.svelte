@@ -5,11 +5,11 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
-  import { changeSubscription, type Subscription } from '../subscriptions/subscription';
+  import { changeSubscription, includedDates, type Subscription } from '../subscriptions/subscription';
   import { momentOf, wallOf } from '../wall';
   import { bodyOf, type Fault, faultOf, formOf, OFFER_DAYS } from './deadlines';
   import { countOf } from './figures';
-  import { type Renewal, setDeadlines } from './renewal';
+  import { deadline, type Renewal, setDeadlines } from './renewal';
   import { word } from 'texts:admin-renewal';
 
   type Props = {
@@ -22,7 +22,13 @@
   };
   let { subscription, renewal, zone, ondone, onno }: Props = $props();
   const work = new Work();
-  const saved = untrack(() => ({ ...renewal, new_subscribers_from: subscription.on_sale_from ?? undefined }));
+  const saved = untrack(() => ({
+    ...renewal,
+    new_subscribers_from: subscription.on_sale_from ?? undefined,
+    first_starts_at: includedDates(subscription).find(({ starts_at }) => Date.parse(starts_at) > cluster.now())
+      ?.starts_at,
+  }));
+  const firstStart = untrack(() => (saved.first_starts_at ? deadline(saved.first_starts_at, zone) : ''));
   const isOpening = saved.phase === 'preparing';
   let form = $state(untrack(() => formOf(saved, cluster.now(), zone)));
   let setsSingles = $state(isOpening);
@@ -41,19 +47,21 @@
     });
 </script>
 
-{#snippet moment(field: 'answerBy' | 'swapsUntil' | 'newFrom', own: Fault, hint: string)}
+{#snippet moment(field: Fault['field'], hint: string)}
   <label class="field">
     <span>{word(`renew.form.${field}`)}</span>
     <input
       type="datetime-local"
       max="9999-12-31T23:59"
       required={isOpening || field !== 'newFrom'}
-      aria-invalid={fault === own}
+      aria-invalid={fault?.field === field}
       bind:value={form[field]}
     />
-    {#if fault === own}<span class="wrong">{word(`renew.fault.${own}`)}</span>{:else}<span class="hint">
-        {hint}
-      </span>{/if}
+    {#if fault?.field === field}
+      <span class="wrong">{word(`renew.fault.${fault.why}`, { when: firstStart })}</span>
+    {:else}
+      <span class="hint">{hint}</span>
+    {/if}
   </label>
 {/snippet}
 
@@ -65,10 +73,10 @@
   onyes={save}
   {onno}
 >
-  {@render moment('answerBy', 'past', word(renewal.continuing ? 'renew.form.continuing' : 'renew.form.lapses'))}
+  {@render moment('answerBy', word(renewal.continuing ? 'renew.form.continuing' : 'renew.form.lapses'))}
   <label class="check"><input type="checkbox" bind:checked={form.hasSwaps} />{word('renew.form.hasSwaps')}</label>
-  {#if form.hasSwaps}{@render moment('swapsUntil', 'swaps', word('renew.form.swapsUntil.hint'))}{/if}
-  {@render moment('newFrom', 'new', word('renew.form.newFrom.hint'))}
+  {#if form.hasSwaps}{@render moment('swapsUntil', word('renew.form.swapsUntil.hint'))}{/if}
+  {@render moment('newFrom', word('renew.form.newFrom.hint'))}
   <label class="field">
     <span>{word('renew.form.offerDays')}</span>
     <input type="number" required min={OFFER_DAYS.min} max={OFFER_DAYS.max} bind:value={form.offerDays} />

@@ -27,7 +27,6 @@
   import Reseat from './Reseat.svelte';
   import Rights from './Rights.svelte';
   import Timeline from './Timeline.svelte';
-  import Waitlist from './Waitlist.svelte';
   import { word } from 'texts:admin-renewal';
 
   type Props = { live: LiveRenewal; subscription: Subscription; renewal: Renewal; rights: Right[] };
@@ -84,7 +83,6 @@
     {#if follows}<a href="/admin/subscription/{follows.id}">{word('renew.follows', { name: follows.name })}</a>{/if}
   {/snippet}
   {#if may('manage') && hasSubscribers}
-    {#if !progress}<a class="button" href={renewalLink(id, 'import')}>{word('renew.import')}</a>{/if}
     <button
       class="button"
       class:main={isPreparing}
@@ -111,7 +109,7 @@
 {/if}
 
 {#if hasSubscribers}
-  {@const { renewing, all: seats, share } = rateOf(renewal)}
+  {@const { renewing, all: seats, share } = rateOf(rights)}
   {@const [undecided, ended] = [countOf(renewal, 'undecided'), countOf(renewal, 'ended')]}
   {#if isPreparing && !progress}<p class="note">{word('renew.preparing')}</p>{/if}
   <Timeline {renewal} {zone} />
@@ -194,7 +192,6 @@
           </a>{/if}
       </section>
     {/if}
-    <Waitlist {live} {rights} onopen={open} />
     {#if hasSubscribers}
       <div class="row">
         {#if may('sell') && counts.open?.rights && !progress}<button

@@ -8,6 +8,7 @@
   import Overview from './Overview.svelte';
   import Rollover from './Rollover.svelte';
   import Swaps from './Swaps.svelte';
+  import Waitlist from './Waitlist.svelte';
 
   let { id, view }: { id: string; view: string } = $props();
   // The frame creates the page again for each subscription.
@@ -28,6 +29,7 @@
         {subscription}
         {renewal}
       />{/await}
+  {:else if view === 'waitlist'}<Waitlist {live} {subscription} {renewal} {rights} />
   {:else if view === 'next' && may('manage')}<Rollover {subscription} />
   {:else if view === 'swaps' && may('manage')}<Swaps {live} {subscription} {renewal} />
   {:else}<Overview {live} {subscription} {renewal} {rights} />{/if}

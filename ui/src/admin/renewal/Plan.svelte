@@ -2,6 +2,7 @@
 <script lang="ts">
   import { locale } from '../../i18n/format';
   import type { House } from '../../seats/house';
+  import { stateOf } from './describe';
   import { GROUPS } from './figures';
   import { MARKS, pointsOf, seatsByMark } from './drawing';
   import Hall from './Hall.svelte';
@@ -24,7 +25,7 @@
 
   function nameOf(seat: number): string {
     const right = ownerOf(seat);
-    return [house.labels[seat], right?.name, right && word(`renew.state.${right.state}`)].filter(Boolean).join(' · ');
+    return [house.labels[seat], right?.name, right && stateOf(right)].filter(Boolean).join(' · ');
   }
   function open(seat: number): void {
     const right = ownerOf(seat);

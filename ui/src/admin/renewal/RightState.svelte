@@ -1,5 +1,6 @@
 <!-- Where a subscriber's renewal stands, as a tag. -->
 <script lang="ts">
+  import { stateOf } from './describe';
   import type { Right } from './renewal';
   import { word } from 'texts:admin-renewal';
 
@@ -15,5 +16,5 @@
   class:bad={overdue || state === 'impossible'}
   data-state={state}
 >
-  {word(overdue ? 'renew.state.overdue' : `renew.state.${state}`)}
+  {overdue ? word('renew.state.overdue') : stateOf(right)}
 </span>

@@ -17,14 +17,20 @@
   const KINDS = ['kept', 'substituted', 'moved', 'impossible'] as const;
   const work = new Work();
 
-  const following = Query.of(async () => (await readSubscriptions()).filter(canFollow));
-  const later = $derived(following.value);
+  const following = Query.of(readSubscriptions);
+  const wanted = $derived(new URLSearchParams(here.query).get('to'));
+  const later = $derived(following.value?.filter(canFollow));
   const from = untrack(() => subscription.id);
-  const chosen = $derived(later?.find(({ id }) => id === new URLSearchParams(here.query).get('to')));
+  const chosen = $derived(later?.find(({ id }) => id === wanted));
   const choose = (to: string) => go(renewalLink(from, 'next', to ? { to } : {}), true);
   const endOf = ({ dates }: Subscription) => Date.parse(dates.at(-1)?.starts_at ?? '');
-  const canFollow = (other: Subscription) =>
-    endOf(other) > endOf(subscription) && !other.showtimes.some((id) => subscription.showtimes.includes(id));
+  const isEarly = $derived(Date.parse(chosen?.dates[0]?.starts_at ?? '') < endOf(subscription));
+
+  /** One that has just been created is listed even if its dates are wrong, so that staff get the warning. */
+  function canFollow(other: Subscription): boolean {
+    const sharesDates = other.showtimes.some((id) => subscription.showtimes.includes(id));
+    return !sharesDates && (other.id === wanted || endOf(other) > endOf(subscription));
+  }
   const rolled = new Query(
     () => chosen?.id,
     (to) => {
@@ -62,6 +68,7 @@
     </div>
   {/if}
   <div class="stack" aria-live="polite">
+    {#if isEarly}<p class="note warn">{word('renew.next.early', { span: spanOf(subscription.dates) })}</p>{/if}
     {#if rolled.problem}<Refusal problem={rolled.problem} retry={rolled.reload} />
     {:else if chosen && rolled.current}
       {@const [outcome, renewal] = rolled.current}

@@ -4,17 +4,24 @@
   import type { House } from '../../seats/house';
   import Choose from '../customers/Choose.svelte';
   import type { Customer } from '../customers/customer';
+  import Head from '../frame/Head.svelte';
   import { may } from '../session.svelte';
+  import type { Subscription } from '../subscriptions/subscription';
+  import Tabs from '../subscriptions/Tabs.svelte';
   import { tell } from 'texts:admin';
   import { wantedBy } from './describe';
   import type { LiveRenewal } from './live.svelte';
-  import { joinWaitlist, type Right } from './renewal';
+  import Panel from './Panel.svelte';
+  import { joinWaitlist, type Renewal, type Right } from './renewal';
   import { word } from 'texts:admin-renewal';
 
-  let { live, rights, onopen }: { live: LiveRenewal; rights: Right[]; onopen: (right: Right) => void } = $props();
-  const PAGE = 5;
+  type Props = { live: LiveRenewal; subscription: Subscription; renewal: Renewal; rights: Right[] };
+  let { live, subscription, renewal, rights }: Props = $props();
+  const PAGE = 50;
   const SEATS_MAX = 10;
+  const back = may('manage') ? { href: '/admin/subscriptions', name: tell('nav.packages') } : undefined;
   let most = $state(PAGE);
+  let opened: Right | undefined = $state.raw();
   let wanted: { quantity: number; accessible: number; tier: string } | undefined = $state();
   const waiting = $derived(rights.filter(({ state }) => state === 'waiting'));
   const tiers: House['tiers'] = $derived(live.house?.tiers ?? []);
@@ -27,6 +34,9 @@
   }
 </script>
 
+<Head title={subscription.name} {back} />
+<Tabs id={live.id} current="waitlist" />
+<p class="lead">{word('renew.wait.hint')}</p>
 <section class="card" data-waitlist>
   <header>
     <h2>{tell('waitlist')}</h2>
@@ -43,15 +53,16 @@
     {#each waiting.slice(0, most) as right, at (right.id)}
       <li>
         <span class="dim num">{at + 1}</span>
-        <button class="button quiet" type="button" onclick={() => onopen(right)}>{right.name || right.email}</button>
+        <button class="button quiet" type="button" onclick={() => (opened = right)}>{right.name || right.email}</button>
         <span class="small dim push">{wantedBy(right, tiers)}</span>
       </li>
     {:else}<li class="dim">{word('renew.wait.none')}</li>{/each}
   </ol>
   {#if waiting.length > most}<footer>
-      <button class="button" type="button" onclick={() => (most += PAGE * 4)}>{say('more')}</button>
+      <button class="button" type="button" onclick={() => (most += PAGE)}>{say('more')}</button>
     </footer>{/if}
 </section>
+{#if opened}<Panel {live} {renewal} listed={opened} onclose={() => (opened = undefined)} />{/if}
 {#if wanted}
   <Choose
     title={word('renew.wait.title')}

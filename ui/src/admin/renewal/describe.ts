@@ -13,9 +13,14 @@ export function obstacleOf({ obstacle }: Right): string {
   return starts_at ? `${startOf({ starts_at, zone })}: ${why}` : why;
 }
 
+/** There is one word for leaving, and a remark says how it came about. */
+export const stateOf = ({ state }: Right): string =>
+  word(`renew.state.${state === 'lapsed' || state === 'cancelled' ? 'ended' : state}`);
+
 export const remarksOn = (right: Right): string[] =>
   [
     obstacleOf(right),
+    right.state === 'lapsed' || right.state === 'cancelled' ? word(`renew.why.${right.state}`) : '',
     right.former?.length && right.seats.length
       ? word('renew.former', { seats: seatsIn(right.former).join(' · ') })
       : '',

@@ -25,9 +25,12 @@ export function countOf({ counts }: Pick<Renewal, 'counts'>, ...groups: Group[])
 }
 export const everybody = (renewal: Pick<Renewal, 'counts'>) => countOf(renewal, ...(Object.keys(GROUPS) as Group[]));
 
-/** Somebody who has asked to move wants to stay a subscriber, and so counts as renewing. */
-export function rateOf(renewal: Pick<Renewal, 'counts'>): { renewing: number; all: number; share: number } {
-  const [renewing, all] = [countOf(renewal, 'kept', 'moving').seats, everybody(renewal).seats];
+/** Only a yes counts, and offers to the waitlist are left out. Otherwise the rate would drop after the swap round. */
+export function rateOf(rights: Right[]): { renewing: number; all: number; share: number } {
+  const seatsOf = (some: Right[]) => some.reduce((sum, { seats }) => sum + seats.length, 0);
+  const subscribers = rights.filter(({ origin }) => origin !== 'waitlist');
+  const renewing = seatsOf(subscribers.filter((right) => isIn(right, 'kept')));
+  const all = seatsOf(subscribers);
   return { renewing, all, share: all ? renewing / all : 0 };
 }
 

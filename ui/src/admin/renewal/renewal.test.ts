@@ -1,18 +1,19 @@
 import { expect, test } from 'vitest';
 import { bodyOf, faultOf, formOf } from './deadlines';
 import { seatsByMark } from './drawing';
-import { found, GROUPS, rateOf, stepsOf } from './figures';
+import { found, rateOf, stepsOf } from './figures';
 import type { Renewal, Right, Swaps } from './renewal';
 import { numbered } from './swaps';
 
 const ZONE = 'Europe/Berlin';
 const NOW = Date.parse('2027-03-10T12:00:00Z');
 
-test('the renewal rate counts those who move, and leaves out the waitlist', () => {
-  const seats: Record<string, number> = { kept: 5, ordered: 1, moving: 2, open: 4, lapsed: 3, paused: 1, waiting: 9 };
-  const states = [...Object.values(GROUPS).flat(), 'waiting'];
-  const counts = Object.fromEntries(states.map((state) => [state, { rights: 1, seats: seats[state] ?? 0 }]));
-  expect(rateOf({ counts } as Renewal)).toEqual({ renewing: 8, all: 16, share: 0.5 });
+test('the renewal rate stays as it is when movers and the waitlist are offered seats', () => {
+  const party = (state: string, origin = 'season') => ({ state, origin, seats: [{}, {}] }) as Right;
+  const others = [party('kept'), party('ordered', 'import'), party('lapsed')];
+  const rate = { renewing: 4, all: 8, share: 0.5 };
+  expect(rateOf([...others, party('moving')])).toEqual(rate);
+  expect(rateOf([...others, party('open'), party('open', 'waitlist')])).toEqual(rate);
 });
 
 test('the timeline has no swap round if it ends with the answers, and no current phase between two', () => {
@@ -57,13 +58,27 @@ test('the suggested deadlines are on the venue’s clocks, across the change to 
 
 test('deadlines must be in order, but one that has passed may stay', () => {
   const form = formOf({}, NOW, ZONE);
-  const fault = (change: object) => faultOf({ ...form, ...change }, {}, NOW, ZONE);
+  const fault = (change: object) => faultOf({ ...form, ...change }, {}, NOW, ZONE)?.why;
   expect(
     [{}, { answerBy: '2027-03-01T10:00' }, { swapsUntil: form.answerBy }, { newFrom: form.answerBy }].map(fault),
   ).toEqual([undefined, 'past', 'swaps', 'new']);
   const saved = { answer_by: '2027-03-01T10:00:30Z', swaps_until: '2027-03-20T10:00:00Z' };
   expect(faultOf(formOf(saved, NOW, ZONE), saved, NOW, ZONE)).toBeUndefined();
   expect(bodyOf(formOf(saved, NOW, ZONE), saved, ZONE)).toMatchObject(saved);
+});
+
+test.each([
+  ['2027-04-15T17:30:00Z', { answerBy: '2027-04-07T23:59', hasSwaps: true, swapsUntil: '2027-04-14T23:59' }],
+  ['2027-03-15T18:30:00Z', { answerBy: '2027-03-14T23:59', hasSwaps: false }],
+  ['2027-03-10T18:30:00Z', { answerBy: '2027-03-10T19:30', hasSwaps: false }],
+])('no deadline is suggested or accepted after a first performance at %s', (first_starts_at, suggested) => {
+  const saved = { first_starts_at };
+  const form = formOf(saved, NOW, ZONE);
+  const fault = (change: object) => faultOf({ ...form, ...change }, saved, NOW, ZONE);
+  expect(form).toMatchObject(suggested);
+  expect(fault({})).toBeUndefined();
+  expect(fault({ answerBy: '2027-04-16T10:00' })).toEqual({ field: 'answerBy', why: 'late' });
+  expect(fault({ hasSwaps: true, swapsUntil: '2027-04-16T10:00' })).toEqual({ field: 'swapsUntil', why: 'late' });
 });
 
 test('seats beyond the map, or with an unknown mark, are no subscriber’s', () => {

@@ -88,7 +88,7 @@
     {#snippet sub()}<SaleState {subscription} /> <Exact text={spanOf(dates)} />{/snippet}
     {#if may('manage')}
       <a class="button" href="/admin/subscriptions/{id}">{word('subs.edit')}</a>
-      {#if active.length}<a class="button" href="/admin/subscription/{id}?view=next">{word('subs.renew')}</a>{/if}
+      {#if active.length}<a class="button" href="/admin/subscription/{id}?view=next">{word('subs.carry_over')}</a>{/if}
       <button
         class="button"
         class:main={!isOnSale}

@@ -1,15 +1,17 @@
-<!-- Leads between a subscription's season tickets and its renewal. -->
+<!-- Leads between the parts of a subscription. -->
 <script lang="ts">
+  import { may } from '../session.svelte';
   import { word } from 'texts:admin-subscriptions';
 
-  let { id, current }: { id: string; current: 'tickets' | 'renewal' } = $props();
+  const TABS = ['tickets', 'renewal', 'waitlist', 'import'] as const;
+  let { id, current }: { id: string; current: (typeof TABS)[number] } = $props();
 </script>
 
 <nav class="tabs sections" aria-label={word('subs.views')}>
-  <a href="/admin/subscription/{id}" aria-current={current === 'tickets' ? 'page' : undefined}>
-    {word('subs.tickets')}
-  </a>
-  <a href="/admin/subscription/{id}?view=renewal" aria-current={current === 'renewal' ? 'page' : undefined}>
-    {word('subs.renewal')}
-  </a>
+  {#each TABS.filter((tab) => tab !== 'import' || may('manage')) as tab (tab)}
+    {@const query = tab === 'tickets' ? '' : `?view=${tab}`}
+    <a href="/admin/subscription/{id}{query}" aria-current={tab === current ? 'page' : undefined}>
+      {word(`subs.${tab}`)}
+    </a>
+  {/each}
 </nav>

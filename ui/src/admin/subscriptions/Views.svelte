@@ -8,7 +8,7 @@
 
   let { id }: { id: string } = $props();
   const view = $derived(new URLSearchParams(here.query).get('view') ?? '');
-  const isRenewal = $derived(['renewal', 'import', 'next', 'swaps'].includes(view));
+  const isRenewal = $derived(['renewal', 'waitlist', 'import', 'next', 'swaps'].includes(view));
 
   // Each view is a page of its own, but the router only starts a page at its top when the path changes.
   let shown = untrack(() => view);

@@ -19,6 +19,8 @@
   import { word as moving } from '../../moving/words';
   import Refusal from '../../Refusal.svelte';
   import type { Subscription } from '../../subscriptions/subscription';
+  import Tabs from '../../subscriptions/Tabs.svelte';
+  import { tell as staff } from 'texts:admin';
   import type { LiveRenewal } from '../live.svelte';
   import { type Renewal, renewalLink } from '../renewal';
   import Unusual from '../Unusual.svelte';
@@ -76,7 +78,8 @@
 </script>
 
 <svelte:window onbeforeunload={(event) => work.busy && run?.preview === false && event.preventDefault()} />
-<Head title={word('renew.import')} back={{ href: renewalLink(live.id), name: subscription.name }} />
+<Head title={subscription.name} back={{ href: '/admin/subscriptions', name: staff('nav.packages') }} />
+<Tabs id={live.id} current="import" />
 <p class="lead">{word('renew.import.lead')}</p>
 <div class="stack">
   {#if renewal.phase !== 'preparing'}<p class="note warn">{word('renew.invited_at_once')}</p>{/if}
