@@ -1,5 +1,6 @@
 // A phone's days after buying: the cards under "My tickets", refunds and credit, and the basket's timer on other pages.
 import assert from 'node:assert/strict';
+import { isDeepStrictEqual } from 'node:util';
 import { button } from './clerk.mjs';
 import { until } from './demo.mjs';
 import { smallHouse } from './small-house.mjs';
@@ -25,11 +26,18 @@ async function openOrder(demo, { call }, holds) {
 const look = (page, name) =>
   process.env.USHER_UI_SHOTS && page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/${name}.png` });
 const myTickets = (page) => page.getByRole('banner').getByRole('link', { name: 'My tickets' }).tap();
-const isInView = (part) =>
-  until(`${part} is in view`, async () => {
-    const [box, { width, height }] = [await part.boundingBox(), part.page().viewportSize()];
-    return box && box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= height;
+
+/** What only passes through the window does not count. */
+function isInView(part) {
+  const { width, height } = part.page().viewportSize();
+  let box;
+  return until(`${part} rests in view`, async () => {
+    const before = box;
+    box = await part.boundingBox();
+    if (!box || !isDeepStrictEqual(box, before)) return false;
+    return box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= height;
   });
+}
 
 async function swipeLeft(part) {
   const { x, y, width, height } = await part.boundingBox();
@@ -59,10 +67,12 @@ export const afterBuying = (demo) => ({
     await isInView(code(first, 0));
     await swipeLeft(code(first, 0));
     await isAt('Ticket 2 of 4');
-    await isInView(code(first, 1));
-    await button(first, 'Next ticket').tap();
-    await isAt('Ticket 3 of 4');
+    // The swipe is still gliding, and Chromium may take a tap as a wish to stop it.
+    await button(first, 'Next ticket').press('Enter');
     await isInView(first.getByRole('group', { name: 'Ticket 3 of 4' }).getByText('Child'));
+    await isAt('Ticket 3 of 4');
+    await button(first, 'Previous ticket').tap();
+    await isInView(code(first, 1));
     await button(first, 'Next ticket').press('Home');
     await isInView(code(first, 0));
     await Promise.all([page.waitForEvent('download'), button(first, 'Tickets as PDF').tap()]);

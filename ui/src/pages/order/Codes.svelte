@@ -15,10 +15,14 @@
   const current = $derived(tickets[nth]);
   const wallets = $derived(open.keptAt ? undefined : open.house?.wallets);
   const positionOf = (n: number) => say('ticket.nth', { nth: n + 1, all: tickets.length });
+  /** Chromium undoes any scrolling by a script while a swipe glides on, so a turn waits for the glide to end. */
+  let isGliding = false;
+  let isTurnWaiting = false;
 
   function turnTo(n: number): void {
     scrolledTo = Math.max(0, Math.min(n, last));
-    strip?.scrollTo({ left: scrolledTo * strip.clientWidth });
+    isTurnWaiting = isGliding;
+    if (!isGliding) strip?.scrollTo({ left: scrolledTo * strip.clientWidth });
   }
   function onkeydown(event: KeyboardEvent): void {
     const wanted = { ArrowLeft: nth - 1, ArrowRight: nth + 1, Home: 0, End: last }[event.key];
@@ -26,7 +30,16 @@
     event.preventDefault();
     turnTo(wanted);
   }
-  const onscroll = () => (scrolledTo = strip?.clientWidth ? Math.round(strip.scrollLeft / strip.clientWidth) : 0);
+  function onscroll(): void {
+    const position = strip?.scrollWidth ? (strip.scrollLeft / strip.scrollWidth) * tickets.length : 0;
+    const isBetweenTickets = Math.abs(position - Math.round(position)) > 0.02;
+    if (isBetweenTickets && 'onscrollend' in window) isGliding = true;
+    if (!isTurnWaiting) scrolledTo = Math.round(position);
+  }
+  function onscrollend(): void {
+    isGliding = false;
+    if (isTurnWaiting) turnTo(scrolledTo);
+  }
 </script>
 
 {#snippet arrow(by: number, label: string, path: string)}
@@ -58,6 +71,8 @@
   tabindex={last ? 0 : undefined}
   bind:this={strip}
   {onscroll}
+  {onscrollend}
+  onpointerdown={() => (isTurnWaiting = false)}
   onkeydown={last ? onkeydown : undefined}
 >
   {#each tickets as ticket, n (ticket.id)}
