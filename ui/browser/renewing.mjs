@@ -178,8 +178,8 @@ export const renewing = (demo) => ({
     await cem.getByLabel('Renewal code').fill(codes['Cem Aydin'].toLowerCase().replaceAll('-', ' '));
     await cem.keyboard.press('Enter');
     await cem.getByRole('heading', { name: 'Same seat next season?' }).waitFor();
-    await cem.getByText('End my subscription', { exact: true }).click();
-    await button(cem, 'Yes, end my subscription').click();
+    await cem.getByText('Cancel my subscription', { exact: true }).click();
+    await button(cem, 'Yes, cancel my subscription').click();
     await state(cem, 'ended');
     await button(cem, 'Change my answer').click();
     await state(cem, 'same');
@@ -217,7 +217,9 @@ export const renewing = (demo) => ({
 
   'a continuing subscription says so, renews on invoice, and is cancelled with or without a refund': async () => {
     const [{ first, sell, openRenewal }, page] = [await theatre(demo, true), await visitor(SMALL_PHONE)];
-    const continues = { hasText: 'Renews every season until you cancel' };
+    const continues = { hasText: /until you cancel.*at least 14 days before.*higher price unless you agree/ };
+    await page.goto(`${demo.url}/terms?of=${first.organization}`);
+    await page.locator('main p', continues).waitFor();
     await page.goto(`${demo.url}/subscriptions/${first.id}`);
     await page.locator('[data-renews]', continues).waitFor();
     await subscribe(page, 'ada.continues@example.org', () => page.locator('[data-season-terms]', continues).waitFor());
@@ -229,7 +231,7 @@ export const renewing = (demo) => ({
     await signInByLink(demo, page, 'ada.continues@example.org');
     await page.goto(adasOrder);
     await link(page, 'See your renewal').click();
-    await page.getByText('we’ll renew your subscription and send you an invoice').waitFor();
+    await page.getByText('your subscription continues and we’ll send you an invoice').waitFor();
     await checkAllViews(page, 'renewal-continuing');
     await button(page, 'Renew and pay €60 by invoice').click();
     await state(page, 'kept');
@@ -261,7 +263,7 @@ export const renewing = (demo) => ({
     await page.locator('[data-notice=carried_out]', { hasText: 'ends with this season' }).waitFor();
     await link(page, 'View your order').click();
     await page.getByRole('img', { name: /^Season ticket code for the door/ }).waitFor();
-    await page.getByText('This subscription won’t renew.').waitFor();
+    await page.getByText('This subscription is cancelled.').waitFor();
     assert.equal(await link(page, 'Cancel subscription').count(), 0);
     await page.goto(`${demo.url}/renew#${codes['Ben Okri']}`);
     await state(page, 'ended');

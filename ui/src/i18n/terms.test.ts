@@ -5,6 +5,13 @@ const files = import.meta.glob<Record<string, string>>('../../locales/*/*.json',
 
 /** `where` is matched against `FILE:KEY`. */
 const RULES: [language: string, term: string, wrong: RegExp, where?: RegExp][] = [
+  [
+    'en',
+    'continue, unless the subscriber renews',
+    /renews|won’t (be )?renew|we’ll renew/i,
+    /^(subscriptions|renewal):/,
+  ],
+  ['en', 'cancel', /\bend (my|your) subscription/i, /^(subscriptions|renewal):/],
   ['de', 'Abo-Vorteil', /Abo-(Ermäßigung|Rabatt)/],
   ['de', 'USt.', /MwSt|Mehrwertsteuer|\bVAT\b/],
   ['de', 'Abokarte or Mitgliedskarte', /\bKarten?\b/, /^(subscriptions|renewal|members):/],

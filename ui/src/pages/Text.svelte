@@ -9,7 +9,7 @@
   const title = $derived(say((id === 'none' ? 'notfound.title' : `nav.${id}`) as Key));
   type Own = 'help' | 'accessibility' | 'terms' | 'privacy';
   const seller = $derived(sellerLine() || brand()?.name || tell('text.seller'));
-  const builtIn = $derived([(brand() && sayIf(`text.${id}.own`)) || sayIf(`text.${id}`, { seller, contact: tell(brand() ? 'text.contact.own' : 'text.contact') }), brand()?.sells_gifts || brand()?.sells_memberships ? sayIf(`text.${id}.withdrawal`) : ''].join('\n'));
+  const builtIn = $derived([(brand() && sayIf(`text.${id}.own`)) || sayIf(`text.${id}`, { seller, contact: tell(brand() ? 'text.contact.own' : 'text.contact') }), brand()?.sells_continuing ? sayIf(`text.${id}.continuing`) : '', brand()?.sells_gifts || brand()?.sells_memberships ? sayIf(`text.${id}.withdrawal`) : ''].join('\n'));
   /** Headings and texts in turn, with a line between paragraphs: the organization's own, if it has any. */
   const parts = $derived((brand()?.texts?.[id as Own] || builtIn).split('\n').filter((part) => part.trim()));
 </script>
