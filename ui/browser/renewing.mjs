@@ -148,7 +148,7 @@ export const renewing = (demo) => ({
     await button(page, 'Show my seats').click();
     await state(page, 'same');
     await page.getByRole('heading', { name: 'Stalls, Row A, Seats 1 and 2' }).waitFor();
-    await page.locator('[data-price]', { hasText: /€60\s*Saves you €20/ }).waitFor();
+    await page.getByText('Single tickets would cost €80').waitFor();
     await page.locator('li', { hasText: 'Seven' }).locator('[data-substitutes]').waitFor();
     await checkAllViews(page, 'renewal');
     await button(page, 'Keep my seats for €60').click();
@@ -178,14 +178,20 @@ export const renewing = (demo) => ({
     await cem.getByLabel('Renewal code').fill(codes['Cem Aydin'].toLowerCase().replaceAll('-', ' '));
     await cem.keyboard.press('Enter');
     await cem.getByRole('heading', { name: 'Same seat next season?' }).waitFor();
-    await cem.getByText('Cancel my subscription', { exact: true }).click();
-    await button(cem, 'Yes, cancel my subscription').click();
-    await state(cem, 'ended');
-    await button(cem, 'Change my answer').click();
-    await state(cem, 'same');
     await cem.getByText('Pause for a season', { exact: true }).click();
     await button(cem, 'Yes, pause for a season').click();
     await state(cem, 'paused');
+    await button(cem, 'Change my answer').click();
+    await state(cem, 'same');
+    await cem.getByText('Cancel my subscription', { exact: true }).click();
+    await button(cem, 'Yes, cancel my subscription').click();
+    await state(cem, 'ended');
+    const successor = { details: { ...details, name: 'Dora Weiss' }, place: 'Stalls C 5' };
+    await call('POST', `/packages/${next.id}/subscriber-imports`, { subscribers: [successor] });
+    await button(cem, 'Change my answer').click();
+    await cem.getByText('Sorry, your seats have gone to someone else').waitFor();
+    assert.equal(await button(cem, 'Change my answer').count(), 0);
+    await checkAllViews(cem, 'renewal-seat-gone');
 
     const ben = await visitor(SMALL_PHONE);
     const wishes = ben.getByRole('list', { name: 'Your wishes' }).first();
@@ -239,6 +245,8 @@ export const renewing = (demo) => ({
     await page.getByText('You’ve already renewed for Tuesday Nights 2099').waitFor();
     await link(page.locator('[data-continuing]'), 'See your renewal').click();
     await link(page, 'See my season tickets').click();
+    await page.locator('h2:has-text("Your payment is still due") ~ .cards [data-season]').waitFor();
+    await checkAllViews(page, 'renewal-invoice');
     await link(page, 'Cancel subscription').click();
     await page.getByLabel('As soon as possible').check();
     await page.getByText(/ends straight away.*The refund is €60.00/s).waitFor();

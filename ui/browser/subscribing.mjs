@@ -1,8 +1,9 @@
 // A buyer takes a subscription, and changes single dates of their season tickets.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { api } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
-import { addToBasket, chooseFromList, fillIn, live, pay, state, visitor } from './visitor.mjs';
+import { addToBasket, chooseFromList, fillIn, live, pay, setParty, state, takeBest, visitor } from './visitor.mjs';
 
 const euros = (amount) => ({ amount, currency: 'EUR' });
 const button = (page, name) => page.getByRole('button', { name });
@@ -10,13 +11,18 @@ const link = (page, name) => page.getByRole('link', { name });
 
 /** Three plays at €20 each, or €45 together. The first has a second date, and the second has no seats A1 and A2. */
 async function theatre(demo) {
-  const { key } = await api(demo, 'POST', '/api/v1/organizations', { name: 'Harrowick Stages' });
+  const { id: organization, key } = await api(demo, 'POST', '/api/v1/organizations', { name: 'Harrowick Stages' });
   const call = (method, path, body) => api({ ...demo, key }, method, `/api/v1${path}`, body);
   const address = { address: 'Test 1', city: 'Vienna', country: 'AT', zone: 'Europe/Vienna' };
   const venue = await call('POST', '/venues', { name: 'Corn Hall', ...address });
-  const sections = [{ name: 'Stalls', rows: 4, seats: 8, categories: [{ category: 'Stalls' }] }];
+  const categories = [
+    { category: 'Stalls', to: 'C' },
+    { category: 'Back', from: 'D' },
+  ];
+  const sections = [{ name: 'Stalls', rows: 4, seats: 8, categories }];
   const plan = await call('POST', `/venues/${venue.id}/plans/generate`, { name: 'Main house', sections });
-  const price_tiers = [{ id: 'stalls', name: 'Stalls', categories: ['Stalls'], price: euros(2_000) }];
+  const tier = (name) => ({ id: name.toLowerCase(), name, categories: [name], price: euros(2_000) });
+  const price_tiers = [tier('Stalls'), tier('Back')];
   async function addPlay(title, ...days) {
     const [event, dates] = [await call('POST', '/events', { title }), []];
     for (const day of days) {
@@ -38,14 +44,52 @@ async function theatre(demo) {
   await call('POST', '/packages', {
     name: 'Tuesday Nights',
     showtimes,
-    prices: [{ tier: 'stalls', price: euros(4_500) }],
+    prices: [
+      { tier: 'stalls', price: euros(4_500) },
+      { tier: 'back', price: euros(4_500) },
+      { tier: 'back', ticket_type: 'young', name: 'Under 30', price: euros(3_000) },
+    ],
     exchanges: { until_minutes_before_start: 1_440, max: 2, free: 2, any_event: true },
     state: 'on_sale',
   });
-  return { event: dates[0].event };
+  return { organization, event: dates[0].event, showtime: dates[0].id };
 }
 
 export const subscribing = (demo) => ({
+  'a phone finds a subscription, gets seats with its ticket type, and adds single tickets': async () => {
+    const [{ organization, showtime }, page] = [await theatre(demo), await visitor(SMALL_PHONE)];
+    async function search(words) {
+      await page.getByRole('search').getByRole('combobox').fill(words);
+      await page.keyboard.press('Enter');
+    }
+
+    await page.goto(`${demo.url}/?organization=${organization}`);
+    await link(page.getByRole('banner'), 'Subscriptions').click();
+    await link(page, 'Tuesday Nights').waitFor();
+    await page.goBack();
+    await search('subscription');
+    await page.getByText('0 events').waitFor();
+    await link(page, 'Tuesday Nights').waitFor();
+    await page.getByText('No events found').waitFor({ state: 'hidden' });
+    await checkAllViews(page, 'subscription-search');
+    await search('juggling');
+    await page.getByText('No events found').waitFor();
+    await search('tuesday');
+    await link(page, 'Tuesday Nights').click();
+
+    await link(page, 'Choose your places').first().click();
+    await setParty(page, 1, 'Under 30');
+    await setParty(page, 0);
+    await takeBest(page);
+    await page.locator('[data-hold]', { hasText: /Row D.*Under 30/s }).waitFor();
+    await page.goto(`${demo.url}/s/${showtime}`);
+    await takeBest(page);
+    await page.locator('[data-season-terms]', { hasText: 'Subscriptions aren’t refundable' }).waitFor();
+    await page.locator('[data-refund-rule]', { hasText: /^\s*Single tickets:/ }).waitFor();
+    await checkAllViews(page, 'subscription-mixed-basket');
+    assert.deepEqual(page.complaints, []);
+  },
+
   'a phone buys a subscription, changes one date of its season tickets and passes another on': async () => {
     const [{ event }, page] = [await theatre(demo), await visitor(SMALL_PHONE)];
     const night = (title) => page.locator('[data-night]', { hasText: title });
@@ -80,6 +124,8 @@ export const subscribing = (demo) => ({
     await page.getByRole('img', { name: 'Season ticket code for the door, Stalls A-2' }).waitFor();
     assert.equal(await page.getByRole('img', { name: /code for the door/i }).count(), 1);
     await night('Requiem').getByText('Different seating').waitFor();
+    const [cards] = await Promise.all([page.waitForEvent('download'), button(page, 'Print cards').click()]);
+    assert.match(readFileSync(await cards.path(), 'latin1'), /\/Count 2\b/);
 
     await link(page, /^Change date: Moth/).click();
     await page.locator('#change-event').selectOption({ label: 'Seven' });

@@ -69,6 +69,10 @@
   const hasBasket = $derived(isBasket || (!!here.path && allKept().some((item) => !item.order || item.paysUntil)));
   /** The programme of several houses, any of which may sell what can be withdrawn from or cancelled. */
   const isShared = $derived(!brand() && route.page === 'browse' && !meta('house').length);
+  let anyHasSubscriptions = $state(false);
+  const sellsSubscriptions = $derived(isShared ? anyHasSubscriptions : brand()?.sells_packages);
+  /** A phone's header has room for two links, and the programme needs none to itself. */
+  const leadsToSubscriptions = $derived(sellsSubscriptions && route.page === 'browse');
   const logo = $derived(brand()?.logo?.files?.[0]);
   const links = $derived(brand()?.links ?? []);
   /** From this width on, a head beside a column of paper does not lie on it. */
@@ -88,9 +92,9 @@
       {:else}<svg viewBox="0 0 32 22" aria-hidden="true"><path d="M2 0h18v3h2V0h8a2 2 0 0 1 2 2v5a4 4 0 0 0 0 8v5a2 2 0 0 1-2 2h-8v-3h-2v3H2a2 2 0 0 1-2-2v-5a4 4 0 0 0 0-8V2a2 2 0 0 1 2-2zm18 6v4h2V6zm0 7v4h2v-4z" fill-rule="evenodd" /></svg>{houseName()}{/if}
     </a>
     <nav aria-label={say('nav')}>
-      <a href="/">{say('nav.programme')}</a>
+      <a class:roomy={leadsToSubscriptions} href="/">{say('nav.programme')}</a>
       {#each headOnPaper() === 'half' ? [] : links.slice(0, HEADER_LINKS) as { label, url }, n (n)}<a class="own" href={url}>{inLanguage(label)}</a>{/each}
-      {#if brand()?.sells_packages}<a class="roomy" href={subscriptionsLink()}>{say('nav.subscriptions')}</a>{/if}
+      {#if sellsSubscriptions}<a class:roomy={!leadsToSubscriptions} href={subscriptionsLink()}>{say('nav.subscriptions')}</a>{/if}
       {#if brand()?.sells_gifts}<a class="roomy" href="/gift/{brand()?.id}">{say('gifts')}</a>{/if}
       <a href="/find"><svg class="icon" viewBox="0 0 24 24" aria-hidden="true"><path d="M3 6h18v3.5a2.5 2.5 0 0 0 0 5V18H3v-3.5a2.5 2.5 0 0 0 0-5zM14.5 9v0m0 3v0m0 3v0" /></svg>{say('nav.find')}</a>
       {#if hasBasket}{#await import('./basket/HeaderLink.svelte') then { default: HeaderLink }}<HeaderLink isCurrent={isBasket} />{:catch}{/await}{/if}
@@ -104,7 +108,7 @@
 {/if}
 <main class:wrap={!whole} id="main" tabindex="-1" bind:this={main}>
   {#if route.page === 'browse'}
-    <Browse />
+    <Browse bind:anyHasSubscriptions />
   {:else if opened}
     {#await opened}
       <div class="skeleton" class:wrap={whole} aria-hidden="true"><div></div><div></div></div>

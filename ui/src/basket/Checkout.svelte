@@ -319,7 +319,13 @@
             {organization}
           />{/await}
       {/if}
-      <SaleTerms {organization} sold={singles.map(({ show }) => show)} currency={due.currency} hasGift={!!wanted.gift}>
+      <SaleTerms
+        {organization}
+        sold={singles.map(({ show }) => show)}
+        currency={due.currency}
+        hasGift={!!wanted.gift}
+        hasSubscription={lines.some(({ season }) => season)}
+      >
         <button
           class="button main wide pay"
           form="order"

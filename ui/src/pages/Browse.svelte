@@ -25,6 +25,8 @@
   const EVENTS = 24;
   const FIRST_ROW = 4;
 
+  /** The header leads to the subscriptions if any organization of a shared programme has some. */
+  let { anyHasSubscriptions = $bindable(false) }: { anyHasSubscriptions?: boolean } = $props();
   let result: Result | undefined = $state.raw();
   let problem: Problem | undefined = $state();
   /** Learnt from the whole programme only: a search that finds one event must still say where it is. */
@@ -99,7 +101,6 @@
   const categoryName = (name: string) => sayIf(`category.${name}`) ?? name.charAt(0).toUpperCase() + name.slice(1);
 
   /** A programme of several organizations has no profile that says so, and asks once its events are shown. */
-  let anyHasSubscriptions = $state(false);
   const isShared = $derived(!!result && !get('organization') && !meta('house').length);
   $effect(() => {
     if (isShared) given(client.GET('/api/v1/packages')).then(({ items }) => (anyHasSubscriptions = items.length > 0), () => undefined);
@@ -148,6 +149,7 @@
   </div>
 
   {#if result || problem}
+    {#if get('q')}{@render subscriptions()}{/if}
     <section aria-busy={busy}>
       {#if problem}
         <ProblemBox {problem} retry={() => load(query)} />
@@ -156,7 +158,7 @@
         <p class="row found" role="status"><strong>{lead ? (result.total > 1 ? say('found.more', { n: result.total - 1 }) : '') : say('found', { n: result.total })}</strong>{#if result.partial} <span class="dim">{say('found.partial')}</span>{/if}
           {#if filtered}<a class="button small quiet" href={home()}>{say('filter.clear')}</a>{/if}</p>
         {#if result.items.length === 0}
-          <div class="note"><h2>{filtered ? say('none.match') : say('none.yet')}</h2><p>{say(get('q') ? 'none.match.more' : filtered ? 'none.filter.more' : 'none.yet.more')}</p></div>
+          <div class="note none"><h2>{filtered ? say('none.match') : say('none.yet')}</h2><p>{say(get('q') ? 'none.match.more' : filtered ? 'none.filter.more' : 'none.yet.more')}</p></div>
         {/if}
         <ol class="plain bill">
           {#each others as event, i (event.id)}
@@ -178,7 +180,7 @@
         {#if result.next_cursor}<p class="more"><button class="button" type="button" disabled={busy} onclick={more}>{say('more')}</button></p>{/if}
       {/if}
     </section>
-    {#if offersSubscriptions && !filtered}{#await import('../subscriptions/Teaser.svelte') then { default: Teaser }}<Teaser organization={brand()?.id} />{:catch}{/await}{/if}
+    {#if !filtered}{@render subscriptions()}{/if}
   {:else}
     <div class="skeleton" aria-hidden="true"><div></div><div></div><div></div></div>
   {/if}
@@ -189,6 +191,7 @@
 {/if}
 
 {#snippet opener(of: typeof panel, name: string, inUse: boolean)}<button type="button" class="chip" aria-expanded={panel === of} aria-current={inUse} onclick={() => (panel = panel === of ? undefined : of)}>{name} <span aria-hidden="true">{panel === of ? '−' : '+'}</span></button>{/snippet}
+{#snippet subscriptions()}{#if offersSubscriptions}{#await import('../subscriptions/Teaser.svelte') then { default: Teaser }}<Teaser organization={brand()?.id} search={get('q')} />{:catch}{/await}{/if}{/snippet}
 {#snippet pieces(of: Schemas['TextPiece'][])}{#each of as piece, k (k)}{#if piece.found}<mark>{piece.text}</mark>{:else}{piece.text}{/if}{/each}{/snippet}
 {#snippet summary({ summaries, snippet }: Schemas['FoundEvent'])}{#if summaries?.[language()]}{summaries[language()]}{:else}{@render pieces(snippet)}{/if}{/snippet}
 {#snippet dates({ showtimes_total: n, timed_entry }: Schemas['FoundEvent'])}{#if timed_entry}&nbsp;· {say('browse.timed')}{:else if n > 1}&nbsp;· {say('showtimes.n', { n })}{/if}{/snippet}
@@ -202,6 +205,8 @@
   .title a:focus-visible { outline: 0; }
   .title a:focus-visible::after { outline: 3px solid var(--focus); outline-offset: 4px; }
   .first > div { block-size: 50vh; border-radius: 0; }
+  /* A search that finds only subscriptions has not failed. */
+  .page :global([data-subscriptions] + section .none) { display: none; }
   .found { margin-block: var(--s5); }
   .bill { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, max(9.5rem, 21%)), 1fr)); gap: var(--s6) var(--s4); }
   li { position: relative; display: grid; align-content: start; gap: var(--s1); font-size: var(--t-s); line-height: 1.4; }

@@ -16,12 +16,14 @@
     sold?: SoldShowtime[];
     currency?: string;
     hasGift?: boolean;
+    /** A subscription's own rules stand above, so these must say what they cover. */
+    hasSubscription?: boolean;
     /** The organization's profile, where the page may not wear it. */
     house?: Schemas['Brand'] | undefined;
 
     children?: Snippet;
   };
-  let { organization, sold, currency, hasGift = !sold, house, children }: Props = $props();
+  let { organization, sold, currency, hasGift = !sold, hasSubscription, house, children }: Props = $props();
 
   const lateForRefunds = $derived(pastDeadline(sold ?? [], 'refunds', now()));
   const lateForExchanges = $derived(pastDeadline(sold ?? [], 'exchanges', now()));
@@ -70,7 +72,7 @@
 
 {#if events || hasGift}<p class="small" data-refund-rule>
     {#if events}
-      {#if events.length}<strong>{tell('sale.refund')}</strong>{/if}
+      {#if events.length}<strong>{tell(hasSubscription ? 'sale.singles' : 'sale.refund')}</strong>{/if}
       {#each groups as { rule, titles }, n (n)}
         {groups.length > 1 || lateForRefunds.length ? `${list(titles)}: ` : ''}{`${refundText(rule)} `}
       {/each}

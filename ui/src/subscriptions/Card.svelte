@@ -1,7 +1,7 @@
 <!-- The card with the next date. Only one season ticket's code is in view, so that a scanner reads the right one. -->
 <script lang="ts">
   import { client, given } from '../api/client';
-  import { asAddress, ticketPath } from '../api/pictures';
+  import { asAddress } from '../api/pictures';
   import { dayKey, time } from '../i18n/format';
   import { language } from '../i18n/words.svelte';
   import { say } from 'texts:order';
@@ -44,10 +44,10 @@
     const days = (Date.parse(dayKey(starts_at, zone)) - Date.parse(dayKey(new Date(now).toISOString(), zone))) / DAY_MS;
     return new Intl.RelativeTimeFormat(language(), { numeric: 'auto' }).format(days || 0, 'day');
   }
-  const print = () =>
-    work.do(() =>
-      save(ticketPath(ticket.id), { ...open.headers, accept: 'application/pdf' }, `${ticket.package_name}.pdf`),
-    );
+  function print(): Promise<void> {
+    const url = `/api/v1/season-tickets?order=${ticket.order}`;
+    return work.do(() => save(url, { ...open.headers, accept: 'application/pdf' }, `${ticket.package_name}.pdf`));
+  }
   async function replace(): Promise<void> {
     const { id } = ticket;
     [isAsking, replaced] = [false, ''];
@@ -125,7 +125,9 @@
         <AddToWallet ticket={ticket.id} {wallets} headers={open.headers} />
       {/await}
     {/if}
-    <button class="button small" type="button" disabled={work.busy} onclick={print}>{tell('season.print')}</button>
+    <button class="button small" type="button" disabled={work.busy} onclick={print}>
+      {tell('season.print', { n: open.seasonTickets.length })}
+    </button>
     <button class="button quiet small" type="button" onclick={() => (isAsking = !work.busy)}>
       {tell('season.lost')}
     </button>

@@ -1,17 +1,19 @@
-<!-- The subscriptions on sale, below the programme. -->
+<!-- The subscriptions on sale, below the programme, or those that a search finds. -->
 <script lang="ts">
   import { say } from '../i18n/words.svelte';
   import { readOffers } from './offer';
   import OfferList from './OfferList.svelte';
+  import { isFound } from './search';
   import { tell } from 'texts:subscriptions';
 
-  let { organization }: { organization: string | undefined } = $props();
+  let { organization, search = '' }: { organization: string | undefined; search?: string } = $props();
   const SHOWN = 3;
   // The programme is complete without them.
   const loading = $derived(readOffers(organization ? { organization } : {}).catch(() => []));
 </script>
 
-{#await loading then offers}
+{#await loading then all}
+  {@const offers = all.filter(({ name }) => isFound(search, `${name} ${tell('season.search')}`))}
   {#if offers.length}
     <section class="stack" data-subscriptions>
       <h2 class="rule">{say('nav.subscriptions')}</h2>

@@ -20,10 +20,10 @@
   type Order = Schemas['Order'];
   type Props = { open: OpenOrder; order: Order; zone: string; onrefunded: (order: Order) => Promise<void> };
   let { open, order, zone, onrefunded }: Props = $props();
-  /** With more tickets than this, the receipt is folded and an unpaid invoice comes first. */
+  /** With more tickets than this, or a subscription, the receipt is folded and an unpaid invoice comes first. */
   const LARGE = 12;
   const { token, headers, keptAt, paying, changes, valid } = $derived(open);
-  const isLarge = $derived(open.tickets.length > LARGE);
+  const isLarge = $derived(open.tickets.length > LARGE || !!order.season_tickets?.length);
   const justIssued = $derived(changes?.justIssued(order) ?? []);
   const isNew = ({ id }: Schemas['Ticket']) => Number(justIssued.includes(id));
   const cards = $derived.by(() => {
@@ -132,7 +132,7 @@
 {#if !isLarge}{@render invoice()}{/if}
 {#if changes && order.exchanges?.length}<changes.History {order} {zone} />{/if}
 <Refunds {open} {order} {zone} />
-<Bill {open} {order} isFolded={isLarge || !!order.season_tickets?.length} />
+<Bill {open} {order} isFolded={isLarge} />
 
 <style>
   .cards {

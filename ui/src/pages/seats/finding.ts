@@ -2,7 +2,7 @@
 import { say } from '../../i18n/words.svelte';
 import { areTogether, bestSeats } from '../../seats/best';
 import type { Line } from '../../seats/cart';
-import { type Area, COMPANION, WHEELCHAIR } from '../../seats/house';
+import { type Area, COMPANION, type Tier, WHEELCHAIR } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
 import { type Place, placesOf, withCompanion } from '../../seats/party';
 import type { Filter, Selection } from './selection.svelte';
@@ -79,12 +79,22 @@ function spacesWanted({ house, spaces, size }: Selection, like: Line[] = []): nu
   return house.count ? Math.min(size, Math.max(spaces, alike)) : 0;
 }
 
+/** The tiers that sell every reduced type of the party. Elsewhere somebody would pay the default price. */
+function tiersForParty({ house, types, party }: Selection): number[] {
+  const reduced = types.slice(1).filter(({ name, companion }) => party[name] && !companion);
+  const sellsAll = (tier: Tier) => reduced.every(({ name }) => tier.types.some((type) => type.name === name));
+  return reduced.length ? house.tiers.flatMap((tier, index) => (sellsAll(tier) ? index : [])) : [];
+}
+
 /** Chooses the best places that the filter shows, or the best like some seats. Nothing is held yet. */
 export function findBest(selection: Selection, like?: Line[], said = '', chairs = spacesWanted(selection, like)): void {
   const { house, live, size: quantity } = selection;
   // A lost wheelchair space is replaced at any price.
   const tiers = like ? (chairs ? [] : like.map(({ tier }) => house.tiers.indexOf(tier))) : selection.tiers;
-  const seats = bestSeats(house, { quantity, chairs, tiers: new Set(tiers) });
+  const bestIn = (tiers: number[]) => bestSeats(house, { quantity, chairs, tiers: new Set(tiers) });
+  const suitable = tiers.length ? [] : tiersForParty(selection);
+  const preferred = suitable.length ? bestIn(suitable) : [];
+  const seats = preferred.length ? preferred : bestIn(tiers);
   if (seats.length) {
     const apart = areTogether(house, seats) ? '' : say('apart', { n: quantity });
     selection.choose(

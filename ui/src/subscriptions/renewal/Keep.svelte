@@ -17,7 +17,6 @@
   let { renewal, right, dates }: { renewal: Renewal; right: Right; dates: number } = $props();
   const { price, single_price: singly, can, seats, substitutes } = $derived(right);
   const { offer, isBusy } = $derived(renewal);
-  const saving = $derived(price && singly && { ...price, amount: singly.amount - price.amount });
   const isOnInvoice = $derived(right.continues && can.keep && !right.overdue);
   const people = $derived(
     [...grouped(seats, (seat) => typeOf(seat) || inLanguage(seat.tier_name))].map(
@@ -46,12 +45,7 @@
 {/snippet}
 
 {#if price}
-  <div class="row" data-price>
-    <b><Exact text={sum} /></b>
-    {#if saving && saving.amount > 0}
-      <span class="tag ok"><Filled text={tell('renew.saves')} sum={money(saving, true)} /></span>
-    {/if}
-  </div>
+  <b data-price><Exact text={sum} /></b>
   <p class="small dim">
     {dates ? tell('renew.party', { people: list(people), n: dates }) : list(people)}
     {#if singly && singly.amount > price.amount}<Filled text={tell('renew.singly')} price={money(singly, true)} />{/if}
@@ -79,14 +73,8 @@
 {:else}<p class="note warn small">{tell('renew.keep.not')}</p>{/if}
 
 <style>
-  .row {
-    justify-content: space-between;
-  }
   b {
     font: 800 var(--t-2xl) / 1 var(--display);
     letter-spacing: -0.035em;
-  }
-  .tag {
-    font-weight: 650;
   }
 </style>

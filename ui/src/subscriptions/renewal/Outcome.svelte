@@ -17,7 +17,7 @@
   const { state: stage, order, seats } = $derived(right);
   const { offer, house, zone, isBusy } = $derived(renewal);
   const situation = $derived(situationOf(right, now()) as Exclude<Right['state'], 'open'>);
-  const isUndoable = $derived(mayUndo(right, now()));
+  const isUndoable = $derived(mayUndo(right, now()) && renewal.refusal?.code !== 'renew.right-seat-taken');
   const isOver = $derived(['paused', 'ended', 'lapsed', 'cancelled'].includes(stage));
 </script>
 
