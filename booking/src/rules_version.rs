@@ -188,3 +188,11 @@ pub const MEMBER_OFFERS: u32 = 12;
 pub const DONATION_CHARGEBACKS: u32 = 12;
 /// Notices of withdrawal and cancellation are recorded, and a buyer can withdraw from a membership.
 pub const TERMINATIONS: u32 = 12;
+/// What cannot be e-mailed is kept as a letter to post.
+pub const LETTERS: u32 = 12;
+/// A seat right lapses or is invoiced only after its holder has been told, and a higher price needs their yes.
+pub const TOLD_SUBSCRIBERS: u32 = 12;
+/// A renewal keeps its seats through a postponement, an undone sale and a late transfer.
+pub const KEPT_SEATS: u32 = 12;
+/// The wallet pass of a season ticket has all its dates.
+pub const SEASON_PASSES: u32 = 12;

@@ -111,7 +111,7 @@ impl Email {
 }
 
 /// Tickets whose codes are still to be signed and printed.
-struct PendingTickets {
+pub(crate) struct PendingTickets {
     order: Arc<Order>,
     /// The number of the organization's signing key.
     key: u16,
@@ -119,7 +119,7 @@ struct PendingTickets {
 }
 
 impl PendingTickets {
-    fn collect(composer: &Composer, state: &State, order: &Arc<Order>, ids: &[Printable]) -> Option<Self> {
+    pub(crate) fn collect(composer: &Composer, state: &State, order: &Arc<Order>, ids: &[Printable]) -> Option<Self> {
         let (views, base) = (order_showtimes(state, order)?, composer.base_url());
         let url = |ticket: Option<&Ticket>| match ticket.filter(|ticket| ticket.holder.is_some()) {
             Some(held) => format!("{base}/t/{}#{}", held.id, composer.signer.ticket_token(held.id, held.generation)),
@@ -130,17 +130,21 @@ impl PendingTickets {
         Some(Self { order: Arc::clone(order), key: state.organization(order.organization)?.ticket_key, pages })
     }
 
-    /// Adds the codes and the PDF to `email`. `None` if either cannot be made.
-    fn render(self, composer: &Composer, email: &mut Email) -> Option<()> {
+    pub(crate) fn sign(self, composer: &Composer) -> Option<Vec<(PrintedTicket, QrMatrix)>> {
         let Self { order, key, pages } = self;
-        let name = match pages.as_slice() {
-            [(Printable::Ticket(only), _)] => format!("ticket-{}.pdf", order.ticket_number(*only)),
-            _ => format!("tickets-{}.pdf", order.booking_reference()),
-        };
         let with_code = |(id, page): (Printable, PrintedTicket)| {
             Some((page, QrMatrix::encode(&composer.signer.ticket_code(key, &order, id)?)?))
         };
-        let pages = pages.into_iter().map(with_code).collect::<Option<Vec<_>>>()?;
+        pages.into_iter().map(with_code).collect()
+    }
+
+    /// Adds the codes and the PDF to `email`. `None` if either cannot be made.
+    fn render(self, composer: &Composer, email: &mut Email) -> Option<()> {
+        let name = match self.pages.as_slice() {
+            [(Printable::Ticket(only), _)] => format!("ticket-{}.pdf", self.order.ticket_number(*only)),
+            _ => format!("tickets-{}.pdf", self.order.booking_reference()),
+        };
+        let pages = self.sign(composer)?;
         let codes = email.code_ids().into_iter().zip(&pages).map(|(id, (_, code))| Some((id, code.png()?)));
         email.codes = codes.collect::<Option<Vec<_>>>()?;
         email.tickets = Some((name, documents::ticket::render(&composer.fonts, pages).ok()?));

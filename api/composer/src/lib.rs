@@ -5,6 +5,7 @@
 //!
 //! - `email`: e-mails for sending, and the text that the outbox shows
 //! - `short`: text messages and notifications
+//! - `letters`: what goes by post
 //! - `previews`: checking and previewing templates and announcements
 //! - `content`: the data that each e-mail shows
 //! - `bank_transfer`: the details for paying an order by bank transfer
@@ -21,6 +22,7 @@ mod content;
 mod deferral;
 mod email;
 mod layout;
+mod letters;
 mod previews;
 mod refund_amounts;
 mod rendering;
@@ -42,6 +44,7 @@ pub use bank_transfer::BankTransfer;
 pub use content::examples::newest_sold_order;
 pub use deferral::held_until;
 pub use email::{Email, LOGO_ID, POSTER_ID, PendingEmail, PlainText, QR_ID};
+pub use letters::{Addressee, LetterContent, letterhead};
 pub use previews::TemplateCheckError;
 pub use refund_amounts::is_cancellation;
 pub use rendering::{InvalidTemplate, builtin_template};

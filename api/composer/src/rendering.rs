@@ -3,6 +3,7 @@
 
 use booking::State;
 use booking::command::ReportTemplate;
+use booking::ids::OrganizationId;
 use booking::messages::templates::{Language, Occasion, TemplateContent, TemplateId};
 use booking::messages::{Message, MessageKind};
 use minijinja::value::Value;
@@ -119,14 +120,26 @@ pub(crate) fn render_email(
     branding: &Branding,
 ) -> (RenderedEmail, Option<ReportTemplate>) {
     let occasion = message.kind.occasion().filter(|_| !content.skips_template);
+    let is_test = matches!(message.kind, MessageKind::TemplateTest(..));
+    render_occasion(state, message.organization, occasion, is_test, content, branding)
+}
+
+/// As [`render_email`]. A test uses the draft.
+pub(crate) fn render_occasion(
+    state: &State,
+    organization: Option<OrganizationId>,
+    occasion: Option<Occasion>,
+    is_test: bool,
+    content: &EmailContent,
+    branding: &Branding,
+) -> (RenderedEmail, Option<ReportTemplate>) {
     // Organizations can write templates only in the languages that `booking` stores. Other languages use the built-in
     // templates.
     let language: Option<Language> = content.language.parse().ok();
     let id = occasion
         .zip(language)
-        .and_then(|(occasion, language)| Some(TemplateId { organization: message.organization?, occasion, language }));
+        .and_then(|(occasion, language)| Some(TemplateId { organization: organization?, occasion, language }));
     let own = id.and_then(|id| state.template(id));
-    let is_test = matches!(message.kind, MessageKind::TemplateTest(..));
     let template = own.and_then(|own| own.draft.as_ref().filter(|_| is_test).or(own.published.as_ref()));
     let rendered = occasion
         .zip(template)
@@ -165,8 +178,9 @@ mod tests {
             let mut variable_sets = BTreeSet::new();
             for language in translations::languages() {
                 let EmailText { subject, text } = builtin(*occasion, language);
+                let topic = if *occasion == Occasion::Letter { "{{ subject }}" } else { "{{ event }}" };
                 assert!(
-                    subject.contains("{{ event }}") && (text.contains("{{ shows }}") || *occasion == Occasion::Thanks),
+                    subject.contains(topic) && (text.contains("{{ shows }}") || *occasion == Occasion::Thanks),
                     "{occasion:?} {language:?}"
                 );
                 for values in full_and_empty_values(*occasion) {

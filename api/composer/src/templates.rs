@@ -93,15 +93,19 @@ pub fn variable_names(occasion: Occasion) -> impl Iterator<Item = &'static str> 
         Occasion::WaitlistOffered => &["until"],
         Occasion::WaitlistInvited | Occasion::WaitlistEnding => &["until", "waits_for"],
         Occasion::WaitlistLapsed => &["waits_for", "still_waits"],
+        Occasion::Letter => &["salutation", "title", "subject", "renewal"],
         Occasion::Void
         | Occasion::Reseated
         | Occasion::WaitlistConfirm
         | Occasion::WaitlistJoined
         | Occasion::Thanks => &[],
     };
-    ["name", "event", "day", "time", "venue", "seats", "tickets", "house", "link"]
-        .into_iter()
-        .chain(more.iter().copied())
+    let usual: &[&str] = if occasion == Occasion::Letter {
+        &["name", "house"]
+    } else {
+        &["name", "event", "day", "time", "venue", "seats", "tickets", "house", "link"]
+    };
+    usual.iter().chain(more).copied()
 }
 
 /// The names of the blocks that an occasion's templates can insert.
@@ -111,6 +115,7 @@ pub fn block_names(occasion: Occasion) -> impl Iterator<Item = &'static str> {
         "visit" => {
             matches!(occasion, Occasion::Tickets | Occasion::Transferred | Occasion::Reseated | Occasion::Reminder)
         }
+        "button" => occasion != Occasion::Letter,
         _ => true,
     })
 }
@@ -125,7 +130,8 @@ pub(crate) fn values(occasion: Occasion, content: &EmailContent) -> Values {
     };
     let link = content.link.as_ref().map(|(_, link)| link.as_str()).unwrap_or_default();
     let mut values: Values = variable_names(occasion).map(|name| (name, Value::from(""))).collect();
-    values.extend([("house", Value::from(one_line(&content.from))), ("link", Value::from(link))]);
+    values.insert("house", Value::from(one_line(&content.from)));
+    values.entry("link").and_modify(|slot| *slot = Value::from(link));
     for (name, variable) in &content.variables {
         let value = match variable {
             TemplateValue::Text(text) => Value::from(one_line(text)),

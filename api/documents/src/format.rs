@@ -127,6 +127,12 @@ impl Formatter {
         zoned(ms, zone).map(format).unwrap_or_default()
     }
 
+    /// Formats the day of a Unix time in ms in full, such as `Monday, 1 March 2027`.
+    pub fn format_day(self, ms: u64, zone: &str) -> String {
+        let moment = self.format_time_in_zone(ms, zone);
+        moment.rsplit_once(", ").map_or(&*moment, |(day, _)| day).to_owned()
+    }
+
     /// Formats the time of day of a Unix time in ms, such as `19:05`.
     pub fn format_clock(ms: u64, zone: &str) -> String {
         zoned(ms, zone).map_or_else(String::new, |at| clock(&at) + &ambiguous_time_suffix(ms, zone))

@@ -4,7 +4,8 @@
 //! Documents:
 //! - `ticket`: printed tickets and their PDF
 //! - `pass`: wallet passes, and Apple Wallet's signed files
-//! - `renewal`: what subscribers are told about their renewal, and the letter that says it
+//! - `renewal`: what subscribers are told about their renewal
+//! - `letter`: letters to post, with what they enclose
 //! - `invoice`: invoices and credit notes as PDF and as Factur-X
 //! - `accounting`: the journal, DATEV batches and a month's archive
 //! - `calendar`: iCalendar files
@@ -24,9 +25,10 @@
 //! - `escape`: text in HTML, XML and iCalendar
 //! - `links`: addresses in the text that staff write
 //! - `fonts`: font fallback, and characters that no font has
-//! - `pdf_page`: text and rectangles on an A4 page
+//! - `pdf_page`, `blocks`: text and rectangles on an A4 page; text that runs over several
 
 pub mod accounting;
+pub mod blocks;
 pub mod calendar;
 pub mod escape;
 pub mod excel;
@@ -34,6 +36,7 @@ pub mod fonts;
 pub mod format;
 pub mod invoice;
 pub mod labels;
+pub mod letter;
 pub mod links;
 pub mod money;
 pub mod pass;

@@ -1,10 +1,11 @@
-//! Draws text and rectangles on an A4 PDF page, for tickets and invoices. Positions are in points from the upper left
+//! Draws text and rectangles on an A4 PDF page, for tickets, invoices and letters. Positions are in points from the upper left
 //! corner.
 
 use krilla::Document;
 use krilla::color::rgb;
 use krilla::error::KrillaError;
-use krilla::geom::{PathBuilder, Point, Rect, Transform};
+use krilla::geom::{PathBuilder, Point, Rect, Size, Transform};
+use krilla::image::Image;
 use krilla::metadata::Metadata;
 use krilla::page::PageSettings;
 use krilla::paint::{Fill, FillRule};
@@ -43,6 +44,11 @@ impl<'a> TextStyle<'a> {
     pub(crate) fn new(font: &'a FontStack, size: f32, colour: Rgb) -> Self {
         Self { font, size, colour }
     }
+
+    /// The height of a text when it is wrapped to a column.
+    pub(crate) fn height(self, text: &str, column: Column) -> f32 {
+        self.font.lines(text, self.size, column.width).iter().map(|_| self.size * 1.3).sum()
+    }
 }
 
 /// The horizontal extent that text is wrapped to.
@@ -67,32 +73,41 @@ pub enum PdfError {
     Write(#[from] KrillaError),
 }
 
-/// Writes a PDF with one page for each item of `pages`.
-pub(crate) fn write_pdf<T>(
-    metadata: Metadata,
-    pages: impl IntoIterator<Item = T>,
-    draw: impl FnMut(&mut PdfPage<'_, '_>, T),
-) -> Result<Vec<u8>, PdfError> {
-    let mut document = Document::new();
-    document.set_metadata(metadata);
-    write_pages(document, pages, draw)
+/// A PDF that is written page by page.
+pub(crate) struct Pdf<'f> {
+    document: Document,
+    /// A few words in the corner of each new page.
+    pub(crate) mark: Option<(TextStyle<'f>, String)>,
 }
 
-/// Adds one page for each item of `pages` to a document, and writes it.
-pub(crate) fn write_pages<T>(
-    mut document: Document,
-    pages: impl IntoIterator<Item = T>,
-    mut draw: impl FnMut(&mut PdfPage<'_, '_>, T),
-) -> Result<Vec<u8>, PdfError> {
-    for content in pages {
+impl Pdf<'_> {
+    pub(crate) fn new(metadata: Metadata) -> Self {
+        let mut document = Document::new();
+        document.set_metadata(metadata);
+        Self::continuing(document)
+    }
+
+    pub(crate) fn continuing(document: Document) -> Self {
+        Self { document, mark: None }
+    }
+
+    pub(crate) fn page<T>(&mut self, draw: impl FnOnce(&mut PdfPage<'_, '_>) -> T) -> Result<T, PdfError> {
         let settings = PageSettings::from_wh(PAGE_SIZE.0, PAGE_SIZE.1).ok_or(PdfError::PageSize)?;
-        let mut page = document.start_page_with(settings);
+        let mut page = self.document.start_page_with(settings);
         let mut surface = page.surface();
-        draw(&mut PdfPage { surface: &mut surface }, content);
+        let mut canvas = PdfPage { surface: &mut surface };
+        let drawn = draw(&mut canvas);
+        if let Some((style, mark)) = &self.mark {
+            canvas.text_to_right(RIGHT, PAGE_SIZE.1 - 22.0, *style, mark);
+        }
         surface.finish();
         page.finish();
+        Ok(drawn)
     }
-    Ok(document.finish()?)
+
+    pub(crate) fn finish(self) -> Result<Vec<u8>, PdfError> {
+        Ok(self.document.finish()?)
+    }
 }
 
 impl PdfPage<'_, '_> {
@@ -132,6 +147,18 @@ impl PdfPage<'_, '_> {
             x += piece.width() * size;
             self.surface.draw_glyphs(start, &piece.glyphs, piece.font, piece.text, size, false);
         }
+    }
+
+    /// Draws one line that ends at `right`.
+    pub(crate) fn text_to_right(&mut self, right: f32, baseline: f32, style: TextStyle<'_>, line: &str) {
+        self.text(right - style.font.width(line, style.size), baseline, style, line, line);
+    }
+
+    pub(crate) fn image(&mut self, image: &Image, (left, top): (f32, f32), (width, height): (f32, f32)) {
+        let Some(size) = Size::from_wh(width, height) else { return };
+        self.surface.push_transform(&Transform::from_translate(left, top));
+        self.surface.draw_image(image.clone(), size);
+        self.surface.pop();
     }
 
     /// Draws wrapped text below `top`, truncated to `lines_max` lines. Returns the y position below the last line.

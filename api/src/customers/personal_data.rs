@@ -84,6 +84,10 @@ const SECTIONS: &[Section] = &[
         views.map(|view| json!(view.to_json())).collect()
     }),
     ("calls", &["Call"], calls),
+    ("letters", &["Letter"], |p| {
+        let is_theirs = |id| p.customers.iter().any(|customer| customer.id == id);
+        values(crate::messages::letters::of_customers(p.app, p.state, p.organization, is_theirs).into_iter())
+    }),
     ("terminations", &["Termination"], |p| {
         let own = p.state.terminations_of(p.organization).filter(|one| p.has_booked(&one.declaration.sender, None));
         values(own.map(|one| TerminationJson::new(p.state, one)))

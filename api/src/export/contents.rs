@@ -203,6 +203,13 @@ pub(super) const PARTS: &[Part] = &[
         write: sales::calls,
     },
     Part {
+        name: "letters.json",
+        about: "Letters to post, and those that were posted.",
+        kinds: &["Letter"],
+        steps: |_| 1,
+        write: sales::letters,
+    },
+    Part {
         name: "terminations.json",
         about: "Notices of withdrawal and cancellation.",
         kinds: &["Termination"],

@@ -205,7 +205,8 @@ pub(super) fn lost_sales(source: &Source, output: &mut Output, name: &str) -> Wr
 
 pub(super) fn renewals(source: &Source, output: &mut Output, name: &str) -> Written {
     let own = source.state.packages_of(source.organization).filter(|one| source.state.renewal(one.id).is_some());
-    output.items(name, own.map(|package| renewal::summary::view(&source.state, package, source.now_ms)))
+    let sends_email = source.app.config.sends(&source.state, Channel::Email);
+    output.items(name, own.map(|package| renewal::summary::view(&source.state, package, sends_email, source.now_ms)))
 }
 
 pub(super) fn extras(source: &Source, output: &mut Output, name: &str) -> Written {
@@ -223,6 +224,11 @@ pub(super) fn memberships(source: &Source, output: &mut Output, name: &str) -> W
     output.list(name, |output| {
         source.each(own, |state, one| output.item(&MembershipJson::new(state, one, source.now_ms)))
     })
+}
+
+pub(super) fn letters(source: &Source, output: &mut Output, name: &str) -> Written {
+    let all = crate::messages::letters::of_customers(&source.app, &source.state, source.organization, |_| true);
+    output.list(name, |output| all.iter().try_for_each(|letter| output.item(letter)))
 }
 
 pub(super) fn terminations(source: &Source, output: &mut Output, name: &str) -> Written {

@@ -384,7 +384,8 @@ pub(crate) async fn update(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let (organization, tenant) = authorize(&app, &request.caller, id).await?;
-    let (ChangeBody { state, order, refund_set_off }, refund) = (request.json()?, app.mint(RefundId::mint));
+    let ChangeBody { state, order, refund_set_off } = request.json()?;
+    let refund = app.mint(RefundId::mint);
     let change = match (state, order, refund_set_off) {
         (Some(StateJson::CarriedOut), None, None) => TerminationChange::CarryOut(refund),
         _ if organization.is_none() => return Err(Problem::malformed("body", "", "a buyer can only set carried_out")),
@@ -394,5 +395,6 @@ pub(crate) async fn update(
         (None, None, Some(part)) => TerminationChange::RefundSetOff { refund, is_all: part == SetOffBody::All },
         _ => return Err(Problem::malformed("body", "", "expected exactly one of state, order and refund_set_off")),
     };
-    app.write(&request, tenant, ChangeTermination { id, organization, change }).await?.ok(&json(&app, id, true)?)
+    let written = app.write(&request, tenant, ChangeTermination { id, organization, change }).await?;
+    written.ok(&json(&app, id, true)?)
 }

@@ -2,6 +2,7 @@
 //! messages and resends its tickets.
 //!
 //! - `outbox`, `pauses`: listing messages and their delivery state; why none go out for now
+//! - `letters`: what goes by post instead
 //! - `mail_server`: saving and testing the cluster's mail server
 //! - `editor`: organizations' own templates
 //! - `announcements`, `settings`: messages from staff to ticket holders; reminders and thank-you e-mails
@@ -16,6 +17,7 @@
 pub(crate) mod announcements;
 pub(crate) mod contacts;
 pub(crate) mod editor;
+pub(crate) mod letters;
 mod link_signer;
 pub(crate) mod mail_server;
 pub(crate) mod outbox;

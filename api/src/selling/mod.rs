@@ -55,7 +55,7 @@ pub(crate) struct SellingState {
     package_pool: BlockingPool,
     waiting_room: WaitingRoom,
     order_index: Arc<orders::index::SharedOrderIndex>,
-    order_pool: BlockingPool,
+    pub(crate) order_pool: BlockingPool,
     pub(crate) print_pool: BlockingPool,
     pub(crate) fonts: Arc<Fonts>,
 }

@@ -21,6 +21,7 @@ use crate::messages::showtime::NotificationProgress;
 use crate::messages::{self, sale_alerts};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::inventory::PlaceState;
+use crate::selling::packages::renewal::recovering;
 use crate::selling::waitlist::joining;
 use crate::selling::{calls, presales, reservations};
 use crate::state::{Context, State};
@@ -369,6 +370,7 @@ pub(super) fn apply_update(
     });
     cx.changes.push(Change::ShowtimeChanged(id));
     timetable::refresh_due(state, showtime.organization);
+    recovering::follow_showtime(state, cx, showtime);
     joining::showtime_changed(state, cx, id);
     sale_alerts::reschedule(state, id);
     blocks::release::follow_showtime(state, cx, id);

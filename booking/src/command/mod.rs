@@ -81,8 +81,8 @@ pub use payloads::memberships::{
 };
 pub use payloads::merchants::{ChangeMerchant, MerchantChange, ReportDispute, WriteOffChargeback};
 pub use payloads::messages::{
-    AskAlert, FindOrders, ReportMessage, ReportPause, ReportTemplate, RetryMessage, SaveTemplate, SendTickets,
-    SetQuietHours, Subscribe, TryTemplate, UseTemplate,
+    AskAlert, FindOrders, PostLetters, ReportMessage, ReportPause, ReportTemplate, RetryMessage, SaveTemplate,
+    SendTickets, SetQuietHours, Subscribe, TryTemplate, UseTemplate,
 };
 pub use payloads::months::{CloseMonth, SetAccounting};
 pub use payloads::orders::{

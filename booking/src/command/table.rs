@@ -53,8 +53,8 @@ use crate::operations::{backups, certificates};
 use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, FRONT_OF_HOUSE, HOLD_CHANGES,
-    HOLDER_TRANSFERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT, ONE_LINK,
-    ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS,
+    HOLDER_TRANSFERS, LETTERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT,
+    ONE_LINK, ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS,
     SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS, UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
@@ -599,20 +599,20 @@ commands! {
     /// Saves a draft of an organization's custom e-mail template.
     78 SaveTemplate(Box<SaveTemplate>) -> () {
         rule: messages::templates::save(state, cx, c)?,
-        since: MESSAGES, priority: New, weight: 1,
+        since: c.id.occasion.since(), priority: New, weight: 1,
         audit: None,
         lost: Counted(T::Messages),
     }
     /// Activates the draft of an e-mail template.
     79 UseTemplate(UseTemplate) -> () {
         rule: messages::templates::publish(state, cx, c)?,
-        since: MESSAGES, priority: New, weight: 1,
+        since: c.id.occasion.since(), priority: New, weight: 1,
         audit: entry(c.id.organization, A::TemplateUsed, c.id),
         lost: Counted(T::Messages),
     }
     80 ResetTemplate(TemplateId) -> () {
         rule: messages::templates::reset(state, cx, *c)?,
-        since: MESSAGES, priority: New, weight: 1,
+        since: c.occasion.since(), priority: New, weight: 1,
         audit: entry(c.organization, A::TemplateReset, c),
         lost: Counted(T::Messages),
     }
@@ -626,7 +626,7 @@ commands! {
     /// Sends a test e-mail from a template to its author.
     82 TryTemplate(TryTemplate) -> () {
         rule: messages::templates::send_test(state, cx, c)?,
-        since: MESSAGES, priority: New, weight: 1,
+        since: c.id.occasion.since(), priority: New, weight: 1,
         audit: None,
         lost: Harmless,
     }
@@ -1366,7 +1366,7 @@ commands! {
     }
     196 AnswerRight(Box<AnswerRight>) -> () {
         rule: packages::renewal::answers::answer(state, cx, actor, c)?,
-        since: PACKAGES, priority: InProgress, weight: 64,
+        since: c.answer.since(), priority: InProgress, weight: 64,
         audit: entry(c.organization?, A::RightAnswered, c.right),
         lost: if c.answer == Answer::Continue { Offered } else { Repeated(T::OrderDetails) },
     }
@@ -1496,5 +1496,12 @@ commands! {
         since: TERMINATIONS, priority: InProgress, weight: 64,
         audit: entry(c.organization?, A::TerminationChanged, c.id),
         lost: Counted(T::OrderDetails),
+    }
+    /// Ticks letters off the list to post, or undoes that.
+    217 PostLetters(Box<PostLetters>) -> () {
+        rule: messages::letters::post(state, cx, c)?,
+        since: LETTERS, priority: New, weight: ALONE,
+        audit: None,
+        lost: Counted(T::Messages),
     }
 }

@@ -12,7 +12,7 @@ use crate::messages::sale_alerts;
 use crate::selling::door::{self, Holder};
 use crate::selling::memberships::notices;
 use crate::selling::orders::link;
-use crate::selling::packages::renewal::rights;
+use crate::selling::packages::renewal::{rights, telling};
 use crate::selling::waitlist::{Entry, joining};
 use crate::state::{Context, State};
 use crate::store::table::Stored as _;
@@ -50,6 +50,9 @@ fn replace_codes_and_cards(state: &mut State, cx: &mut Context, id: CustomerId) 
 
 /// Runs when staff have edited a customer. A member's link ends by itself, because its token covers the address.
 pub(super) fn follow_addresses(state: &mut State, cx: &mut Context, before: &Customer, after: &CustomerDetails) {
+    if before.details.emails.is_empty() && !after.emails.is_empty() {
+        telling::offer_by_email(state, cx, before.id);
+    }
     let lost: Vec<_> = before.details.emails.iter().filter(|email| !after.has_email(email)).collect();
     if lost.is_empty() || !state.follows(rules_version::ONE_LINK) {
         return;

@@ -177,6 +177,12 @@ pub const OFFER_DAYS_MIN: i64 = 2;
 pub const OFFER_DAYS_MAX: i64 = 90;
 /// How long before its deadline a right gets its reminder.
 pub const RENEWAL_REMINDER_MS: u64 = 7 * DAY_MS;
+/// How long a continuing subscriber has between being told and being invoiced, at least.
+pub const CONTINUING_NOTICE_MS: u64 = 14 * DAY_MS;
+/// How much longer a subscriber has to answer if they are told by letter.
+pub const POST_MS: u64 = 5 * DAY_MS;
+/// For how long a refund of a whole renewal at the desk makes its subscriber undecided again.
+pub const RENEWAL_UNDO_MS: u64 = DAY_MS / 2;
 /// How long a right stays after the last date of its package, so that the next season can still follow from it.
 pub const RIGHT_KEPT_MS: u64 = 400 * DAY_MS;
 /// Rights times dates that one `Tick` works on.
@@ -215,6 +221,12 @@ pub const LINK_MS: u64 = 1_800_000;
 pub const INVITATION_MS: u64 = 604_800_000;
 /// How long messages are kept: 30 days.
 pub const MESSAGE_KEPT_MS: u64 = 2_592_000_000;
+/// How long a letter is kept, whether it was posted or not.
+pub const LETTER_KEPT_MS: u64 = 90 * DAY_MS;
+/// How long an e-mail may wait before it is listed as a letter.
+pub const EMAIL_AWAITED_MS: u64 = DAY_MS;
+/// Letters that are listed, printed or ticked off at once.
+pub const LETTERS_AT_ONCE_MAX: usize = 10_000;
 /// Messages kept in the cluster, at about 300 bytes each. Beyond this the oldest are evicted, unsent ones last.
 pub const MESSAGES_MAX: usize = 100_000;
 /// How long sending a message is retried before it is given up: two days.

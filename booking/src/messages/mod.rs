@@ -6,6 +6,7 @@
 //! - `kinds`: one row for each kind of message.
 //! - `index`: the table and its lookups.
 //! - `orders`: messages about orders.
+//! - `letters`: what goes by post, because it could not be e-mailed.
 //! - `owners`: telling owners of changes to sensitive settings.
 //! - `showtime`: notifying ticket holders of a schedule change, in batches.
 //! - `templates`: an organization's custom e-mail templates.
@@ -23,11 +24,13 @@
 //!
 //! - `showtime` → `catalogue`: the progress of a notice is stored in its showtime.
 //! - `consent` → `customers`: unsubscribing also ends the customer's consent to marketing.
+//! - `letters` → `selling`: a seat right's deadline runs only once its message has gone out.
 
 pub mod consent;
 pub mod contacts;
 mod index;
 mod kinds;
+pub mod letters;
 pub mod mail_server;
 pub mod mailings;
 pub(crate) mod orders;
@@ -97,6 +100,7 @@ impl Message {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Messages {
     outbox: index::MessageTable,
+    letters: Table<letters::Letter, letters::LetterIndex>,
     templates: Table<templates::Template>,
     unsubscribed: Table<consent::Unsubscribed>,
     quiet_hours: Table<quiet::QuietHours>,
@@ -106,6 +110,7 @@ pub(crate) struct Messages {
 
 owner!(Messages {
     outbox: Message,
+    letters: letters::Letter,
     templates: templates::Template,
     unsubscribed: consent::Unsubscribed,
     quiet_hours: quiet::QuietHours,
@@ -124,9 +129,16 @@ pub(crate) fn enqueue(state: &mut State, cx: &mut Context, to: &str, kind: Messa
         enqueue_to(state, cx, &to, kind.clone());
     }
     let to = to.trim_ascii();
+    letters::add(state, cx, next_id(cx), &kind, !to.is_empty());
     if !to.is_empty() {
         enqueue_to(state, cx, to, kind);
+    } else if state.letter(next_id(cx)).is_some() {
+        cx.messages_created += 1;
     }
+}
+
+fn next_id(cx: &Context) -> MessageId {
+    MessageId(derive_id(cx.now_ms, cx.at, cx.messages_created))
 }
 
 /// Queues a message to a single recipient, on one channel.
@@ -138,7 +150,7 @@ pub(crate) fn enqueue_to(state: &mut State, cx: &mut Context, to: &str, kind: Me
     {
         return;
     }
-    let id = MessageId(derive_id(cx.now_ms, cx.at, cx.messages_created));
+    let id = next_id(cx);
     cx.messages_created += 1;
     let (created_at_ms, queued_at_ms) = (cx.now_ms, cx.now_ms);
     let message = Message {
@@ -170,6 +182,9 @@ pub(crate) fn report(state: &mut State, cx: &mut Context, c: &ReportMessage) -> 
             Some(reason) => DeliveryStatus::Failed { at_ms, reason: truncate(reason) },
         };
         set_delivery(state, cx, c.id, delivery);
+        if c.error.is_none() {
+            letters::follow_email(state, cx, c.id);
+        }
     }
     Ok(())
 }
@@ -251,6 +266,7 @@ pub(crate) fn rewind(state: &mut State, cx: &mut Context, from: MessageId) -> Op
 /// Removes messages older than [`limits::MESSAGE_KEPT_MS`], a bounded number per call. Beyond [`limits::MESSAGES_MAX`],
 /// also evicts the oldest, sent and failed ones before waiting ones.
 pub(crate) fn purge_old(state: &mut State, cx: &mut Context) {
+    letters::purge_old(state, cx);
     for _ in 0..limits::PURGED_PER_PROPOSAL_MAX {
         let Some(oldest) = state.messages.outbox.range(..).next().map(|(_, message)| message) else { return };
         let is_old = oldest.created_at_ms.saturating_add(limits::MESSAGE_KEPT_MS) <= cx.now_ms;

@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ReportTemplate, SaveTemplate, TryTemplate, UseTemplate, text};
 use crate::ids::{OrderId, OrganizationId};
-use crate::limits;
 use crate::messages::{self, MessageKind};
 use crate::state::{Context, State};
+use crate::{limits, rules_version};
 
 macro_rules! named {
     ($($(#[$doc:meta])* $kind:ident { $($(#[$of:meta])* $name:ident = $text:literal,)* })*) => {$(
@@ -78,12 +78,20 @@ named! {
         Reminder = "reminder",
         /// Sent the day after a showtime.
         Thanks = "thanks",
+        /// The text of every printed letter, around what it reports.
+        Letter = "letter",
     }
     /// A language in which e-mails can be written. Append-only.
     Language {
         English = "en",
         German = "de",
         Turkish = "tr",
+    }
+}
+
+impl Occasion {
+    pub(crate) fn since(self) -> u32 {
+        if self == Self::Letter { rules_version::LETTERS } else { rules_version::MESSAGES }
     }
 }
 

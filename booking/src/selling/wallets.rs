@@ -21,7 +21,7 @@ use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::digest;
 use crate::store::table::{Index, Table, owner};
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 /// A wallet provider. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -386,7 +386,12 @@ impl State {
         ));
         let language = order.buyer.language.as_deref().and_then(|tag| tag.split('-').next());
         let translations = organization.brand.translations.as_ref().and_then(|all| all.get(language.unwrap_or("en")));
-        let package = card.map_or(0, |card| digest::hash(self.package_name(card.seat.package)));
+        let package = card.map_or(0, |card| {
+            let name = digest::hash(self.package_name(card.seat.package));
+            let dates = self.card_dates(order, card.seat.id).into_iter();
+            let times: Vec<_> = dates.map(|date| (date.details.starts_at_ms, date.is_called_off())).collect();
+            if self.follows(rules_version::SEASON_PASSES) { name ^ digest::hash(times) } else { name }
+        });
         // An exchange may change nothing but the code.
         Some((hash ^ package ^ translations.map_or(0, digest::hash) ^ ticket.id.0 ^ id.serial.ticket.0) as u64)
     }

@@ -320,4 +320,5 @@ records! {
     Membership(id: MembershipId) => memberships: crate::selling::memberships::Membership,
     Call(showtime: ShowtimeId, party: crate::selling::calls::Party) => calls: crate::selling::calls::Call,
     Termination(id: crate::ids::TerminationId) => terminations: crate::finance::terminations::Termination,
+    Letter(id: MessageId) => messages: messages::letters::Letter,
 }

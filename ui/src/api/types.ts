@@ -2566,6 +2566,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/letters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the letters to post
+         * @description Invitations to renew, reminders, invoices, cards, and notices of a change or a lapse that could not be e-mailed to a customer with a postal address. A letter leaves the list when it is posted, when its e-mail goes out after all, when it is no longer true, or after 90 days. The list has the oldest 10,000.
+         */
+        get: operations["get_letters"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/letters/pdf": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Print the letters to post
+         * @description Envelope by envelope, with invoices and cards after their letter. Printing ticks nothing off.
+         */
+        get: operations["get_letters_pdf"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/letters/posting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Mark letters as posted
+         * @description Or undo that. A subscriber whose offer is posted counts as told, and their time to answer begins. Letters that have been e-mailed or replaced by a newer one meanwhile are passed over.
+         */
+        post: operations["post_letters_posting"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/live": {
         parameters: {
             query?: never;
@@ -4244,7 +4304,7 @@ export interface paths {
         };
         /**
          * Print renewal letters
-         * @description One page for each open right without an e-mail address, in the subscriber's language, with their address and their code. The most senior first.
+         * @description A letter for each open right without an e-mail address, in the subscriber's language, with their address and their code. The most senior first. To tick letters off, use `/letters`.
          */
         get: operations["get_packages_package_letters"];
         put?: never;
@@ -4269,7 +4329,7 @@ export interface paths {
         get: operations["get_packages_package_renewal"];
         /**
          * Open a renewal, or change its deadlines
-         * @description The first time, every subscriber with an e-mail address is invited, which cannot be undone. The package must not be a draft; its `on_sale_from` keeps new subscribers out.
+         * @description The first time, every subscriber is invited by e-mail or by letter, which cannot be undone. An earlier deadline invites them again. The package must not be a draft; its `on_sale_from` keeps new subscribers out.
          */
         put: operations["put_packages_package_renewal"];
         post?: never;
@@ -4632,6 +4692,26 @@ export interface paths {
          * @description The staff pages fill them in for new events. Existing showtimes, and those that programs create, are not affected.
          */
         put: operations["put_price-defaults"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/renewals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the running renewals
+         * @description Those that have been opened, have dates to come, and have undecided rights or something for staff to do.
+         */
+        get: operations["get_renewals"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -10842,6 +10922,20 @@ export interface components {
         LeaderJson: {
             leader: string;
         };
+        LeftOutParty: {
+            name: string;
+            reason: components["schemas"]["LeftOutReason"];
+            seats: string[];
+        };
+        /**
+         * @description `undecided`: they have not answered the offer for the season before. `no_seats`: that offer was impossible.
+         * @enum {string}
+         */
+        LeftOutReason: "undecided" | "unpaid" | "no_seats";
+        LetterCounts: {
+            envelopes: number;
+            letters: number;
+        };
         /** @description E-mails, text messages and notifications that have not been sent. */
         LetterFigures: {
             /**
@@ -10862,6 +10956,25 @@ export interface components {
         LetterJson: {
             at: components["schemas"]["Time"];
         };
+        /**
+         * @description `card` is that of a subscription. `change` is a new date, a cancellation or other seats.
+         * @enum {string}
+         */
+        LetterKind: "renewal" | "invoice" | "card" | "membership" | "change";
+        LetterList: {
+            counts: components["schemas"]["LetterCounts"];
+            /** @description By envelope. */
+            items: components["schemas"]["PostalLetter"][];
+        };
+        LetterPosting: {
+            letters: string[];
+            posted: boolean;
+        };
+        /**
+         * @description `email_not_sent`: there is no mail server, or it has not taken the e-mail for a day.
+         * @enum {string}
+         */
+        LetterReason: "no_email" | "email_failed" | "email_not_sent";
         LineToRefund: {
             /** Format: int32 */
             line: number;
@@ -13079,6 +13192,20 @@ export interface components {
             /** Format: double */
             y: number;
         };
+        PostalLetter: {
+            address: string;
+            created_at: components["schemas"]["Time"];
+            customer: string;
+            /** @description From 1, as it is printed on each sheet. The letters of a household share one. */
+            envelope: number;
+            id: string;
+            kind: components["schemas"]["LetterKind"];
+            name: string;
+            order?: string | null;
+            posted_at?: components["schemas"]["Time"] | null;
+            reason: components["schemas"]["LetterReason"];
+            subject: string;
+        };
         PostingCorrection: {
             at: components["schemas"]["Time"];
             by_name?: string | null;
@@ -13641,14 +13768,15 @@ export interface components {
             };
             follows?: components["schemas"]["FollowedPackage"] | null;
             home?: components["schemas"]["RenewalHome"] | null;
-            /** @description The number of unanswered rights without an e-mail address. */
+            /** @description The number of unanswered rights that no e-mail reaches, and that have not been told in another way. */
             letters: number;
             /** @description One character for each seat of the home plan: `u` undecided, `m` wants to move, `k` kept, `p` paused, `e` given up, `n` a new subscriber's, `.` nobody's. */
             map: string;
+            name: string;
             new_subscribers_from?: components["schemas"]["Time"] | null;
             /** Format: int64 */
             offer_days?: number | null;
-            /** @description The numbers of rights that are `overdue`, and that are `uninvoiced`. */
+            /** @description The numbers of rights that are `overdue`, that are `uninvoiced`, and that have `unsold` dates. */
             overdue: number;
             package: string;
             /** @description `waiting` means that the swap round is over, and no sale is open yet. */
@@ -13659,6 +13787,11 @@ export interface components {
             single_tickets_from?: components["schemas"]["Time"] | null;
             swaps_until?: components["schemas"]["Time"] | null;
             uninvoiced: number;
+            unsold: number;
+            /** @description The same, without those that are not invited yet. */
+            untold: number;
+            /** @description The number of `untold` rights whose deadline has passed. Their seats stay until staff decide. */
+            untold_overdue: number;
         };
         RenewalHome: {
             plan: string;
@@ -13678,6 +13811,9 @@ export interface components {
              */
             offer_days?: number | null;
             swaps_until?: components["schemas"]["Time"] | null;
+        };
+        Renewals: {
+            items: components["schemas"]["Renewal"][];
         };
         /** @description The tickets that a hold is to replace in an exchange. They do not count against a quota, and their hidden ticket types can be held. A hold that needs this can only be used to exchange tickets of that order. */
         ReplacedTickets: {
@@ -13820,7 +13956,7 @@ export interface components {
             tenders?: components["schemas"]["TenderBody"][] | null;
         };
         RightAnswer: {
-            /** @description `keep` orders the seats on invoice, and is only for a continuing package. `undo` takes back `move`, `pause` or `end`. */
+            /** @description `keep` orders the seats on invoice, and is only for a continuing package. `undo` takes back `move`, `pause` or `end`. With `told`, staff record that the subscriber knows of the offer; a deadline that is too near moves. */
             decision: components["schemas"]["RightDecision"];
             /** @description For `move`: the favourite first. */
             wishes?: components["schemas"]["NewWish"][];
@@ -13841,6 +13977,8 @@ export interface components {
         };
         RightDate: {
             event: string;
+            /** @description It has no new day yet, and `starts_at` is the old one. It is part of the price. */
+            postponed?: boolean;
             showtime: string;
             starts_at: components["schemas"]["Time"];
             title: string;
@@ -13848,7 +13986,7 @@ export interface components {
             zone: string;
         };
         /** @enum {string} */
-        RightDecision: "keep" | "move" | "pause" | "end" | "undo";
+        RightDecision: "keep" | "move" | "pause" | "end" | "undo" | "told";
         RightObstacle: {
             /** @description `out_of_use`, `taken`, `no_price`, or `no_substitute` with the date. */
             reason: string;
@@ -13902,6 +14040,10 @@ export interface components {
             impossible: number;
             /** @description They have their own seats on every date. */
             kept: number;
+            /** @description The parties of the season before that are not in it yet. Once they are, repeat the rollover. */
+            left_out: number;
+            /** @description Up to 500 of them, for the same scopes. */
+            left_out_parties: components["schemas"]["LeftOutParty"][];
             /** @description They have other seats for the whole season. */
             moved: number;
             /** @description They sit elsewhere on some dates. */
@@ -14061,6 +14203,7 @@ export interface components {
             email?: string | null;
             /** @description The labels of the seats that the party had before, if those were others. */
             former?: string[];
+            former_price?: components["schemas"]["Money"] | null;
             id: string;
             language?: string | null;
             name: string;
@@ -14083,6 +14226,10 @@ export interface components {
             swaps_until?: components["schemas"]["Time"] | null;
             /** @description It was ordered on invoice, but the invoice lacks a detail, such as the address. Staff must issue it. */
             uninvoiced?: boolean;
+            /** @description Dates that were cancelled when it was renewed, and now take place. These seats are blocked for staff to sell. */
+            unsold?: components["schemas"]["RightSubstitutes"][];
+            /** @description Its offer has not gone out by e-mail or by post. Until it has, the right neither lapses nor is invoiced. */
+            untold?: boolean;
             wanted?: components["schemas"]["WantedSeats"] | null;
             wishes?: components["schemas"]["Wish"][] | null;
         };
@@ -16109,8 +16256,17 @@ export interface components {
                 "application/json": components["schemas"]["InvoiceSettings"];
             };
         };
-        /** @description The message */
+        /** @description The letters */
         "200-17": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/pdf": string;
+            };
+        };
+        /** @description The message */
+        "200-18": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16119,21 +16275,12 @@ export interface components {
             };
         };
         /** @description The file */
-        "200-18": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/zip": string;
-            };
-        };
-        /** @description An iCalendar file */
         "200-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "text/calendar": string;
+                "application/zip": string;
             };
         };
         /** @description The account */
@@ -16145,8 +16292,17 @@ export interface components {
                 "application/json": components["schemas"]["Account"];
             };
         };
-        /** @description The postings */
+        /** @description An iCalendar file */
         "200-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "text/calendar": string;
+            };
+        };
+        /** @description The postings */
+        "200-21": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16155,7 +16311,7 @@ export interface components {
             };
         };
         /** @description The profile */
-        "200-21": {
+        "200-22": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16164,7 +16320,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-22": {
+        "200-23": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16173,7 +16329,7 @@ export interface components {
             };
         };
         /** @description The quiet hours */
-        "200-23": {
+        "200-24": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16182,7 +16338,7 @@ export interface components {
             };
         };
         /** @description The retention rule */
-        "200-24": {
+        "200-25": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16191,7 +16347,7 @@ export interface components {
             };
         };
         /** @description The sites */
-        "200-25": {
+        "200-26": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16200,7 +16356,7 @@ export interface components {
             };
         };
         /** @description The newest 16 keys */
-        "200-26": {
+        "200-27": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16209,7 +16365,7 @@ export interface components {
             };
         };
         /** @description The renewal */
-        "200-27": {
+        "200-28": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16218,21 +16374,12 @@ export interface components {
             };
         };
         /** @description Received */
-        "200-28": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["TakenJson"];
-            };
-        };
-        /** @description The plan */
         "200-29": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Plan"];
+                "application/json": components["schemas"]["TakenJson"];
             };
         };
         /** @description A page of orders */
@@ -16244,8 +16391,17 @@ export interface components {
                 "application/json": components["schemas"]["Page_Order"];
             };
         };
-        /** @description The defaults */
+        /** @description The plan */
         "200-30": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Plan"];
+            };
+        };
+        /** @description The defaults */
+        "200-31": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16254,7 +16410,7 @@ export interface components {
             };
         };
         /** @description The schedule */
-        "200-31": {
+        "200-32": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16263,7 +16419,7 @@ export interface components {
             };
         };
         /** @description The season ticket */
-        "200-32": {
+        "200-33": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16272,7 +16428,7 @@ export interface components {
             };
         };
         /** @description Where to get the pass */
-        "200-33": {
+        "200-34": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16281,7 +16437,7 @@ export interface components {
             };
         };
         /** @description The briefing */
-        "200-34": {
+        "200-35": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16290,7 +16446,7 @@ export interface components {
             };
         };
         /** @description Progress of the refunds */
-        "200-35": {
+        "200-36": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16299,7 +16455,7 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-36": {
+        "200-37": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16308,7 +16464,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-37": {
+        "200-38": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16317,21 +16473,12 @@ export interface components {
             };
         };
         /** @description The subscription */
-        "200-38": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Subscription"];
-            };
-        };
-        /** @description The notes */
         "200-39": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["VenueNotes"];
+                "application/json": components["schemas"]["Subscription"];
             };
         };
         /** @description The settings */
@@ -16343,8 +16490,17 @@ export interface components {
                 "application/json": components["schemas"]["AccountingSettings"];
             };
         };
-        /** @description With `preview=true`: the plan that would be created */
+        /** @description The notes */
         "200-40": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["VenueNotes"];
+            };
+        };
+        /** @description With `preview=true`: the plan that would be created */
+        "200-41": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16353,7 +16509,7 @@ export interface components {
             };
         };
         /** @description The views */
-        "200-41": {
+        "200-42": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16362,7 +16518,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-42": {
+        "200-43": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16371,7 +16527,7 @@ export interface components {
             };
         };
         /** @description The pass */
-        "200-43": {
+        "200-44": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16380,7 +16536,7 @@ export interface components {
             };
         };
         /** @description The webhook */
-        "200-44": {
+        "200-45": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16389,7 +16545,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-45": {
+        "200-46": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16398,7 +16554,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-46": {
+        "200-47": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16760,6 +16916,8 @@ export interface components {
         consent: string;
         /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
         consistency: "local" | "linearizable";
+        /** @description Leave `items` empty */
+        counts_only: boolean;
         /** @description ID of the credit */
         credit: string;
         /** @description `next_cursor` of the previous page */
@@ -16855,6 +17013,8 @@ export interface components {
         placed_until: components["schemas"]["Time"];
         /** @description ID of the plan */
         plan: string;
+        /** @description Those that were posted in the last 30 days instead */
+        posted: boolean;
         /** @description ID of the posting */
         posting: string;
         /** @description Check the plan without saving it */
@@ -21090,6 +21250,77 @@ export interface operations {
             };
         };
     };
+    get_letters: {
+        parameters: {
+            query?: {
+                /** @description Those that were posted in the last 30 days instead */
+                posted?: components["parameters"]["posted"];
+                /** @description Leave `items` empty */
+                counts_only?: components["parameters"]["counts_only"];
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The list */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LetterList"];
+                };
+            };
+        };
+    };
+    get_letters_pdf: {
+        parameters: {
+            query?: {
+                /** @description Those that were posted in the last 30 days instead */
+                posted?: components["parameters"]["posted"];
+                /** @description Only the envelope of this customer */
+                customer?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-17"];
+        };
+    };
+    post_letters_posting: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LetterPosting"];
+            };
+        };
+        responses: {
+            204: components["responses"]["204-4"];
+        };
+    };
     get_live: {
         parameters: {
             query?: never;
@@ -21631,7 +21862,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-17"];
+            200: components["responses"]["200-18"];
         };
     };
     get_months_month: {
@@ -21713,7 +21944,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     get_openapi_json: {
@@ -21972,7 +22203,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     post_orders_order_cancel: {
@@ -22347,7 +22578,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     post_orders_order_payments: {
@@ -22699,7 +22930,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     patch_organizations_organization: {
@@ -22723,7 +22954,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     post_organizations_organization_erasures: {
@@ -22803,7 +23034,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     get_organizations_organization_example: {
@@ -22907,7 +23138,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     get_organizations_organization_export_progress: {
@@ -23269,7 +23500,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     "put_organizations_organization_message-settings": {
@@ -23291,7 +23522,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     "get_organizations_organization_payment-method": {
@@ -23341,7 +23572,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     "put_organizations_organization_quiet-hours": {
@@ -23363,7 +23594,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     get_organizations_organization_retention: {
@@ -23384,7 +23615,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     put_organizations_organization_retention: {
@@ -23406,7 +23637,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     get_organizations_organization_sites: {
@@ -23427,7 +23658,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     put_organizations_organization_sites: {
@@ -23449,7 +23680,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     get_organizations_organization_templates: {
@@ -23714,7 +23945,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     "post_organizations_organization_ticket-keys": {
@@ -23732,7 +23963,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-26"];
+            201: components["responses"]["200-27"];
         };
     };
     get_packages: {
@@ -23922,15 +24153,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The letters */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/pdf": string;
-                };
-            };
+            200: components["responses"]["200-17"];
         };
     };
     get_packages_package_renewal: {
@@ -23951,7 +24174,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     put_packages_package_renewal: {
@@ -23973,7 +24196,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     delete_packages_package_renewal: {
@@ -24238,7 +24461,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-29"];
         };
     };
     post_payments_webhook_organization: {
@@ -24260,7 +24483,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-29"];
         };
     };
     get_payouts: {
@@ -24303,7 +24526,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     delete_plans_plan: {
@@ -24480,7 +24703,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     "put_price-defaults": {
@@ -24499,7 +24722,33 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
+        };
+    };
+    get_renewals: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The renewals */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Renewals"];
+                };
+            };
         };
     };
     "get_report-schedule": {
@@ -24517,7 +24766,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     "put_report-schedule": {
@@ -24536,7 +24785,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     get_reports: {
@@ -24900,7 +25149,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     "post_season-tickets_season_ticket_cancellation": {
@@ -24955,7 +25204,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     "post_season-tickets_season_ticket_passes": {
@@ -24977,7 +25226,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     "get_seat-rights": {
@@ -25776,7 +26025,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     put_showtimes_showtime_briefing: {
@@ -25798,14 +26047,14 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     get_showtimes_showtime_calls: {
         parameters: {
             query?: {
                 /** @description Leave `items` empty */
-                counts_only?: boolean;
+                counts_only?: components["parameters"]["counts_only"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
             };
@@ -26165,7 +26414,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-17"];
+            201: components["responses"]["200-18"];
         };
     };
     post_showtimes_showtime_messages_preview: {
@@ -26426,7 +26675,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -26448,7 +26697,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-35"];
+            201: components["responses"]["200-36"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -26641,7 +26890,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-37"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -26689,7 +26938,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-37"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -26889,7 +27138,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     post_stripe_keys: {
@@ -26908,7 +27157,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     put_stripe_mode: {
@@ -26927,7 +27176,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     "post_stripe_test-payment": {
@@ -26975,7 +27224,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     put_subscriptions_token: {
@@ -26997,7 +27246,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     get_tasks: {
@@ -27291,7 +27540,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     post_tickets_ticket_return: {
@@ -27549,7 +27798,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     post_tills_till_movements: {
@@ -27809,7 +28058,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     put_venues_venue_notes: {
@@ -27831,7 +28080,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     get_venues_venue_plans: {
@@ -27895,8 +28144,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-40"];
-            201: components["responses"]["200-29"];
+            200: components["responses"]["200-41"];
+            201: components["responses"]["200-30"];
         };
     };
     post_venues_venue_plans_generate: {
@@ -27938,8 +28187,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-40"];
-            201: components["responses"]["200-29"];
+            200: components["responses"]["200-41"];
+            201: components["responses"]["200-30"];
         };
     };
     get_venues_venue_views: {
@@ -27960,7 +28209,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     put_venues_venue_views: {
@@ -27982,7 +28231,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-41"];
+            200: components["responses"]["200-42"];
         };
     };
     get_vouchers: {
@@ -28309,7 +28558,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     delete_wallets_apple: {
@@ -28324,7 +28573,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     get_wallets_apple_downloads_serial: {
@@ -28349,7 +28598,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     get_wallets_apple_v1_devices_device_registrations_pass_type: {
@@ -28512,7 +28761,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     put_wallets_google: {
@@ -28531,7 +28780,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     delete_wallets_google: {
@@ -28546,7 +28795,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     get_webhooks: {
@@ -28624,7 +28873,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     delete_webhooks_webhook: {
@@ -28666,7 +28915,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -29033,7 +29282,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-45"];
+            200: components["responses"]["200-46"];
         };
     };
     post_oauth_logout: {
@@ -29049,7 +29298,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-45"];
+            200: components["responses"]["200-46"];
         };
     };
     post_oauth_revoke: {
@@ -29107,7 +29356,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-46"];
+            200: components["responses"]["200-47"];
         };
     };
     post_oauth_userinfo: {
@@ -29123,7 +29372,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-46"];
+            200: components["responses"]["200-47"];
         };
     };
     get_problems_code: {

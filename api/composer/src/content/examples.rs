@@ -7,7 +7,7 @@ use booking::messages::templates::{Occasion, TemplateId};
 use booking::selling::inventory::PlaceState;
 use booking::selling::orders::Ticket;
 use documents::format::Formatter;
-use translations::Messages;
+use translations::{Messages, fill};
 
 use super::{Banner, Card, EmailContent, EnclosedTickets, OrderContext, Stub, texts_and_formatter};
 use crate::templates::{TemplateValue, variable_names};
@@ -62,7 +62,9 @@ impl EmailContent {
                 example.total.to_owned(),
             )
         };
-        let variables: [(&'static str, TemplateValue); 11] = [
+        let variables: [(&'static str, TemplateValue); 13] = [
+            ("subject", fill(texts.letter.cards_subject, &[("package", example.event)]).into()),
+            ("renewal", true.into()),
             ("order", id.as_str().into()),
             ("total", total.as_str().into()),
             ("amount", total.into()),
@@ -115,7 +117,7 @@ fn button_label(occasion: Occasion, texts: &Messages) -> Option<&'static str> {
         Occasion::SaleOpens => Some(buttons.choose_seats),
         Occasion::Thanks => Some(buttons.view_programme),
         Occasion::Transferred => Some(buttons.show_ticket),
-        Occasion::Void => None,
+        Occasion::Void | Occasion::Letter => None,
         Occasion::Refund | Occasion::PaymentFailed | Occasion::Moved | Occasion::Postponed | Occasion::Cancelled => {
             Some(buttons.view_order)
         }

@@ -41,7 +41,7 @@ pub(super) fn content(
     let (texts, formatter) = texts_and_formatter(about.language.as_deref());
     let (own, customer) = (&texts.membership, state.customer(about.customer)?);
     let organization = state.organization(about.organization)?;
-    let record = state.customer_record(about.customer).filter(|_| customer.details.has_email(to))?;
+    let record = state.customer_record(about.customer).filter(|_| to.is_empty() || customer.details.has_email(to))?;
     let token = if links == Links::Shown { composer.signer.member_token(record, to) } else { "…".to_owned() };
     let link = |query: &str| format!("{}/member{query}#{token}", composer.base_url);
     let content = EmailContent {

@@ -57,6 +57,7 @@ use booking::messages::contacts::{Channel, ContactId};
 use booking::messages::showtime::{ScheduleChange, ScheduleMessage};
 use booking::messages::{Message, MessageKind};
 use booking::selling::orders::{Order, OrderState, OrderStep, Ticket, TicketPlace};
+use documents::blocks::DateRow;
 use documents::calendar;
 use documents::format::Formatter;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
@@ -87,6 +88,8 @@ pub(crate) struct Card {
     pub(crate) lines: Vec<String>,
     /// The same as `lines`, as labels and values. If there are any, the HTML version shows these instead.
     pub(crate) facts: Vec<(&'static str, String)>,
+    /// A subscription's dates, as a table below the lines.
+    pub(crate) dates: Vec<DateRow>,
     pub(crate) link: Option<String>,
     /// The label of a button for `link`. Without one, the URL is shown.
     pub(crate) button: Option<&'static str>,

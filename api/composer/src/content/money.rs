@@ -27,10 +27,7 @@ impl OrderContext<'_> {
 
     /// Formats a date in the time zone of the order's first showtime.
     fn format_day(&self, ms: u64) -> String {
-        let moment = self
-            .formatter
-            .format_time_in_zone(ms, self.showtimes.first().map_or("UTC", |view| &view.showtime.details.zone));
-        moment.rsplit_once(", ").map_or(&*moment, |(day, _)| day).to_owned()
+        self.formatter.format_day(ms, self.showtimes.first().map_or("UTC", |view| &view.showtime.details.zone))
     }
 
     /// With the time, because a bank transfer's deadline can fall early in the day.

@@ -2,7 +2,8 @@
 
 use booking::State;
 use booking::selling::packages::renewal::{News, RightMessage};
-use documents::renewal::Notice;
+use documents::renewal::{Notice, subscriber_name};
+use translations::fill;
 
 use super::{Banner, Card, EmailContent};
 use crate::{Composer, Links};
@@ -20,19 +21,20 @@ pub(super) fn content(
     if customer.is_some_and(|customer| !customer.details.has_email(to)) {
         return None;
     }
-    let Notice { texts, organizer, subject, paragraphs, package, seats, dates } =
-        Notice::new(state, right, about.news, now_ms)?;
+    let Notice { texts, organizer, subject, paragraphs, package, seats, dates, event, .. } =
+        Notice::new(state, right, about.news, false, now_ms)?;
+    let name = subscriber_name(state, right);
+    let greeting = (!name.is_empty()).then(|| fill(texts.greeting, &[("name", &name)]));
     let code = if links == Links::Shown { composer.signer.right_code(right) } else { "…".to_owned() };
     let button = if seats.is_empty() { texts.renewal.view } else { texts.renewal.button };
     let link = (about.news != News::Lapsed).then(|| (button, format!("{}/renew#{code}", composer.base_url)));
-    let card =
-        (!seats.is_empty()).then(|| Card { title: package.clone(), lines: [seats, dates].concat(), ..Card::default() });
+    let card = (!seats.is_empty()).then(|| Card { title: package.clone(), lines: seats, dates, ..Card::default() });
     Some(EmailContent {
         language: texts.language,
         from: organizer,
         subject,
-        banner: Banner { title: package, ..Banner::default() },
-        before: paragraphs,
+        banner: Banner { title: package, event: event.filter(|_| about.news.has_offer()), ..Banner::default() },
+        before: greeting.into_iter().chain(paragraphs).collect(),
         cards: card.into_iter().collect(),
         after: link.iter().map(|_| texts.renewal.private.to_owned()).collect(),
         link,

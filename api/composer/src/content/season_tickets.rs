@@ -44,7 +44,8 @@ impl OrderContext<'_> {
         let evenings = self.formatter.format_evenings(self.state, &self.order, &self.showtimes, seats);
         Card {
             title: package.details.name.to_string(),
-            lines: venue.into_iter().chain(places).chain(evenings).collect(),
+            lines: venue.into_iter().chain(places).collect(),
+            dates: evenings,
             ..Card::default()
         }
     }
@@ -125,6 +126,11 @@ impl OrderContext<'_> {
             seats().next().and_then(|seat| self.state.next_card_ticket(&self.order, seat.id, self.state.now_ms()));
         content.visit =
             self.visit_sections(|ticket| is_single(ticket) || first.is_some_and(|first| first.id == ticket.id));
+        if !self.order.tickets.iter().any(is_single) {
+            for section in content.visit.iter_mut().filter(|section| section.heading == self.texts.visit.on_the_day) {
+                section.heading = self.texts.season.first_date;
+            }
+        }
         if content.refunds.is_some() {
             let mut lines: Vec<String> =
                 packages.iter().flat_map(|(package, seats)| self.package_rules(package, seats)).collect();

@@ -54,6 +54,7 @@ pub(crate) fn showtimes(content: &EmailContent, branding: &Branding) -> String {
     for card in &content.cards {
         let has_title = content.cards.len() > 1 || card.title != content.banner.title;
         out.push_str(&if card.facts.is_empty() { boxed_card(card) } else { fact_card(card, has_title) });
+        out.push_str(&date_table(card));
         out.extend(card.button.zip(card.link.as_deref()).map(|(label, link)| button_to(link, label, branding)));
     }
     if let Some((caption, _)) = &content.qr {
@@ -63,6 +64,19 @@ pub(crate) fn showtimes(content: &EmailContent, branding: &Branding) -> String {
         )));
     }
     out
+}
+
+fn date_table(card: &Card) -> String {
+    let cell = |weight: u16, text: &str| {
+        format!(
+            "<td class=\"ink\" valign=\"top\" style=\"padding:8px 12px 8px 0;border-top:1px solid #d9cfd1;{FONT};\
+             font-size:18px;line-height:24px;font-weight:{weight};{INK}\">{}</td>",
+            markup(text)
+        )
+    };
+    let rows = card.dates.iter().map(|row| ["<tr>", &cell(700, &row.when), &cell(400, &row.what), "</tr>"].concat());
+    let rows: String = rows.collect();
+    if rows.is_empty() { rows } else { format!("{TABLE} style=\"margin:0 0 16px\">{rows}</table>\n") }
 }
 
 /// The link of a card that has no button.

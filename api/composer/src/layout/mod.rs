@@ -70,7 +70,7 @@ fn add_implied_blocks(blocks: &mut Vec<BodyBlock<'_>>) {
 }
 
 /// Splits text at empty lines.
-fn paragraphs(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn paragraphs(text: &str) -> impl Iterator<Item = &str> {
     let mut rest = Some(text);
     std::iter::from_fn(move || {
         let from = rest?;
@@ -105,10 +105,10 @@ pub(crate) fn text(content: &EmailContent, body: &str) -> String {
             BodyBlock::Text(text) => parts.push(text.to_owned()),
             BodyBlock::SmallPrint => parts.push("--".to_owned()),
             BodyBlock::Showtimes => {
-                let cards = content.cards.iter();
-                parts.extend(
-                    cards.map(|card| join_lines([&card.title].into_iter().chain(&card.lines).chain(&card.link))),
-                );
+                for card in &content.cards {
+                    parts.push(join_lines([&card.title].into_iter().chain(&card.lines).chain(&card.link)));
+                    parts.push(card.dates.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"));
+                }
                 parts.extend(content.banner.reference.iter().map(|(label, value)| format!("{label}: {value}")));
             }
             BodyBlock::Tickets => {

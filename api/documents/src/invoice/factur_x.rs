@@ -7,7 +7,7 @@ use krilla::metadata::{DateTime, Metadata};
 use krilla::{Document, SerializeSettings};
 
 use super::sheet::Sheet;
-use crate::pdf_page::{PdfError, write_pages};
+use crate::pdf_page::{Pdf, PdfError};
 use crate::time;
 
 const FILE_NAME: &str = "factur-x.xml";
@@ -48,7 +48,9 @@ pub(super) fn write(
         let mut document = Document::new_with(SerializeSettings { configuration, ..SerializeSettings::default() });
         document.set_metadata(metadata.clone());
         document.embed_file(attachment.clone()).ok_or(PdfError::FacturX)?;
-        write_pages(document, sheet.pages(), |canvas, page| sheet.draw(canvas, &page))
+        let mut pdf = Pdf::continuing(document);
+        sheet.add_to(&mut pdf)?;
+        pdf.finish()
     };
     let archival = ConfigurationBuilder::new().with_archival_validator(Archival::A3_B).finish();
     match write_as(archival.map_err(|_| PdfError::FacturX)?) {

@@ -20,23 +20,34 @@ use krilla::metadata::Metadata;
 
 use crate::fonts::Fonts;
 use crate::money::decimal_places;
-use crate::pdf_page::{PdfError, write_pdf};
+use crate::pdf_page::{Pdf, PdfError};
 use crate::spreadsheet::Locale;
 
-/// Renders an invoice or a credit note as a PDF in its own language: as Factur-X if it [`is_electronic`].
-pub fn render(fonts: &Fonts, invoice: &Invoice) -> Result<Vec<u8>, PdfError> {
-    let locale = locale(invoice);
+fn sheet<'f>(fonts: &'f Fonts, invoice: &Invoice) -> sheet::Sheet<'f> {
     let mut sheet = match invoice.details.as_deref() {
         Some(details) => content::sheet(fonts, invoice, details),
         None => plain::sheet(fonts, invoice),
     };
-    sheet.explain_omissions(locale.texts.invoice.omission_note);
+    sheet.explain_omissions(locale(invoice).texts.invoice.omission_note);
+    sheet
+}
+
+impl Pdf<'_> {
+    pub(crate) fn invoice(&mut self, fonts: &Fonts, invoice: &Invoice) -> Result<(), PdfError> {
+        sheet(fonts, invoice).add_to(self)
+    }
+}
+
+/// Renders an invoice or a credit note as a PDF in its own language: as Factur-X if it [`is_electronic`].
+pub fn render(fonts: &Fonts, invoice: &Invoice) -> Result<Vec<u8>, PdfError> {
+    let locale = locale(invoice);
+    let sheet = sheet(fonts, invoice);
     let metadata = Metadata::new().title(sheet.title.clone()).language(locale.language().to_owned());
     let seller = &invoice.settings.seller.name;
     let Some(xml) = xml(invoice) else {
-        return write_pdf(metadata.authors(vec![seller.to_string()]), sheet.pages(), |canvas, page| {
-            sheet.draw(canvas, &page);
-        });
+        let mut pdf = Pdf::new(metadata.authors(vec![seller.to_string()]));
+        sheet.add_to(&mut pdf)?;
+        return pdf.finish();
     };
     factur_x::write(&sheet, metadata.authors(vec![fonts.printable(seller)]), xml, invoice.issued_at_ms)
 }

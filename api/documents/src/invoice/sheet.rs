@@ -3,7 +3,8 @@
 
 use crate::fonts::{Fonts, OMISSION};
 use crate::pdf_page::{
-    Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, PdfPage, RIGHT, RULE_COLOUR, TEXT_COLOUR, TextStyle,
+    Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, Pdf, PdfError, PdfPage, RIGHT, RULE_COLOUR, TEXT_COLOUR,
+    TextStyle,
 };
 
 pub(super) const FONT_SIZE: f32 = 10.0;
@@ -130,7 +131,11 @@ impl Sheet<'_> {
         }
     }
 
-    pub(super) fn draw(&self, canvas: &mut PdfPage<'_, '_>, page: &Page<'_>) {
+    pub(super) fn add_to(&self, pdf: &mut Pdf<'_>) -> Result<(), PdfError> {
+        self.pages().iter().try_for_each(|page| pdf.page(|canvas| self.draw(canvas, page)))
+    }
+
+    fn draw(&self, canvas: &mut PdfPage<'_, '_>, page: &Page<'_>) {
         let mut y = if page.number == 1 { self.table_top } else { TOP };
         if page.number == 1 {
             self.draw_letterhead(canvas);

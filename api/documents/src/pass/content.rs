@@ -5,7 +5,10 @@
 
 use booking::State;
 use booking::catalogue::ShowtimeState;
+use booking::ids::PackageId;
+use booking::limits::DAY_MS;
 use booking::selling::orders::{BookingReference, Order, TicketNumber, TicketPlace};
+use booking::selling::packages::SeasonTicket;
 use booking::selling::wallets::{PassSubject, Serial};
 
 use crate::format::Formatter;
@@ -26,9 +29,34 @@ pub struct PassContent {
     /// Shown instead of the date if the showtime was cancelled or postponed.
     pub notice: Option<&'static str>,
     /// For the card of a season ticket, whose pass shows the next evening.
-    pub package: Option<String>,
+    pub package: Option<PassSeason>,
     /// `None` if the pass is void.
     pub admission: Option<PassAdmission>,
+}
+
+/// What keeps a card in view for its whole season, even if no update reaches it.
+pub struct PassSeason {
+    pub id: PackageId,
+    pub name: String,
+    /// The start of each date that takes place, in ISO 8601 with the local offset.
+    pub starts: Vec<String>,
+    /// Some days after the last of them. `None` while a date is postponed.
+    pub ends_at: Option<String>,
+}
+
+impl PassSeason {
+    fn new(state: &State, order: &Order, card: &SeasonTicket) -> Self {
+        let all = state.card_dates(order, card.seat.id);
+        let dates = || all.iter().filter(|date| !date.is_called_off()).map(|date| &date.details);
+        let is_open_ended = all.iter().any(|date| date.details.state == ShowtimeState::Postponed);
+        let last = dates().next_back().filter(|_| !is_open_ended);
+        Self {
+            id: card.seat.package,
+            name: state.package_name(card.seat.package).to_owned(),
+            starts: dates().map(|date| time::format_local(date.starts_at_ms, &date.zone)).collect(),
+            ends_at: last.map(|date| time::format_local(date.starts_at_ms + 3 * DAY_MS, &date.zone)),
+        }
+    }
 }
 
 /// The content that only a valid pass has.
@@ -76,7 +104,7 @@ impl PassContent {
                 ShowtimeState::Postponed => Some(formatter.texts.postponed),
                 ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => None,
             },
-            package: card.map(|card| state.package_name(card.seat.package).to_owned()),
+            package: card.map(|card| PassSeason::new(state, order, card)),
             admission,
             showtime_view,
         })

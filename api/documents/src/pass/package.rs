@@ -55,7 +55,7 @@ fn fields(content: &PassContent) -> Value {
     // Repeat the notice on the back, because the front truncates long texts.
     back.extend(content.notice.map(|notice| field("notice", formatter.texts.wallet.notice, notice)));
     back.push(field("number", formatter.texts.ticket_number, &content.ticket_number.to_string()));
-    let header = content.package.iter().map(|name| field("package", formatter.texts.card.heading, name));
+    let header = content.package.iter().map(|season| field("package", formatter.texts.card.heading, &season.name));
     without_nulls(json!({
         "headerFields": content.package.as_ref().map(|_| header.collect::<Vec<_>>()),
         "primaryFields": [field("event", &content.venue, showtime_view.title())],
@@ -71,6 +71,8 @@ fn pass_json(identity: &SigningIdentity, content: &PassContent, service: Option<
     let text_color = if is_light { "rgb(0, 0, 0)" } else { "rgb(255, 255, 255)" };
     let barcode =
         |code: &str| json!([{ "format": "PKBarcodeFormatQR", "message": code, "messageEncoding": "iso-8859-1" }]);
+    // Wallet hides a pass after its one `relevantDate`, so a card lists all its dates instead.
+    let season = content.package.as_ref().filter(|season| content.admission.is_some() && !season.starts.is_empty());
     without_nulls(json!({
         "formatVersion": 1,
         "passTypeIdentifier": identity.pass_type,
@@ -81,11 +83,12 @@ fn pass_json(identity: &SigningIdentity, content: &PassContent, service: Option<
         "organizationName": content.organizer,
         "logoText": content.organizer,
         "description": format!("{}: {}", content.formatter.texts.ticket, content.showtime_view.title()),
-        "groupingIdentifier": content.package.clone().unwrap_or_else(|| content.showtime_view.showtime.id.to_string()),
+        "groupingIdentifier": content.package.as_ref().map_or_else(|| content.showtime_view.showtime.id.to_string(), |season| season.name.clone()),
         "backgroundColor": format!("rgb({red}, {green}, {blue})"),
         "foregroundColor": text_color,
         "labelColor": text_color,
-        "relevantDate": content.admission.as_ref().and_then(|_| content.starts_at()),
+        "relevantDate": content.starts_at().filter(|_| content.admission.is_some() && content.package.is_none()),
+        "relevantDates": season.map(|season| season.starts.iter().map(|date| json!({ "date": date })).collect::<Value>()),
         "voided": content.admission.is_none(),
         "barcodes": content.admission.as_ref().map(|admission| barcode(&admission.code)),
         "eventTicket": fields(content),

@@ -1,17 +1,15 @@
 //! The card of a season ticket: one page for all evenings.
 
 use booking::State;
+use booking::catalogue::ShowtimeState;
 use booking::ids::VenueId;
 use booking::selling::orders::{Order, Ticket};
 use booking::selling::packages::SeasonSeat;
-use translations::fill;
 
 use super::PrintedTicket;
+use crate::blocks::{Block, DateRow};
 use crate::format::Formatter;
 use crate::showtime_view::ShowtimeView;
-
-/// As many as fit below the code.
-const PRINTED_EVENINGS_MAX: usize = 11;
 
 impl Formatter {
     /// A season ticket's own place, as on the venue's signs.
@@ -23,24 +21,28 @@ impl Formatter {
         own.unwrap_or_else(|| seat.label.to_string())
     }
 
-    /// One date of a package. It names a venue that is not the usual one, and `places` if they are not the usual ones.
+    /// One date of a package. It names a venue that is not the usual one, and whatever else is `unusual`.
     pub(crate) fn format_evening(
         self,
         state: &State,
         view: &ShowtimeView,
         usual: VenueId,
-        places: Option<String>,
-    ) -> String {
-        let (at_ms, zone) = (view.showtime.details.starts_at_ms, &view.showtime.details.zone);
-        let when = format!("{}, {}", self.format_short_date(at_ms, zone), Self::format_clock(at_ms, zone));
+        unusual: Option<String>,
+    ) -> DateRow {
+        let details = &view.showtime.details;
+        let (at_ms, zone) = (details.starts_at_ms, &details.zone);
+        let when = if details.state == ShowtimeState::Postponed {
+            self.texts.card.no_date.to_owned()
+        } else {
+            format!("{}, {}", self.format_short_date(at_ms, zone), Self::format_clock(at_ms, zone))
+        };
         let venue = state.venue(view.plan.venue).filter(|venue| venue.id != usual);
-        let notice = view.showtime.is_called_off().then(|| super::warning(self, view).to_owned());
-        let parts =
-            [when, view.title().to_owned()].into_iter().chain(venue.map(|venue| venue.details.name.to_string()));
-        parts.chain(places).chain(notice).collect::<Vec<_>>().join(" · ")
+        let notice = (details.state == ShowtimeState::Cancelled).then(|| self.texts.cancelled.to_owned());
+        let parts = [Some(view.title().to_owned()), venue.map(|venue| venue.details.name.to_string()), unusual, notice];
+        DateRow { when, what: parts.into_iter().flatten().collect::<Vec<_>>().join(" · ") }
     }
 
-    /// A line for each showtime at which the season tickets have valid tickets, earliest first. It names the places
+    /// A row for each showtime at which the season tickets have valid tickets, earliest first. It names the places
     /// that are not their own.
     pub fn format_evenings(
         self,
@@ -48,7 +50,7 @@ impl Formatter {
         order: &Order,
         views: &[ShowtimeView],
         seats: &[&SeasonSeat],
-    ) -> Vec<String> {
+    ) -> Vec<DateRow> {
         let seat_of = |ticket: &Ticket| seats.iter().find(|seat| Some(seat.id) == order.season_ticket_of(ticket));
         let valid = order.tickets.iter().filter(|ticket| ticket.is_valid());
         let mut all: Vec<_> =
@@ -59,7 +61,9 @@ impl Formatter {
             let has_others = together.iter().any(|(view, ticket, seat)| !seat.is_at(&view.plan, ticket.place));
             let places =
                 has_others.then(|| self.format_places(view, together.iter().map(|(_, one, _)| one.place)).join("; "));
-            Some(self.format_evening(state, view, seat.venue, places))
+            let is_passed_on = together.iter().all(|(_, ticket, _)| ticket.holder.is_some());
+            let unusual = is_passed_on.then(|| self.texts.card.passed_on.to_owned()).or(places);
+            Some(self.format_evening(state, view, seat.venue, unusual))
         };
         all.chunk_by(|a, b| a.0.showtime.id == b.0.showtime.id).filter_map(line).collect()
     }
@@ -77,12 +81,7 @@ impl PrintedTicket {
         let formatter = Formatter::for_language(Some(language));
         let (texts, organization) = (formatter.texts, state.organization(order.organization)?);
         let venue = &state.venue(seat.venue)?.details;
-        let mut evenings = formatter.format_evenings(state, order, views, &[seat]);
-        let count = evenings.len();
-        if count > PRINTED_EVENINGS_MAX + 1 {
-            evenings.truncate(PRINTED_EVENINGS_MAX);
-            evenings.push(fill(texts.card.more_dates, &[("n", &(count - PRINTED_EVENINGS_MAX).to_string())]));
-        }
+        let evenings = formatter.format_evenings(state, order, views, &[seat]).into_iter().map(Block::Date);
         let kind = if seat.ticket_type.1.is_empty() { &seat.tier.1 } else { &seat.ticket_type.1 };
         let fields = [
             (texts.ticket, organization.brand.in_language(texts.language, kind).to_owned()),
@@ -104,7 +103,8 @@ impl PrintedTicket {
             ),
             fields: fields.map(|(name, value)| (name.to_owned(), value)).collect(),
             terms: vec![texts.card.terms.to_owned()],
-            notes: [texts.card.dates].into_iter().chain(std::iter::repeat("")).zip(evenings).collect(),
+            notes: Vec::new(),
+            dates: [Block::Heading(texts.card.dates.to_owned())].into_iter().chain(evenings).collect(),
             transliteration_note: texts.transliteration_note.replace("{}", page_url),
             color: organization.brand.accent.map(Into::into),
             language: language.to_owned(),

@@ -11,6 +11,7 @@ use booking::selling::orders::{Order, Ticket, TicketPlace};
 use booking::selling::packages::SeasonTicket;
 use translations::fill;
 
+use crate::blocks::Block;
 use crate::format::Formatter;
 use crate::pdf_page::Rgb;
 use crate::showtime_view::ShowtimeView;
@@ -79,6 +80,8 @@ pub struct PrintedTicket {
     terms: Vec<String>,
     /// The event's note on access and the venue's notes, each with its heading. They are printed only if there is room.
     notes: Vec<(&'static str, String)>,
+    /// Only a card has them, instead of notes.
+    dates: Vec<Block>,
     /// A sentence with the URL that shows the original spelling. It is printed only if the fonts lack a character.
     transliteration_note: String,
     /// The organizer's accent colour, or `None` for the default.
@@ -153,6 +156,7 @@ impl PrintedTicket {
                 .collect(),
             terms,
             notes,
+            dates: Vec::new(),
             transliteration_note: texts.transliteration_note.replace("{}", page_url),
             language: language.to_owned(),
         })

@@ -4,15 +4,18 @@
 use krilla::metadata::Metadata;
 
 use super::PrintedTicket;
+use crate::blocks::Block;
 use crate::fonts::Fonts;
 use crate::pdf_page::{
-    Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, PdfError, PdfPage, RIGHT, RULE_COLOUR, Rgb, TEXT_COLOUR,
-    TextStyle, write_pdf,
+    Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, Pdf, PdfError, PdfPage, RIGHT, RULE_COLOUR, Rgb, TEXT_COLOUR,
+    TextStyle,
 };
 use crate::qr::QrMatrix;
 
 /// The width of the stub, the part of the ticket with the QR code.
 const STUB_WIDTH: f32 = 210.0;
+/// The size of the dates on a card, which many subscribers read without their glasses.
+const DATES_SIZE: f32 = 14.0;
 /// The accent colour of an organization that has not chosen one.
 pub const DEFAULT_ACCENT: Rgb = (178, 30, 45);
 
@@ -32,7 +35,8 @@ fn legible((red, green, blue): Rgb) -> Rgb {
 }
 
 impl PdfPage<'_, '_> {
-    fn draw_ticket(&mut self, fonts: &Fonts, ticket: &PrintedTicket, code: &QrMatrix) {
+    /// Returns the dates that did not fit.
+    fn draw_ticket<'t>(&mut self, fonts: &Fonts, ticket: &'t PrintedTicket, code: &QrMatrix) -> &'t [Block] {
         let (plain, bold) = (&fonts.plain, &fonts.bold);
         self.text(LEFT, 64.0, TextStyle::new(bold, 12.0, TEXT_COLOUR), &ticket.organizer, &ticket.organizer);
         let width = plain.width(ticket.heading, 12.0);
@@ -75,6 +79,7 @@ impl PdfPage<'_, '_> {
             y = self.wrapped_text(FULL_WIDTH, y + 3.0, TextStyle::new(plain, 10.0, TEXT_COLOUR), term, 4);
         }
         self.draw_notes(fonts, ticket, y + 12.0);
+        self.blocks(fonts, DATES_SIZE, y + 4.0, &ticket.dates).1
     }
 
     /// Draws the venue's notes, skipping any that does not fit completely above the bottom margin.
@@ -85,10 +90,7 @@ impl PdfPage<'_, '_> {
             #[expect(clippy::cast_precision_loss, reason = "lines of a short text")]
             let lines = fonts.plain.lines(text, size, FULL_WIDTH.width).len().min(LINES_MAX) as f32;
             if y + 4.0 + (lines + 1.0) * size * 1.3 <= PAGE_SIZE.1 - LEFT {
-                // A note without a heading is the next line of a list.
-                if !name.is_empty() {
-                    y = self.wrapped_text(FULL_WIDTH, y + 4.0, TextStyle::new(&fonts.bold, size, TEXT_COLOUR), name, 1);
-                }
+                y = self.wrapped_text(FULL_WIDTH, y + 4.0, TextStyle::new(&fonts.bold, size, TEXT_COLOUR), name, 1);
                 y = self.wrapped_text(FULL_WIDTH, y, TextStyle::new(&fonts.plain, size, TEXT_COLOUR), text, LINES_MAX);
             }
         }
@@ -130,10 +132,20 @@ pub fn render(fonts: &Fonts, tickets: Vec<(PrintedTicket, QrMatrix)>) -> Result<
     let (first, _) = tickets.first().ok_or(PdfError::NoPages)?;
     let title = format!("{} · {}", first.title, first.date_time);
     let metadata = Metadata::new().title(title).authors(vec![first.organizer.clone()]).language(first.language.clone());
-    write_pdf(metadata, tickets, |page, (mut ticket, code)| {
-        transliterate(fonts, &mut ticket);
-        page.draw_ticket(fonts, &ticket, &code);
-    })
+    let mut pdf = Pdf::new(metadata);
+    pdf.tickets(fonts, tickets)?;
+    pdf.finish()
+}
+
+impl Pdf<'_> {
+    pub(crate) fn tickets(&mut self, fonts: &Fonts, tickets: Vec<(PrintedTicket, QrMatrix)>) -> Result<(), PdfError> {
+        for (mut ticket, code) in tickets {
+            transliterate(fonts, &mut ticket);
+            let more_dates = self.page(|page| page.draw_ticket(fonts, &ticket, &code))?;
+            self.blocks(fonts, DATES_SIZE, more_dates)?;
+        }
+        Ok(())
+    }
 }
 
 #[cfg(test)]
@@ -153,6 +165,7 @@ mod tests {
             fields: vec![("Order".to_owned(), "ord_0".to_owned())],
             terms: vec!["One person.".to_owned()],
             notes: vec![("Entrance", "Side door\n".repeat(20)), ("Access", "x".repeat(9_000))],
+            dates: Vec::new(),
             transliteration_note: "The original is at https://example.org/o/ord_0.".to_owned(),
             color: None,
             language: "en".to_owned(),

@@ -61,6 +61,7 @@ enum DecisionBody {
     Pause,
     End,
     Undo,
+    Told,
 }
 
 /// Either `places`, or a `tier`, a `section` or both.
@@ -92,7 +93,7 @@ impl WishBody {
 #[schema(as = RightAnswer)]
 pub(crate) struct AnswerBody {
     /// `keep` orders the seats on invoice, and is only for a continuing package. `undo` takes back `move`, `pause` or
-    /// `end`.
+    /// `end`. With `told`, staff record that the subscriber knows of the offer; a deadline that is too near moves.
     decision: DecisionBody,
     /// For `move`: the favourite first.
     #[serde(default)]
@@ -117,6 +118,7 @@ pub(crate) async fn answer(
         DecisionBody::Pause => Answer::Pause,
         DecisionBody::End => Answer::End,
         DecisionBody::Undo => Answer::Undo,
+        DecisionBody::Told => Answer::Told,
     };
     // Ending and undoing in turn would send e-mails without limit.
     if organization.is_none() && answer == Answer::Undo {

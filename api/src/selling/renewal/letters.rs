@@ -1,20 +1,21 @@
 //! `/api/v1/packages/{package}/letters`: invitations to print, for subscribers without an e-mail address.
 
-use std::sync::Arc;
-
 use axum::extract::State as AxumState;
+use booking::customers::CustomerDetails;
 use booking::ids::{PackageId, RightId};
-use documents::renewal::letter::{self, Letter};
+use booking::messages::MessageKind;
+use booking::selling::packages::renewal::{RightMessage, SeatRight};
+use composer::Addressee;
+use documents::renewal::subscriber_name;
 use serde::Deserialize;
 
-use super::view::needs_letter;
-use super::{on_copy, own_package};
+use super::own_package;
+use super::view::email;
 use crate::app::App;
-use crate::catalogue::programme::base_url;
-use crate::http::problem::{Kind, Problem};
+use crate::http::problem::Problem;
 use crate::http::read_request::{Id, ReadRequest};
 use crate::http::response::ApiResponse;
-use crate::selling::tickets::PDF;
+use crate::messages::letters::print_envelopes;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -25,8 +26,8 @@ struct LettersQuery {
 }
 
 #[utoipa::path(get, path = "/api/v1/packages/{package}/letters", tag = "Packages", summary = "Print renewal letters",
-    description = "One page for each open right without an e-mail address, in the subscriber's language, with their \
-        address and their code. The most senior first.",
+    description = "A letter for each open right without an e-mail address, in the subscriber's language, with their \
+        address and their code. The most senior first. To tick letters off, use `/letters`.",
     params(("right" = Option<String>, Query, description = "Only for this right, even if it has an e-mail address"),
         ("all" = Option<bool>, Query, description = "For those with an e-mail address too")),
     responses((status = 200, description = "The letters", content((String = "application/pdf")))))]
@@ -36,24 +37,20 @@ pub(crate) async fn print(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let LettersQuery { right: only, all } = request.query()?;
-    own_package(&app, request.caller.authorized()?.organization, id).await?;
-    let (fonts, tokens, url) =
-        (Arc::clone(&app.selling.fonts), Arc::clone(&app.tokens), format!("{}/renew", base_url(&app)));
-    let file = on_copy(&app, move |state, (_, now_ms)| {
-        let wanted =
-            state.rights_in(id).filter(|right| only.map_or(all || needs_letter(state, right), |id| right.id == id));
-        let letters =
-            wanted.filter_map(|right| Letter::new(state, right, &url, tokens.right(right).to_string(), now_ms));
-        let letters: Vec<_> = letters.collect();
-        if letters.is_empty() {
-            return Err(Kind::Conflict.detail(
-                "there is no letter to print: only subscribers who have been invited, and have not answered, get one",
-            ).with_reason("no-letters"));
-        }
-        letter::render(&fonts, letters).map_err(|error| {
-            tracing::error!(?error, "cannot write renewal letters as a PDF");
-            Kind::Internal.problem()
-        })
-    });
-    Ok(ApiResponse::bytes(PDF, file.await?.into()))
+    let organization = request.caller.authorized()?.organization;
+    own_package(&app, organization, id).await?;
+    print_envelopes(&app, organization, move |app, state| {
+        let is_wanted = |right: &SeatRight| only.map_or(all || email(state, right).is_none(), |id| right.id == id);
+        let addressee = |right: &SeatRight| {
+            let kind =
+                MessageKind::SeatRight(RightMessage { organization, right: right.id, news: right.offer_news() }.into());
+            let letters = vec![app.messages.composer.letter(state, organization, &kind, app.now_ms())?];
+            let by_name =
+                || CustomerDetails { name: subscriber_name(state, right).into(), ..CustomerDetails::default() };
+            let customer = right.customer.and_then(|id| state.customer(id));
+            Some(vec![Addressee { details: customer.map_or_else(by_name, |one| one.details.clone()), letters }])
+        };
+        (1..).zip(state.rights_in(id).filter(|right| is_wanted(right)).filter_map(|right| addressee(right))).collect()
+    })
+    .await
 }

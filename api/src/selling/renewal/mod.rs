@@ -23,10 +23,11 @@ use axum::extract::State as AxumState;
 use booking::catalogue::plans::Plan;
 use booking::command::{ChangeRenewal, RenewalChange};
 use booking::ids::{OrganizationId, PackageId};
+use booking::messages::contacts::Channel;
 use booking::selling::packages::renewal::RenewalTerms;
 use booking::selling::packages::{Package, PackageDates};
 use booking::{Rejection, State, limits};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
@@ -52,7 +53,7 @@ async fn own_package(app: &App, organization: OrganizationId, id: PackageId) -> 
 }
 
 fn home_plan(state: &State, package: &Package, now_ms: u64) -> Result<Arc<Plan>, Problem> {
-    let plan = PackageDates::new(state, package, now_ms).home().and_then(|home| state.plan(home.details.plan));
+    let plan = PackageDates::for_renewal(state, package, now_ms).home().and_then(|home| state.plan(home.details.plan));
     plan.cloned().ok_or_else(|| Kind::Conflict.detail("the package has no dates left").with_reason("no-dates-left"))
 }
 
@@ -79,10 +80,36 @@ async fn on_copy<T: Send + 'static>(
 }
 
 async fn respond(app: &App, package: Arc<Package>) -> Result<ApiResponse, Problem> {
+    let sends_email = app.config.sends(&app.cluster.state(), Channel::Email);
     on_copy(app, move |state, (index, now_ms)| {
-        Ok(ApiResponse::ok(&summary::view(state, &package, now_ms))?.at_index(index))
+        Ok(ApiResponse::ok(&summary::view(state, &package, sends_email, now_ms))?.at_index(index))
     })
     .await
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = Renewals)]
+struct ListJson {
+    items: Vec<RenewalJson>,
+}
+
+#[utoipa::path(get, path = "/api/v1/renewals", tag = "Packages", summary = "List the running renewals",
+    description = "Those that have been opened, have dates to come, and have undecided rights or something for staff to do.",
+    responses((status = 200, description = "The renewals", body = ListJson)))]
+pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
+    let organization = request.caller.authorized()?.organization;
+    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    let (copy, now_ms) = (app.cluster.detach(), app.now_ms());
+    let (index, sends_email) = (copy.index(), app.config.sends(copy.state(), Channel::Email));
+    let items = app.selling.order_pool.run(move || {
+        let state = copy.state();
+        let open = state.packages_of(organization).filter(|package| {
+            state.renewal(package.id).is_some_and(|renewal| renewal.terms.is_some())
+                && PackageDates::for_renewal(state, package, now_ms).included().next().is_some()
+        });
+        open.map(|package| summary::view(state, package, sends_email, now_ms)).filter(RenewalJson::is_running).collect()
+    });
+    Ok(ApiResponse::ok(&ListJson { items: Box::pin(items).await? })?.at_index(index).with_body_etag())
 }
 
 #[utoipa::path(get, path = "/api/v1/packages/{package}/renewal", tag = "Packages", summary = "Get a package's renewal",
@@ -111,8 +138,8 @@ pub(crate) struct TermsBody {
 
 #[utoipa::path(put, path = "/api/v1/packages/{package}/renewal", tag = "Packages",
     summary = "Open a renewal, or change its deadlines",
-    description = "The first time, every subscriber with an e-mail address is invited, which cannot be undone. The \
-        package must not be a draft; its `on_sale_from` keeps new subscribers out.", request_body = TermsBody,
+    description = "The first time, every subscriber is invited by e-mail or by letter, which cannot be undone. An \
+        earlier deadline invites them again. The package must not be a draft; its `on_sale_from` keeps new subscribers out.", request_body = TermsBody,
     responses((status = 200, description = "The renewal", body = RenewalJson)))]
 pub(crate) async fn set_terms(
     AxumState(app): AxumState<App>,

@@ -4,7 +4,9 @@ use axum::extract::State as AxumState;
 use booking::State;
 use booking::command::{ChangeRenewal, Payload as _, RenewalChange};
 use booking::ids::PackageId;
+use booking::selling::packages::SeasonTicketState;
 use booking::selling::packages::renewal::{self, Origin, RightState};
+use documents::renewal::subscriber_name;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -17,6 +19,50 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 
 const EXCEPTIONS_MAX: usize = 500;
+
+/// `undecided`: they have not answered the offer for the season before. `no_seats`: that offer was impossible.
+#[derive(Debug, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = LeftOutReason)]
+enum ReasonJson {
+    Undecided,
+    Unpaid,
+    NoSeats,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = LeftOutParty)]
+struct LeftOutJson {
+    name: String,
+    seats: Vec<String>,
+    reason: ReasonJson,
+}
+
+/// The parties of a package that are not rolled over, although they have not left.
+fn left_out(state: &State, package: PackageId) -> Vec<LeftOutJson> {
+    let of_rights = state.rights_in(package).filter_map(|right| {
+        let reason = if let RightState::Impossible(_) = right.state {
+            ReasonJson::NoSeats
+        } else if right.state.is_undecided() && !matches!(right.state, RightState::Ordered(_)) {
+            ReasonJson::Undecided
+        } else {
+            return None;
+        };
+        let seats = right.seats.iter().map(|seat| seat.label.to_string()).collect();
+        Some(LeftOutJson { name: subscriber_name(state, right), seats, reason })
+    });
+    let unpaid: Vec<_> =
+        state.season_tickets_in(package).filter(|one| one.state == SeasonTicketState::Pending).collect();
+    let of_orders = unpaid.chunk_by(|a, b| a.order == b.order).filter_map(|party| {
+        let name = state.order(party.first()?.order)?.buyer.name.to_string();
+        Some(LeftOutJson {
+            name,
+            seats: party.iter().map(|one| one.seat.label.to_string()).collect(),
+            reason: ReasonJson::Unpaid,
+        })
+    });
+    of_rights.chain(of_orders).collect()
+}
 
 /// The numbers are of all subscribers in the package who have not answered yet.
 #[derive(Debug, Default, Serialize, ToSchema)]
@@ -34,6 +80,10 @@ pub(super) struct OutcomeJson {
     /// Up to 500 of those who are not simply kept: the impossible first, then the moved. Only for the scopes `read` and
     /// `sell`, because they have names.
     exceptions: Vec<RightJson>,
+    /// The parties of the season before that are not in it yet. Once they are, repeat the rollover.
+    left_out: usize,
+    /// Up to 500 of them, for the same scopes.
+    left_out_parties: Vec<LeftOutJson>,
 }
 
 impl OutcomeJson {
@@ -56,7 +106,11 @@ impl OutcomeJson {
             }
         }
         let exceptions = impossible.iter().chain(&moved).chain(&substituted).filter(|_| names_people);
+        let before = state.renewal(package).and_then(|renewal| renewal.follows);
+        let left_out = before.map(|before| left_out(state, before)).unwrap_or_default();
         Ok(Self {
+            left_out: left_out.len(),
+            left_out_parties: left_out.into_iter().filter(|_| names_people).take(EXCEPTIONS_MAX).collect(),
             done: !state.is_renewal_busy(package),
             kept,
             substituted: substituted.len(),

@@ -11,7 +11,7 @@ use booking::selling::packages::{Package, PackageDates, SeasonTicketState};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::view::{StateJson, lacks_invoice, needs_letter};
+use super::view::{StateJson, lacks_invoice, needs_letter, unsold};
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
 
@@ -76,6 +76,7 @@ struct HomeJson {
 pub(crate) struct RenewalJson {
     #[schema(value_type = String)]
     package: PackageId,
+    name: String,
     /// `waiting` means that the swap round is over, and no sale is open yet.
     phase: PhaseJson,
     /// The package that was last rolled over into this one.
@@ -100,11 +101,16 @@ pub(crate) struct RenewalJson {
     /// For every state of a right.
     #[schema(value_type = BTreeMap<String, CountJson>)]
     counts: BTreeMap<StateJson, CountJson>,
-    /// The number of unanswered rights without an e-mail address.
+    /// The number of unanswered rights that no e-mail reaches, and that have not been told in another way.
     letters: usize,
-    /// The numbers of rights that are `overdue`, and that are `uninvoiced`.
+    /// The same, without those that are not invited yet.
+    untold: usize,
+    /// The number of `untold` rights whose deadline has passed. Their seats stay until staff decide.
+    untold_overdue: usize,
+    /// The numbers of rights that are `overdue`, that are `uninvoiced`, and that have `unsold` dates.
     overdue: usize,
     uninvoiced: usize,
+    unsold: usize,
     /// What the rights that are kept have cost.
     renewed: MoneyJson,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -112,6 +118,15 @@ pub(crate) struct RenewalJson {
     /// One character for each seat of the home plan: `u` undecided, `m` wants to move, `k` kept, `p` paused, `e` given
     /// up, `n` a new subscriber's, `.` nobody's.
     map: String,
+}
+
+impl RenewalJson {
+    /// Whether anybody is still undecided, or staff have something to do.
+    pub(super) fn is_running(&self) -> bool {
+        let undecided = [StateJson::Open, StateJson::Moving, StateJson::Ordered, StateJson::Impossible];
+        let has_any = |state: &StateJson| self.counts.get(state).is_some_and(|count| count.rights > 0);
+        undecided.iter().any(has_any) || self.uninvoiced + self.unsold > 0
+    }
 }
 
 const fn mark(state: &RightState) -> Option<char> {
@@ -143,8 +158,9 @@ fn map(state: &State, package: &Package, seats: usize, now_ms: u64) -> String {
     map.into_iter().collect()
 }
 
-pub(crate) fn view(state: &State, package: &Package, now_ms: u64) -> RenewalJson {
-    let (renewal, dates) = (state.renewal(package.id), PackageDates::new(state, package, now_ms));
+pub(crate) fn view(state: &State, package: &Package, sends_email: bool, now_ms: u64) -> RenewalJson {
+    let (renewal, dates) = (state.renewal(package.id), PackageDates::for_renewal(state, package, now_ms));
+    let on_sale = PackageDates::new(state, package, now_ms);
     let (terms, home) = (renewal.and_then(|renewal| renewal.terms), dates.home());
     let mut counts: BTreeMap<_, _> = StateJson::ALL.into_iter().map(|state| (state, CountJson::default())).collect();
     for right in state.rights_in(package.id) {
@@ -154,12 +170,14 @@ pub(crate) fn view(state: &State, package: &Package, now_ms: u64) -> RenewalJson
             if let RightState::Waiting(wanted) = &right.state { wanted.quantity as usize } else { right.seats.len() };
     }
     let count = |matches: &dyn Fn(&SeatRight) -> bool| state.rights_in(package.id).filter(|one| matches(one)).count();
+    let needs_letter = |right: &SeatRight| needs_letter(state, right, sends_email, now_ms);
     let kept = state.rights_in(package.id).filter(|right| matches!(right.state, RightState::Kept(_)));
     let progress = renewal.and_then(|renewal| state.renewal_progress(renewal));
     let seats = home.and_then(|home| state.plan(home.details.plan)).map_or(0, |plan| plan.seats.len());
     RenewalJson {
         package: package.id,
-        phase: renewal.map_or(Phase::Preparing, |renewal| renewal.phase(&dates)).into(),
+        name: package.details.name.to_string(),
+        phase: renewal.map_or(Phase::Preparing, |renewal| renewal.phase(&on_sale)).into(),
         follows: renewal
             .and_then(|one| one.follows)
             .map(|id| FollowsJson { id, name: state.package_name(id).to_owned() }),
@@ -168,10 +186,15 @@ pub(crate) fn view(state: &State, package: &Package, now_ms: u64) -> RenewalJson
         swaps_until: terms.map(|terms| Time(terms.swaps_until_ms)),
         offer_days: terms.map(|terms| terms.offer_ms / DAY_MS),
         new_subscribers_from: package.details.on_sale_from_ms.map(Time),
-        single_tickets_from: dates.included().map(|(_, date)| date.details.on_sale_from_ms).min().flatten().map(Time),
+        single_tickets_from: on_sale.included().map(|(_, date)| date.details.on_sale_from_ms).min().flatten().map(Time),
         continuing: package.details.is_continuing,
         counts,
-        letters: count(&|right| needs_letter(state, right)),
+        letters: count(&needs_letter),
+        untold: count(&|right| right.is_untold() && needs_letter(right)),
+        untold_overdue: count(&|right| {
+            right.is_untold() && terms.is_some_and(|terms| right.deadline_ms(terms) <= now_ms)
+        }),
+        unsold: count(&|right| !unsold(state, &dates, right).is_empty()),
         overdue: count(&SeatRight::is_overdue),
         uninvoiced: count(&|right| lacks_invoice(state, right)),
         renewed: MoneyJson::new(kept.map(|right| right.quoted).sum(), package.details.currency),

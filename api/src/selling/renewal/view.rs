@@ -151,6 +151,10 @@ struct DateJson {
     starts_at: Time,
     zone: String,
     venue_name: String,
+    /// It has no new day yet, and `starts_at` is the old one. It is part of the price.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    postponed: bool,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -180,6 +184,7 @@ struct ChoicesJson {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = SeatRight)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 pub(crate) struct RightJson {
     #[schema(value_type = String)]
     id: RightId,
@@ -220,6 +225,17 @@ pub(crate) struct RightJson {
     swaps_until: Option<Time>,
     /// Whether it is renewed on invoice without an answer.
     continues: bool,
+    /// What a continuing subscriber has paid so far, if `price` is higher. Then `continues` is false.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    former_price: Option<MoneyJson>,
+    /// Its offer has not gone out by e-mail or by post. Until it has, the right neither lapses nor is invoiced.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    untold: bool,
+    /// Dates that were cancelled when it was renewed, and now take place. These seats are blocked for staff to sell.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    unsold: Vec<SubstitutesJson>,
     /// It should have been renewed on invoice, but could not be ordered. The desk must sell it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -281,12 +297,32 @@ impl NextRightJson {
     }
 }
 
-fn email<'s>(state: &'s State, right: &SeatRight) -> Option<&'s str> {
+pub(super) fn email<'s>(state: &'s State, right: &SeatRight) -> Option<&'s str> {
     state.customer(right.customer?)?.details.emails.first().map(|email| &**email)
 }
 
-pub(super) fn needs_letter(state: &State, right: &SeatRight) -> bool {
-    matches!(right.state, RightState::Placing | RightState::Draft | RightState::Open) && email(state, right).is_none()
+/// Whether only staff can tell its holder, because no e-mail is on its way.
+pub(super) fn needs_letter(state: &State, right: &SeatRight, sends_email: bool, now_ms: u64) -> bool {
+    if right.is_untold() {
+        return state
+            .unposted_letters_about(right.id)
+            .all(|letter| letter.reason(state, sends_email, now_ms).is_some());
+    }
+    let is_untracked = right.state == RightState::Open && right.told.is_none();
+    (is_untracked || matches!(right.state, RightState::Placing | RightState::Draft)) && email(state, right).is_none()
+}
+
+/// The dates that a right was renewed without, with the places that are blocked for it there.
+pub(super) fn unsold(
+    state: &State,
+    dates: &PackageDates<'_>,
+    right: &SeatRight,
+) -> Vec<(ShowtimeId, Vec<TicketPlace>)> {
+    let to_come = dates.included().filter(|_| matches!(right.state, RightState::Kept(_)));
+    to_come
+        .map(|(_, date)| (date.id, right.blocked_on(state, date.id)))
+        .filter(|(_, places)| !places.is_empty())
+        .collect()
 }
 
 pub(super) fn lacks_invoice(state: &State, right: &SeatRight) -> bool {
@@ -306,7 +342,7 @@ pub(crate) struct RightViews<'a> {
 impl<'a> RightViews<'a> {
     pub(crate) fn new(state: &'a State, package: PackageId, now_ms: u64) -> Option<Self> {
         let package = state.package(package)?;
-        let (dates, offers) = (PackageDates::new(state, package, now_ms), Offers::new(state, package, now_ms));
+        let (dates, offers) = (PackageDates::for_renewal(state, package, now_ms), Offers::new(state, package, now_ms));
         Some(Self { state, package, dates, offers, now_ms })
     }
 
@@ -385,6 +421,7 @@ impl<'a> RightViews<'a> {
             title: self.state.event_title(date.event).to_owned(),
             starts_at: Time(date.details.starts_at_ms),
             zone: date.details.zone.to_string(),
+            postponed: date.is_called_off(),
             venue_name: venue.map(|venue| venue.details.name.to_string()).unwrap_or_default(),
         }
     }
@@ -440,6 +477,12 @@ impl<'a> RightViews<'a> {
             answer_by: terms.map(|terms| Time(right.deadline_ms(terms))),
             swaps_until: terms.map(|terms| Time(terms.swaps_until_ms)),
             continues: right.continues(state),
+            former_price: right
+                .former_price(state)
+                .filter(|_| right.state.is_undecided())
+                .map(|price| self.money(price)),
+            untold: right.is_untold(),
+            unsold: unsold(state, &self.dates, right).iter().filter_map(|one| self.substitutes(one)).collect(),
             overdue: right.is_overdue(),
             uninvoiced: lacks_invoice(state, right),
             wishes,

@@ -102,7 +102,7 @@ impl GoogleAccount {
 /// A pass in the format of Google's REST API.
 pub struct GooglePass {
     pub account: GoogleAccount,
-    /// An `EventTicketClass`: a showtime in one language.
+    /// An `EventTicketClass`: a showtime or a package, in one language.
     pub class: Value,
     /// An `EventTicketObject`.
     pub object: Value,
@@ -113,19 +113,25 @@ impl GooglePass {
         let (formatter, showtime_view, (red, green, blue)) = (content.formatter, &content.showtime_view, content.color);
         let text = |value: &str| json!({ "defaultValue": { "language": formatter.texts.language, "value": value } });
         let note = |body: &str| json!([{ "id": "notice", "header": formatter.texts.wallet.notice, "body": body }]);
-        let class_id = format!("{}.{}-{}", account.issuer, showtime_view.showtime.id, formatter.texts.language);
+        // Google hides a pass three days after the date of its class, so the class of a card has none.
+        let season = content.package.as_ref();
+        let (event_id, name) = season.map_or_else(
+            || (showtime_view.showtime.id.to_string(), showtime_view.title()),
+            |season| (season.id.to_string(), &*season.name),
+        );
+        let class_id = format!("{}.{event_id}-{}", account.issuer, formatter.texts.language);
         let address = if content.address.is_empty() { &content.venue } else { &content.address };
         let class = json!({
             "id": class_id,
-            "eventId": showtime_view.showtime.id.to_string(),
+            "eventId": event_id,
             "issuerName": content.organizer,
             // Google requires this status when a class is created and on every update, and approves the class
             // automatically.
             "reviewStatus": "UNDER_REVIEW",
-            "eventName": text(showtime_view.title()),
-            "venue": { "name": text(&content.venue), "address": text(address) },
-            "dateTime": content.starts_at().map(|start| json!({ "start": start })),
-            "textModulesData": content.notice.map(note),
+            "eventName": text(name),
+            "venue": season.is_none().then(|| json!({ "name": text(&content.venue), "address": text(address) })),
+            "dateTime": content.starts_at().filter(|_| season.is_none()).map(|start| json!({ "start": start })),
+            "textModulesData": content.notice.filter(|_| season.is_none()).map(note),
             "hexBackgroundColor": format!("#{red:02x}{green:02x}{blue:02x}"),
             "multipleDevicesAndHoldersAllowedStatus": "MULTIPLE_HOLDERS",
             "notifyPreference": NOTIFY,
@@ -140,10 +146,12 @@ impl GooglePass {
             let non_empty = parts.into_iter().filter(|(_, value)| !value.is_empty());
             non_empty.map(|(name, value)| (name, text(value))).collect::<Value>()
         });
-        let package = content
-            .package
-            .as_ref()
-            .map(|name| json!([{ "id": "package", "header": formatter.texts.card.heading, "body": name }]));
+        let next_evening = season.map(|_| {
+            let details = &showtime_view.showtime.details;
+            let date = formatter.format_time_in_zone(details.starts_at_ms, &details.zone);
+            let body = format!("{} · {}", content.notice.unwrap_or(&date), content.venue);
+            json!([{ "id": "evening", "header": showtime_view.title(), "body": body }])
+        });
         let object = json!({
             "id": account.object_id(content.serial),
             "classId": class_id,
@@ -153,7 +161,8 @@ impl GooglePass {
             "ticketType": admission.filter(|admission| !admission.kind.is_empty()).map(|admission| text(&admission.kind)),
             "seatInfo": seat,
             "barcode": admission.map(|admission| json!({ "type": "QR_CODE", "value": admission.code })),
-            "textModulesData": if admission.is_none() { Some(note(formatter.texts.wallet.void)) } else { package },
+            "textModulesData": if admission.is_none() { Some(note(formatter.texts.wallet.void)) } else { next_evening },
+            "validTimeInterval": season.and_then(|season| season.ends_at.as_ref()).map(|end| json!({ "end": { "date": end } })),
             "notifyPreference": NOTIFY,
         });
         Self { account, class: without_nulls(class), object: without_nulls(object) }

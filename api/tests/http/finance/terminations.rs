@@ -120,3 +120,30 @@ async fn a_gift_voucher_is_withdrawn_from_with_the_same_form() {
     let order = get(node, &format!("orders/{}", id(&placed["order"]))).await;
     assert_eq!(order["gift"]["withdrawal"]["state"], "withdrawn");
 }
+
+#[tokio::test]
+async fn only_staff_match_a_notice_and_refund_what_was_deducted() {
+    let (shop, mut notice) = with_member().await;
+    let (node, (_, token)) = (&shop.node, mailed_link(&shop, "Your order").await);
+    let member = get(node, "memberships").await["items"][0].take();
+    let wanted = json!({"places": ["1-1"], "customer": member["customer"]});
+    let hold = node.staff("POST", &shop.fixture.holds_path(), &wanted).await.expect(201);
+    let sale = json!({"holds": [id(&hold)], "customer": member["customer"], "buyer": {"name": "Ada"},
+        "payment": {"method": "box_office", "kind": "cash"}});
+    call(node, "POST", "orders", &sale).await.expect(201);
+    notice["email"] = json!("typo@example.com");
+    let path = format!("terminations/{}", id(&node.buyer("POST", PATH, &notice).await.expect(201)));
+    let matched = call(node, "PATCH", &path, &json!({"order": member["order"]})).await.expect(200);
+    let deducted = matched["effect"]["set_off"]["amount"].as_i64().unwrap();
+    assert!(deducted > 0 && matched["effect"]["refund"]["amount"] == 3_000 - deducted, "{matched}");
+    call(node, "PATCH", &path, &json!({"state": "carried_out"})).await.expect(200);
+
+    for body in [json!({"refund_set_off": "all"}), json!({"order": member["order"]})] {
+        let refused = node.with_token(&token, "PATCH", &format!("/api/v1/{path}"), &body).await;
+        assert!(refused.status.is_client_error(), "{body}");
+    }
+    call(node, "PATCH", &path, &json!({"refund_set_off": "due"})).await.expect(409);
+    call(node, "PATCH", &path, &json!({"refund_set_off": "all"})).await.expect(200);
+    let order = get(node, &format!("orders/{}", member["order"].as_str().unwrap())).await;
+    assert_eq!(order["refunds"][1]["amount"]["amount"], deducted);
+}

@@ -1,7 +1,6 @@
 //! Inviting the waitlist of a sold-out showtime to an extra date, and information for visitors: venue notes, section
 //! views, intervals and door times.
 
-
 use booking::ids::MessageId;
 use booking::messages::MessageKind;
 use serde_json::{Value, json};

@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use booking::Request;
+use booking::command::ReportMessage;
+use booking::ids::MessageId;
 use booking::limits::DAY_MS;
 use raft::{Clock as _, ManualClock, SystemClock};
 use serde_json::{Value, json};
@@ -69,9 +72,48 @@ impl House {
 
     async fn wait_days(&self, days: u64) {
         for _ in 0..days {
+            self.send_mail().await;
             self.clock.advance(DAY_MS);
             tick(&self.node).await;
         }
+    }
+
+    /// Acts as a mail server that knows every address but `gone@`.
+    async fn send_mail(&self) {
+        let state = self.node.cluster.detach();
+        for message in state.state().messages_from(MessageId(0)).filter(|message| message.is_waiting()) {
+            let error = message.to.starts_with("gone@").then(|| "no mailbox".into());
+            self.node.cluster.propose(None, Request::from_node(ReportMessage { id: message.id, error })).await.unwrap();
+        }
+    }
+
+    async fn make_continuing(&self) {
+        let seller = json!({"name": "House", "address": "Ring 1", "tax_id": "DE123456789"});
+        let settings =
+            json!({"seller": seller, "prefix": "", "footer": "VAT exempt", "due_days": 14, "tax_rounding": "per_rate"});
+        call(&self.node, "PUT", "invoice-settings", &settings).await.expect(200);
+        call(&self.node, "PATCH", &format!("packages/{}", self.next), &json!({"continuing": true})).await.expect(200);
+    }
+
+    /// The name, the kind and the reason of each letter to post.
+    async fn to_post(&self) -> Vec<String> {
+        let line = |one: &Value| ["name", "kind", "reason"].map(|key| one[key].as_str().unwrap()).join(" ");
+        let mut lines: Vec<_> =
+            get(&self.node, "letters").await["items"].as_array().unwrap().iter().map(line).collect();
+        lines.sort();
+        lines
+    }
+
+    async fn post_all(&self) {
+        let list = get(&self.node, "letters").await;
+        let letters: Vec<_> = list["items"].as_array().unwrap().iter().map(id).collect();
+        call(&self.node, "POST", "letters/posting", &json!({"letters": letters, "posted": true})).await.expect(204);
+    }
+
+    async fn printed_pages(&self, query: &str) -> usize {
+        let file = call(&self.node, "GET", &format!("letters/pdf{query}"), NONE).await.body;
+        let text = String::from_utf8_lossy(&file);
+        text.split_once("/Count ").unwrap().1.split(|c: char| !c.is_ascii_digit()).next().unwrap().parse().unwrap()
     }
 
     async fn right(&self, name: &str) -> Value {
@@ -143,7 +185,7 @@ async fn a_new_address_or_staff_end_a_code_and_the_subscriber_gets_the_new_one()
     assert_eq!(node.with_token(&of_order, "GET", &path, NONE).await.expect(200)["renewal"]["code"], "");
 
     let new = house.right("Ada").await;
-    let mails = notices(node, "Your seats for Autumn").await;
+    let mails = notices(node, "Renew your subscription by").await;
     assert!(
         matches!(&mails[..], [(to, text)] if to == "new@example.org" && text.contains(new["code"].as_str().unwrap()))
     );
@@ -175,10 +217,10 @@ async fn a_subscriber_is_rolled_over_invited_and_keeps_the_seats_with_only_a_cod
     house.with_code(&ada, "GET", "seat-rights", NONE).await.expect(404);
 
     house.open().await;
-    let (code, mails) = (ada["code"].as_str().unwrap(), notices(node, "Your seats for Autumn").await);
+    let (code, mails) = (ada["code"].as_str().unwrap(), notices(node, "Renew your subscription by").await);
     let text = &mails.iter().find(|(to, _)| to == "ada@example.org").unwrap().1;
     assert!(
-        [&format!("/renew#{code}"), "Row 1, Seats 1 and 2", "€120.00 for 2 dates", "release"]
+        [&format!("/renew#{code}"), "Row 1, Seats 1 and 2", "€120.00 for 2 dates", "release", "next season"]
             .iter()
             .all(|part| text.contains(part)),
         "{text}"
@@ -228,6 +270,7 @@ async fn those_without_an_email_address_get_a_letter_and_the_desk_answers_for_th
     house.import(&[by_post, row("ben", "1-2", "")]).await;
     house.send("GET", "letters", NONE).await.expect(409);
     house.open().await;
+    house.send_mail().await;
     assert_eq!(house.send("GET", "renewal", NONE).await.expect(200)["letters"], 1);
     for (query, pages) in [("", 1), ("?all=true", 2)] {
         let file = house.send("GET", &format!("letters{query}"), NONE).await.body;
@@ -264,7 +307,7 @@ async fn the_swap_round_is_applied_as_previewed_and_lapsed_seats_go_to_the_waitl
     house.wait_days(2).await;
     assert!(house.last_mail("Reminder").await.contains("Hello dan"));
     house.wait_days(2).await;
-    assert!(house.last_mail("released").await.contains("Hello dan"));
+    assert!(house.last_mail("hasn’t been renewed").await.contains("Hello dan"));
     assert_eq!(
         house.send("POST", "swaps", &json!({"plan": early["plan"]})).await.expect(409)["reason"],
         "swaps-changed"
@@ -290,15 +333,13 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
     let house = House::start().await;
     let (node, path, continuing) = (&house.node, format!("packages/{}", house.next), json!({"continuing": true}));
     assert_eq!(call(node, "PATCH", &path, &continuing).await.expect(409)["reason"], "continuing-without-invoices");
-    let seller = json!({"name": "House", "address": "Ring 1", "tax_id": "DE123456789"});
-    let settings =
-        json!({"seller": seller, "prefix": "", "footer": "VAT exempt", "due_days": 14, "tax_rounding": "per_rate"});
-    call(node, "PUT", "invoice-settings", &settings).await.expect(200);
-    call(node, "PATCH", &path, &continuing).await.expect(200);
+    house.make_continuing().await;
     house.import(&[row("ada", "1-1", "")]).await;
     house.open().await;
-    assert!(house.last_mail("Your seats").await.contains("send you an invoice"));
-    house.wait_days(4).await;
+    assert!(house.last_mail("Your subscription renews").await.contains("send you an invoice"));
+    house.wait_days(13).await;
+    assert_eq!(house.right("ada").await["state"], "open", "the notice period is 14 days");
+    house.wait_days(1).await;
     assert!(house.last_mail("Your invoice").await.contains("€60.00"));
     assert!(house.last_mail("Your tickets").await.contains("until you cancel it"));
 
@@ -346,4 +387,87 @@ async fn the_old_id_of_a_merged_customer_joins_the_waitlist_and_finds_the_entry(
     for customer in [kept, merged] {
         assert_eq!(get(&house.node, &format!("seat-rights?customer={customer}")).await["items"][0]["id"], entry["id"]);
     }
+}
+
+#[tokio::test]
+async fn a_couple_somebody_without_email_and_a_refused_address_renew_by_post_over_a_postponed_date() {
+    let house = House::start().await;
+    let node = &house.node;
+    house.make_continuing().await;
+    let by_post = |name: &str, address: &str| json!({"name": name, "postal_address": address});
+    let kate = call(node, "POST", "customers", &by_post("Kate Shaw", "Lane 1\nYork")).await.expect(201);
+    let mut hans = by_post("Hans Shaw", "Lane 1\nYork");
+    hans["household"] = kate["id"].clone();
+    call(node, "POST", "customers", &hans).await.expect(201);
+    let rows = [
+        json!({"details": by_post("Kate Shaw", "Lane 1\nYork"), "place": "1-1"}),
+        json!({"details": by_post("Hans Shaw", "Lane 1\nYork"), "place": "1-2"}),
+        json!({"details": {"name": "Olga", "phone": "+49 30 123456"}, "place": "1-3"}),
+        row("gone", "1-4", ""),
+        row("ada", "1-5", ""),
+    ];
+    house.import(&rows).await;
+    call(node, "PATCH", &format!("showtimes/{}", house.dates[1]), &json!({"state": "postponed"})).await.expect(200);
+    house.open().await;
+    assert!(house.last_mail("Your subscription renews").await.contains("Date to be announced"));
+    house.wait_days(15).await;
+    assert_eq!(
+        house.to_post().await,
+        ["Hans Shaw renewal no_email", "Kate Shaw renewal no_email", "gone renewal email_failed"]
+    );
+    let renewal = get(node, "renewals").await["items"][0].take();
+    assert_eq!(
+        json!([renewal["untold"], renewal["untold_overdue"], renewal["counts"]["kept"]["rights"]]),
+        json!([4, 4, 1])
+    );
+    assert_eq!(
+        get(node, "letters?counts_only=true").await,
+        json!({"counts": {"letters": 3, "envelopes": 2}, "items": []})
+    );
+    assert_eq!([house.printed_pages("").await, house.printed_pages(&format!("?customer={}", id(&kate))).await], [3, 2]);
+    let other = call(node, "POST", "organizations", &json!({"name": "Other"})).await.expect(201);
+    let other = other["key"].as_str().unwrap();
+    assert_eq!(node.with_token(other, "GET", "/api/v1/letters", NONE).await.expect(200)["items"], json!([]));
+    let foreign = json!({"letters": [get(node, "letters").await["items"][0]["id"]], "posted": true});
+    node.with_token(other, "POST", "/api/v1/letters/posting", &foreign).await.expect(204);
+    assert_eq!(house.to_post().await.len(), 3);
+
+    house.post_all().await;
+    assert_eq!(call(node, "GET", "letters/pdf", NONE).await.expect(409)["reason"], "no-letters");
+    assert_eq!(get(node, "letters?posted=true").await["counts"]["letters"], 3);
+    let path = format!("seat-rights/{}/answer", id(&house.right("Olga").await));
+    assert_eq!(call(node, "POST", &path, &json!({"decision": "told"})).await.expect(200).get("untold"), None);
+    house.wait_days(19).await;
+    house.send_mail().await;
+    let papers = house.to_post().await;
+    assert!(
+        papers.len() == 6 && papers[..2] == ["Hans Shaw card no_email", "Hans Shaw invoice no_email"],
+        "{papers:?}"
+    );
+    assert_eq!(house.printed_pages("").await, 9, "a letter, an invoice and a card for each");
+    assert_eq!(house.right("Kate Shaw").await["price"]["amount"], 6_000);
+
+    house.post_all().await;
+    let new_date = json!({"state": "on_sale", "starts_at": "2099-11-01T19:00:00Z"});
+    call(node, "PATCH", &format!("showtimes/{}", house.dates[1]), &new_date).await.expect(200);
+    tick(node).await;
+    house.send_mail().await;
+    assert_eq!(
+        house.to_post().await,
+        ["Hans Shaw change no_email", "Kate Shaw change no_email", "gone change email_failed"]
+    );
+    let holds = format!("/api/v1/showtimes/{}/holds", house.dates[1]);
+    node.buyer("POST", &holds, &json!({"places": ["1-1"]})).await.problem(409, "seats-taken");
+}
+
+#[tokio::test]
+async fn a_rollover_names_those_who_have_not_answered_for_the_season_before() {
+    let house = House::start().await;
+    let path = format!("packages/{}/subscriber-imports", house.season.package);
+    call(&house.node, "POST", &path, &json!({"subscribers": [row("ben", "1-2", "")]})).await.expect(200);
+    tick(&house.node).await;
+    let outcome =
+        house.send("POST", "rollover", &json!({"from": house.season.package, "preview": true})).await.expect(200);
+    let party = &outcome["left_out_parties"][0];
+    assert_eq!(json!([outcome["left_out"], party["name"], party["reason"]]), json!([1, "ben", "undecided"]));
 }

@@ -22,6 +22,13 @@ pub struct RetryMessage {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PostLetters {
+    pub organization: OrganizationId,
+    pub letters: Vec<MessageId>,
+    pub is_posted: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SendTickets {
     /// The caller's organization.
     pub organization: OrganizationId,

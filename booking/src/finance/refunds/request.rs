@@ -17,6 +17,7 @@ use crate::messages::MessageKind;
 use crate::selling::holds;
 use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, OrderState, Ticket};
+use crate::selling::packages::renewal::recovering;
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
 
@@ -39,7 +40,11 @@ pub(crate) fn refund(
     actor: Actor,
     c: &RefundOrder,
 ) -> Result<Arc<Order>, Rejection> {
-    refund_less(state, cx, actor, c, &[])
+    let order = refund_less(state, cx, actor, c, &[])?;
+    if c.organization.is_some() && c.gift.is_none() && c.donate_to.is_none() {
+        recovering::follow_refund(state, cx, &order);
+    }
+    Ok(order)
 }
 
 /// As [`refund`], but keeps some of the amount for new charges.

@@ -71,9 +71,12 @@ pub(super) fn refund_set_off(
     is_all: bool,
 ) -> Result<i64, Rejection> {
     state.require_in_memory(notice.order.iter().chain(&notice.discounted_orders).map(|id| ArchiveKey::Order(*id)))?;
-    let found = state.set_off(notice).map(|one| (one.line, if is_all { one.kept } else { one.due }));
-    let ((line, amount), id) =
-        found.filter(|(_, amount)| *amount > 0).zip(notice.order).ok_or(Conflict::LineAlreadyRefunded)?;
+    let (SetOff { line, kept, due }, id) =
+        state.set_off(notice).zip(notice.order).ok_or(Conflict::LineAlreadyRefunded)?;
+    let amount = if is_all { kept } else { due };
+    if amount == 0 {
+        return Err(Conflict::LineAlreadyRefunded.into());
+    }
     let order = refunds::find(state, id, None)?;
     refund_line(state, cx, by, &order, refund, LineRefund { line, quantity: 0, amount });
     Ok(amount)
@@ -117,7 +120,10 @@ impl State {
             if terms.any(|(terms, _)| terms.membership == Some(membership)) {
                 return Err(Obstacle::Held);
             }
-            all.extend(Some((order.id, self.savings_in(order, membership))).filter(|(_, saved)| *saved > 0));
+            let saved = self.savings_in(order, membership);
+            if saved > 0 {
+                all.push((order.id, saved));
+            }
         }
         if self.held_uses().has_any(membership) { Err(Obstacle::Held) } else { Ok(all) }
     }
@@ -127,8 +133,8 @@ impl State {
         let order = self.order(notice.order.filter(|_| !notice.discounted_orders.is_empty())?)?;
         let (line, sold) = order.memberships().find(|(line, _)| order.kept_of_refunded_line(*line) > 0)?;
         let orders = notice.discounted_orders.iter().filter_map(|id| self.order(*id));
-        let (kept, saved) =
-            (order.kept_of_refunded_line(line), orders.map(|one| self.savings_in(one, sold.id)).sum::<i64>());
+        let saved: i64 = orders.map(|one| self.savings_in(one, sold.id)).sum();
+        let kept = order.kept_of_refunded_line(line);
         Some(SetOff { line, kept, due: (kept - saved).max(0) })
     }
 

@@ -30,19 +30,12 @@ pub struct MemberMessage {
     pub language: Option<Box<str>>,
 }
 
-/// Writes to `preferred` if that is one of the member's addresses, and otherwise to their first. Returns whether they
-/// have any.
-pub(super) fn notify(
-    state: &mut State,
-    cx: &mut Context,
-    membership: &Membership,
-    preferred: &str,
-    news: MemberNews,
-) -> bool {
-    let Some(customer) = membership.customer.and_then(|id| state.customer(id)) else { return false };
+/// Writes to `preferred` if that is one of the member's addresses, and otherwise to their first.
+pub(super) fn notify(state: &mut State, cx: &mut Context, membership: &Membership, preferred: &str, news: MemberNews) {
+    let Some(customer) = membership.customer.and_then(|id| state.customer(id)) else { return };
     let emails = &customer.details.emails;
     let to = emails.iter().find(|own| text::is_same_address(own, preferred)).or_else(|| emails.first());
-    let Some(to) = to.cloned() else { return false };
+    let to = to.cloned().unwrap_or_default();
     let message = MemberMessage {
         organization: membership.organization,
         customer: customer.id,
@@ -51,7 +44,6 @@ pub(super) fn notify(
         language: membership.language.clone(),
     };
     messages::enqueue(state, cx, &to, MessageKind::Member(message.into()));
-    true
 }
 
 fn member_of(message: &Message) -> Option<&MemberMessage> {

@@ -98,8 +98,10 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMembership) 
             }
         }
         (MembershipChange::SendCard, Active) => {
-            let is_sent = notices::notify(state, cx, &membership, "", MemberNews::Card);
-            return if is_sent { Ok(()) } else { Err(Conflict::NoEmailAddress.into()) };
+            let member = membership.customer.and_then(|id| state.customer(id));
+            member.filter(|member| !member.details.emails.is_empty()).ok_or(Conflict::NoEmailAddress)?;
+            notices::notify(state, cx, &membership, "", MemberNews::Card);
+            return Ok(());
         }
         _ => return Err(Conflict::MembershipNotActive.into()),
     }

@@ -17,6 +17,7 @@ use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::memberships::uses;
 use crate::selling::orders::Order;
 use crate::selling::orders::OrderPart;
+use crate::selling::packages::renewal::recovering;
 use crate::selling::promo_codes::redemption;
 use crate::state::{Context, State};
 
@@ -87,7 +88,11 @@ pub(crate) fn can_retake_places(state: &State, order: &Order) -> bool {
         let (Some(showtime), Some(inventory)) = (state.showtime(part.showtime), state.inventory(part.showtime)) else {
             return false;
         };
-        let takes_place = matches!(showtime.details.state, ShowtimeState::OnSale | ShowtimeState::Closed);
+        let (own_seats, own_areas) = recovering::kept_for(state, order, showtime.id);
+        let is_renewal = !own_seats.is_empty() || !own_areas.is_empty();
+        let inventory = inventory.with_free(&own_seats, &own_areas);
+        let takes_place = matches!(showtime.details.state, ShowtimeState::OnSale | ShowtimeState::Closed)
+            || (is_renewal && showtime.details.state == ShowtimeState::Postponed);
         let same_plan = inventory.plan().id == part.places.plan;
         if !takes_place || !same_plan || !part.places.seats.iter().all(|s| inventory.is_free(s.seat)) {
             return false;
@@ -126,6 +131,7 @@ pub(crate) fn all_showtimes_cancelled(state: &State, order: &Order) -> bool {
 
 /// Holds the places again, without a deadline. Returns the new serial numbers of the parts.
 pub(crate) fn retake_places(state: &mut State, cx: &mut Context, order: &Order) -> Vec<u64> {
+    recovering::release_for(state, cx, order);
     let mut serials = Vec::with_capacity(order.parts.len());
     for part in &order.parts {
         let serial = state.next_serial();

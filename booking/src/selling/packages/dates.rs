@@ -27,18 +27,25 @@ pub struct PackageDates<'a> {
     /// Earliest first.
     pub all: Vec<&'a Arc<Showtime>>,
     pub(super) now_ms: u64,
+    includes_postponed: bool,
 }
 
 impl<'a> PackageDates<'a> {
     pub fn new(state: &'a State, package: &'a Package, now_ms: u64) -> Self {
         let mut all: Vec<_> = package.details.showtimes.iter().filter_map(|id| state.showtime(*id)).collect();
         all.sort_by_key(|showtime| (showtime.details.starts_at_ms, showtime.id));
-        Self { state, package, all, now_ms }
+        Self { state, package, all, now_ms, includes_postponed: false }
+    }
+
+    /// A renewal includes postponed dates, or its seats would go on general sale with their new day.
+    pub fn for_renewal(state: &'a State, package: &'a Package, now_ms: u64) -> Self {
+        Self { includes_postponed: state.follows(rules_version::KEPT_SEATS), ..Self::new(state, package, now_ms) }
     }
 
     pub fn status(&self, date: &Showtime) -> DateStatus {
         match date.details.state {
             ShowtimeState::Cancelled => DateStatus::Cancelled,
+            ShowtimeState::Postponed if self.includes_postponed => DateStatus::Included,
             ShowtimeState::Postponed => DateStatus::Postponed,
             // A festival's day may be on sale long after its gates have opened.
             _ if self.now_ms >= date.details.starts_at_ms.max(date.sales_end_ms()) => DateStatus::Past,

@@ -52,6 +52,12 @@ impl Order {
         self.season_seats().iter().find(|seat| seat.id == id)
     }
 
+    /// What a season ticket was sold for, in minor units.
+    pub(crate) fn price_of(&self, id: SeasonTicketId) -> i64 {
+        let shares = self.first_parts().iter().flat_map(|part| part.places.shares());
+        shares.filter(|(_, share, _)| share.season_ticket == id).map(|(.., line)| line.unit_total()).sum()
+    }
+
     /// All tickets that a season ticket has had, oldest first.
     pub fn tickets_of(&self, id: SeasonTicketId) -> impl Iterator<Item = &Ticket> {
         self.tickets.iter().filter(move |ticket| self.season_ticket_of(ticket) == Some(id))
@@ -104,6 +110,14 @@ impl State {
     /// The package that a ticket was sold in.
     pub fn package_of(&self, order: &Order, ticket: &Ticket) -> Option<&Arc<Package>> {
         self.package(order.season_seat(order.season_ticket_of(ticket)?)?.package)
+    }
+
+    /// The showtimes at which a card admits, earliest first.
+    pub fn card_dates(&self, order: &Order, id: SeasonTicketId) -> Vec<&Arc<Showtime>> {
+        let own = order.tickets_of(id).filter(|ticket| ticket.is_with_subscriber());
+        let mut dates: Vec<_> = own.filter_map(|ticket| self.showtime(order.part_of(ticket)?.showtime)).collect();
+        dates.sort_by_key(|date| date.details.starts_at_ms);
+        dates
     }
 
     /// The ticket that a card shows: the next that it admits with, or else the latest. `None` if it admits with none.

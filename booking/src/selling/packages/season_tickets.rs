@@ -18,7 +18,7 @@ use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::digest;
 use crate::store::table::Index;
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 /// The place that a season ticket is for. It has ids and names instead of numbers, because plans and prices change.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -84,6 +84,8 @@ pub struct SeasonTicket {
     pub language: Option<Box<str>>,
     /// The orders that have got places in one of its presales, with their showtimes. Only for a continuing one.
     pub presale_orders: Added<Vec<(OrderId, ShowtimeId)>, 12>,
+    /// What it was sold for, in minor units. Copied from the order, like the language.
+    pub price: Added<i64, 12>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -164,6 +166,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
                 presale_orders: old.as_ref().map(|old| old.presale_orders.clone()).unwrap_or_default(),
                 since_ms: old.map_or_else(|| state.subscriber_since_ms(seat, order), |old| old.since_ms),
                 language: order.buyer.language.clone(),
+                price: Added(state.follows(rules_version::TOLD_SUBSCRIBERS).then(|| order.price_of(seat.id))),
             };
             state.packages.season_tickets.insert(&mut cx.journal, seat.id, Arc::new(record));
             rights::follow_customer(state, cx, seat.id);

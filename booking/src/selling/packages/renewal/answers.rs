@@ -23,6 +23,14 @@ pub enum Answer {
     End,
     /// Takes an answer back.
     Undo,
+    /// Staff have told the subscriber of the offer, for example by phone.
+    Told,
+}
+
+impl Answer {
+    pub(crate) fn since(&self) -> u32 {
+        if *self == Self::Told { rules_version::TOLD_SUBSCRIBERS } else { rules_version::PACKAGES }
+    }
 }
 
 /// What can be done with a right. Seats that it has given up may have gone nevertheless.
@@ -89,13 +97,18 @@ fn undo(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: Renewa
 }
 
 pub(crate) fn answer(state: &mut State, cx: &mut Context, actor: Actor, c: &AnswerRight) -> Result<(), Rejection> {
-    let right = rights::find(state, c.right, c.organization)?;
+    let mut right = rights::find(state, c.right, c.organization)?;
     let can = state.choices(&right, c.organization.is_some(), cx.now_ms);
+    // Whoever answers knows of the offer.
+    right.mark_told(state, cx.now_ms, None);
     match (&c.answer, state.renewal(right.package).and_then(|renewal| renewal.terms)) {
         (Answer::Continue, _) if can.keep_on_invoice => keeping::order_on_invoice(state, cx, actor, &right)?,
         (Answer::Move(wishes), _) if can.wish => {
             wishes::check_wishes(&Seating::of(state, &right, cx.now_ms)?, &right, wishes)?;
             right.end_hold(state, cx);
+            if right.state == RightState::Open && state.follows(rules_version::TOLD_SUBSCRIBERS) {
+                right.notify(state, cx, News::Wished);
+            }
             right.enter(state, cx, RightState::Moving(wishes.as_slice().into()));
         }
         (Answer::Pause, _) if can.pause => {
@@ -104,6 +117,9 @@ pub(crate) fn answer(state: &mut State, cx: &mut Context, actor: Actor, c: &Answ
         }
         (Answer::End, _) if can.end => give_up(state, cx, &right),
         (Answer::Undo, Some(terms)) if can.undo => undo(state, cx, right, terms)?,
+        (Answer::Told, _) if c.organization.is_some() && right.state == RightState::Open => {
+            right.store_quietly(state, cx)
+        }
         (Answer::Move(_), _) if can.hold => return Err(Conflict::WishesTooLate.into()),
         (Answer::Pause, _) if can.hold => return Err(Conflict::PauseNotAllowed.into()),
         _ => return Err(Conflict::RightNotOpen.into()),

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use itertools::Itertools as _;
 
 use super::seating::{Seating, seats_and_areas};
-use super::{RightState, SeatRight, rights};
+use super::{News, RightState, SeatRight, recovering, rights};
+use crate::catalogue::ShowtimeState;
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, DeskPaymentInput, HoldRight, IssueInvoice, Pay, PlaceOrder, TenderInput};
 use crate::finance::books::invoices::{self, Party};
@@ -32,6 +33,12 @@ fn from_block(state: &State, right: &SeatRight, date: &Date<'_>, places: &[Ticke
     Some(FromBlock { block: block.id, serial: block.serial, seats, areas }.into())
 }
 
+/// Until when a change to one of the right's dates can be undone. Renewing meanwhile could cost it that date.
+pub(super) fn change_ends_ms(state: &State, right: &SeatRight) -> Option<u64> {
+    let package = state.package(right.package).filter(|_| state.follows(rules_version::KEPT_SEATS))?;
+    package.details.showtimes.iter().filter_map(|id| Some(state.showtime(*id)?.pending.as_ref()?.due_ms)).max()
+}
+
 fn prepare(
     state: &State,
     right: &SeatRight,
@@ -39,7 +46,8 @@ fn prepare(
     now_ms: u64,
 ) -> Result<(Vec<SeasonSeat>, Vec<PricedDate>), Rejection> {
     let mut seating = Seating::of(state, right, now_ms)?;
-    let is_changing = seating.dates.included().any(|(_, date)| date.pending.is_some());
+    let is_changing =
+        seating.dates.included().any(|(_, date)| date.pending.is_some()) || change_ends_ms(state, right).is_some();
     if is_changing
         || seating.dates.package.details.state == PackageState::Draft
         || seating.dates.check_published().is_err()
@@ -73,11 +81,11 @@ pub(super) fn is_kept_by_lost_sale(state: &State, right: &SeatRight) -> bool {
     orders.flat_map(|lost| lost.order.season_seats()).any(|seat| seat.right == Some(right.id))
 }
 
-/// Whether one of a hold's dates has been called off since it was placed.
+/// Whether one of a hold's dates has been cancelled since it was placed.
 fn is_outdated(state: &State, hold: &Hold) -> bool {
     let holds = hold.package.iter().flat_map(|link| link.holds());
     let mut dates = holds.filter_map(|id| state.showtime(state.hold(id)?.showtime));
-    state.follows(rules_version::SEASON_CONDITIONS) && dates.any(|date| date.is_called_off())
+    state.follows(rules_version::SEASON_CONDITIONS) && dates.any(|date| date.details.state == ShowtimeState::Cancelled)
 }
 
 fn hold_seats(state: &mut State, cx: &mut Context, right: &SeatRight, id: HoldId) -> Result<Arc<Hold>, Rejection> {
@@ -164,6 +172,9 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
             OrderState::Cancelled | OrderState::Failed => {
                 let terms = state.renewal(right.package).and_then(|renewal| renewal.terms);
                 if let Some(terms) = terms.filter(|_| right.state == RightState::Ordered(order.id)) {
+                    if order.state == OrderState::Failed && state.follows(rules_version::TOLD_SUBSCRIBERS) {
+                        right.notify(state, cx, News::NotPaid);
+                    }
                     right.schedule(terms, cx.now_ms);
                     right.enter(state, cx, RightState::Open);
                 }
@@ -173,13 +184,10 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
             }
             // A late payment, or a sale that is restored, also keeps a right that has lapsed meanwhile.
             OrderState::Paid | OrderState::PartlyRefunded if !matches!(right.state, RightState::Kept(_)) => {
-                let is_own = |id| order.season_seat(id).is_some_and(|seat| seat.right == Some(right.id));
-                let shares = order.first_parts().iter().flat_map(|part| part.places.shares());
-                right.quoted = shares
-                    .filter(|(_, share, _)| is_own(share.season_ticket))
-                    .map(|(.., line)| line.unit_total())
-                    .sum();
+                let own = order.season_seats().iter().filter(|seat| seat.right == Some(id));
+                right.quoted = own.map(|seat| order.price_of(seat.id)).sum();
                 right.enter(state, cx, RightState::Kept(order.id));
+                recovering::block_missing_dates(state, cx, &[id]);
             }
             OrderState::Pending | OrderState::Paid | OrderState::PartlyRefunded | OrderState::Refunded => {}
         }

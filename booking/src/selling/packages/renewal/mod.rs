@@ -7,6 +7,8 @@
 //! - `rights`, `seating`: the record, and finding and blocking its places
 //! - `rollover`, `importing`: where rights come from
 //! - `answers`, `keeping`: what subscribers decide, and the order that follows
+//! - `telling`: whether a subscriber knows of their offer
+//! - `recovering`: seats that a renewal would otherwise lose
 //! - `offers`: what a right costs and brings
 //! - `wishes`, `swaps`, `moving`: asking for other seats, working the swap round out, and changing seats
 //! - `waitlist`: who gets the seats that are left
@@ -17,10 +19,12 @@ pub(crate) mod importing;
 pub(crate) mod keeping;
 pub(crate) mod moving;
 mod offers;
+pub(crate) mod recovering;
 pub(crate) mod rights;
 pub(crate) mod rollover;
 mod seating;
 mod swaps;
+pub(crate) mod telling;
 pub(crate) mod tick;
 pub(crate) mod waitlist;
 mod wishes;
@@ -35,6 +39,7 @@ pub use moving::SeatMove;
 pub use offers::{Offers, RightOffer};
 pub use rights::{News, Obstacle, Origin, RightMessage, RightState, SeatRight, Wanted};
 pub use swaps::Swap;
+pub use telling::Told;
 pub use wishes::Wish;
 
 use super::{Package, PackageDates, PackageState};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FIRST, Rank, RenewalTerms, Wish, answers, seating, waitlist};
+use super::{FIRST, Rank, RenewalTerms, Told, Wish, answers, seating, waitlist};
 use crate::catalogue::blocks;
 use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource};
@@ -127,6 +127,10 @@ pub struct SeatRight {
     pub version: u64,
     /// How often its code has been replaced.
     pub code_generation: Added<u16, 12>,
+    /// Empty if it has had no offer since the rules have kept track of that.
+    pub told: Added<Told, 12>,
+    /// What the party last agreed to pay for a season, in minor units. It is known from the first offer on.
+    pub agreed: Added<i64, 12>,
 }
 
 /// What a message about a right says. Append-only.
@@ -142,6 +146,17 @@ pub enum News {
     Paused,
     Ended,
     Lapsed,
+    /// They have asked for other seats.
+    Wished,
+    /// Their order has run out unpaid, and the offer stands.
+    NotPaid,
+}
+
+impl News {
+    /// Whether its message has the seats, the price and the deadline.
+    pub const fn has_offer(self) -> bool {
+        matches!(self, Self::Invited | Self::Reminder | Self::Offered | Self::Moved | Self::Stayed | Self::NotPaid)
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -217,6 +232,8 @@ impl SeatRight {
             hold: None,
             version: 0,
             code_generation: Added(None),
+            told: Added(None),
+            agreed: Added(None),
         }
     }
 
@@ -230,12 +247,31 @@ impl SeatRight {
 
     /// Whether it is renewed on invoice if the subscriber does not answer. Otherwise it lapses.
     pub fn continues(&self, state: &State) -> bool {
+        self.has_contract(state) && self.former_price(state).is_none()
+    }
+
+    fn has_contract(&self, state: &State) -> bool {
         self.is_continuing && state.package(self.package).is_some_and(|package| package.details.is_continuing)
+    }
+
+    /// What a continuing subscriber has paid so far, if they are asked for more and so have to say yes.
+    pub fn former_price(&self, state: &State) -> Option<i64> {
+        self.agreed.filter(|agreed| *agreed < self.quoted && self.has_contract(state))
+    }
+
+    /// What the party has paid for the season before. A price that is not known any more counts as 0.
+    fn price_before(&self, state: &State) -> Option<i64> {
+        let Origin::Season(first) = self.origin else { return None };
+        let party = state.party_of(state.season_ticket(first)?).into_iter();
+        let price = |one: &Arc<SeasonTicket>| {
+            one.price.or_else(|| Some(state.order_in_memory(one.order)?.price_of(one.seat.id)))
+        };
+        Some(party.filter(|one| one.state == SeasonTicketState::Active).filter_map(price).sum())
     }
 
     /// Whether it should have been renewed on invoice, but could not be ordered.
     pub fn is_overdue(&self) -> bool {
-        self.state == RightState::Open && self.due_ms.is_none()
+        self.state == RightState::Open && self.due_ms.is_none() && !self.is_untold()
     }
 
     pub(super) fn block_id(&self, showtime: ShowtimeId) -> BlockId {
@@ -259,6 +295,10 @@ impl SeatRight {
             self.offered_until_ms = cx.now_ms + terms.offer_ms;
         }
         (self.is_reminded, self.quoted) = (false, seating::price_of(state, &self, cx.now_ms));
+        if self.agreed.is_none() && state.follows(rules_version::TOLD_SUBSCRIBERS) {
+            *self.agreed = self.price_before(state).or(Some(self.quoted));
+        }
+        self.await_telling(state, cx.now_ms);
         self.schedule(terms, cx.now_ms);
         self.notify(state, cx, news);
         self.enter(state, cx, RightState::Open);
@@ -276,6 +316,11 @@ impl SeatRight {
             self.due_ms = Some(starts.fold(cx.now_ms, u64::max) + limits::RIGHT_KEPT_MS);
         }
         (self.state, self.version) = (new, cx.at.index);
+        self.store_quietly(state, cx);
+    }
+
+    /// Stores it without a new version, so that a move which is based on it stays valid.
+    pub(super) fn store_quietly(self, state: &mut State, cx: &mut Context) {
         state.renewals.rights.insert(&mut cx.journal, self.id, Arc::new(self));
     }
 
@@ -362,7 +407,7 @@ pub(crate) fn replace_code(state: &mut State, cx: &mut Context, id: RightId) {
     });
     let Some(right) = state.seat_right(id).cloned() else { return };
     if right.state == RightState::Open {
-        right.notify(state, cx, if right.origin == Origin::Waitlist { News::Offered } else { News::Invited });
+        right.notify(state, cx, right.offer_news());
     } else if right.state == RightState::Paused && state.choices(&right, false, cx.now_ms).undo {
         right.notify(state, cx, News::Paused);
     }

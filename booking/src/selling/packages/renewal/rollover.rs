@@ -8,6 +8,7 @@ use itertools::Itertools as _;
 use super::rights::Origin;
 use super::seating::{Seated, Seating, best_seats};
 use super::{Obstacle, Rank, Renewal, RightState, SeatRight};
+use crate::Added;
 use crate::ids::{RightId, SeasonTicketId};
 use crate::selling::orders::TicketPlace;
 use crate::selling::packages::{SeasonTicket, SeasonTicketState};
@@ -63,7 +64,8 @@ pub(super) fn next_right(state: &mut State, cx: &mut Context, renewal: &Renewal,
     let new = SeatRight::new(id, (renewal.organization, renewal.package), Origin::Pause, old.since_ms);
     let new = SeatRight { customer: old.customer, language: old.language.clone(), ..new };
     if old.state == RightState::Paused {
-        add(state, cx, SeatRight { seats: old.seats.clone(), is_continuing: old.is_continuing, ..new });
+        let (seats, agreed) = (old.seats.clone(), Added(*old.agreed));
+        add(state, cx, SeatRight { seats, is_continuing: old.is_continuing, agreed, ..new });
     } else if state.seat_right(id).is_none()
         && old.customer.is_some_and(|id| !state.is_waiting_for(renewal.package, id))
     {

@@ -8,7 +8,6 @@ use std::borrow::Cow;
 use itertools::Itertools as _;
 
 use super::{Obstacle, SeatRight};
-use crate::Added;
 use crate::catalogue::blocks::{self, Block};
 use crate::catalogue::{Showtime, ShowtimeState};
 use crate::command::rejection::{Conflict, Rejection};
@@ -22,6 +21,7 @@ use crate::selling::packages::seats::Date;
 use crate::selling::packages::substitutes::Chosen;
 use crate::selling::packages::{Package, PackageDates, PackageSeats, ResolvedPrice, SeasonSeat};
 use crate::state::{Context, State};
+use crate::{Added, rules_version};
 
 /// The places of a party on each included date.
 pub(super) type Places = Vec<(ShowtimeId, Vec<TicketPlace>)>;
@@ -62,14 +62,14 @@ pub(super) fn seats_and_areas(places: &[TicketPlace]) -> (Box<[u32]>, Box<[AreaQ
     (seats.into(), areas.map(|(count, area)| AreaQuantity { area, quantity: count as u32 }).collect())
 }
 
-fn places_of(block: &Block) -> Vec<TicketPlace> {
+pub(super) fn places_of(block: &Block) -> Vec<TicketPlace> {
     let areas = block.areas.iter().flat_map(|one| vec![TicketPlace::Area(one.area); one.quantity as usize]);
     block.seats.iter().copied().map(TicketPlace::Seat).chain(areas).collect()
 }
 
 impl<'a> Seating<'a> {
     pub(super) fn new(state: &'a State, package: &'a Package, now_ms: u64) -> Result<Self, Rejection> {
-        let dates = PackageDates::new(state, package, now_ms);
+        let dates = PackageDates::for_renewal(state, package, now_ms);
         let seats = PackageSeats::new(&dates).ok_or(Rejection::NotOnSale { from_ms: None })?;
         Ok(Self { prices: dates.prices()?, dates, seats })
     }
@@ -258,7 +258,8 @@ impl SeatRight {
         (self.seats.len() as u32, self.seats.iter().filter(|seat| seat.is_wheelchair_space()).count() as u32)
     }
 
-    /// A postponed date may be given a new day and go on sale before the subscriber has answered.
+    /// Under older rules, a postponed date is not included. It may be given a new day and go on sale before the
+    /// subscriber has answered.
     fn places_when_postponed(&self, state: &State) -> Places {
         let own = |id: &ShowtimeId| {
             state.showtime(*id).filter(|date| date.details.state == ShowtimeState::Postponed)?;
@@ -281,25 +282,40 @@ impl SeatRight {
             self.former = self.seats.iter().map(|seat| seat.label.clone()).collect();
         }
         self.seats = seats;
-        let postponed = self.places_when_postponed(state);
-        for (showtime, places) in places.into_iter().chain(postponed).filter(|(_, places)| !places.is_empty()) {
-            let Some(plan) = state.showtime(showtime).map(|date| date.details.plan) else { continue };
-            let (seats, areas) = seats_and_areas(&places);
-            let block = Block {
-                id: self.block_id(showtime),
-                organization: self.organization,
-                showtime,
-                serial: state.next_serial(),
-                plan,
-                seats,
-                areas,
-                reason: Box::default(),
-                created_at_ms: cx.now_ms,
-                right: Added(Some(self.id)),
-                release: Added(None),
-            };
-            blocks::insert(state, cx, block);
+        let postponed =
+            if state.follows(rules_version::KEPT_SEATS) { Vec::new() } else { self.places_when_postponed(state) };
+        for on_date in places.into_iter().chain(postponed) {
+            self.block(state, cx, on_date, true);
         }
+    }
+
+    /// Blocks free places on a date. Staff can sell and release them unless the right is undecided.
+    pub(super) fn block(
+        &self,
+        state: &mut State,
+        cx: &mut Context,
+        on_date: (ShowtimeId, Vec<TicketPlace>),
+        is_undecided: bool,
+    ) {
+        let (showtime, places) = on_date;
+        let Some(plan) = state.showtime(showtime).map(|date| date.details.plan).filter(|_| !places.is_empty()) else {
+            return;
+        };
+        let (seats, areas) = seats_and_areas(&places);
+        let block = Block {
+            id: self.block_id(showtime),
+            organization: self.organization,
+            showtime,
+            serial: state.next_serial(),
+            plan,
+            seats,
+            areas,
+            reason: if is_undecided { "" } else { state.package_name(self.package) }.into(),
+            created_at_ms: cx.now_ms,
+            right: Added(is_undecided.then_some(self.id)),
+            release: Added(None),
+        };
+        blocks::insert(state, cx, block);
     }
 }
 

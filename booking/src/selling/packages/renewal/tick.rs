@@ -4,9 +4,9 @@
 use super::{FIRST, News, Renewal, RenewalTerms, RightState, SeatRight, Work, keeping, rollover, seating, waitlist};
 use crate::command::Actor;
 use crate::ids::PackageId;
-use crate::limits;
 use crate::selling::packages::holding;
 use crate::state::{Context, State};
+use crate::{limits, rules_version};
 
 /// A search of the whole hall, or an order, takes about as long as blocking this many rights.
 const HEAVY: usize = 10;
@@ -32,6 +32,7 @@ fn review(state: &mut State, cx: &mut Context, renewal: &Renewal, mut right: Sea
             return HEAVY + settled.map_or(0, |right| review(state, cx, renewal, right));
         }
         (RightState::Draft, Some(_)) => right.offer(state, cx, News::Invited),
+        (RightState::Open, Some(terms)) if right.knows_later_deadline(terms) => right.offer(state, cx, News::Invited),
         (RightState::Open, Some(terms)) => {
             right.schedule(terms, cx.now_ms);
             right.enter(state, cx, RightState::Open);
@@ -102,13 +103,25 @@ fn fall_due(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: Re
         right.enter(state, cx, RightState::Open);
         return HEAVY;
     }
+    if right.told.is_none() && state.follows(rules_version::TOLD_SUBSCRIBERS) {
+        // Older rules did not note whether the invitation went out, so the reminder has to.
+        right.await_telling(state, cx.now_ms);
+        right.is_reminded = true;
+        right.notify(state, cx, News::Reminder);
+    }
+    if right.is_untold() {
+        right.due_ms = None;
+        right.store_quietly(state, cx);
+        return 1;
+    }
     if !right.is_reminded {
         // Nobody loses their seats without having had a day to read the reminder.
         (right.is_reminded, right.offered_until_ms) = (true, right.offered_until_ms.max(cx.now_ms + limits::DAY_MS));
         right.notify(state, cx, News::Reminder);
     }
     let held_until_ms = right.active_hold(state).map_or(0, |hold| hold.expires_at_ms);
-    let due_ms = right.deadline_ms(terms).max(held_until_ms);
+    let changing_until_ms = keeping::change_ends_ms(state, &right).map_or(0, |ms| ms.max(cx.now_ms) + 1_000);
+    let due_ms = right.deadline_ms(terms).max(held_until_ms).max(changing_until_ms);
     if cx.now_ms < due_ms {
         right.due_ms = Some(due_ms);
         right.enter(state, cx, RightState::Open);

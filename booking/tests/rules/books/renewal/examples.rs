@@ -24,7 +24,7 @@ use super::{
 use crate::fixture::{SHOP, SHOW_START_MS};
 
 /// Ada has seats 11 and 12 in the first season, and Ben seat 2. The second is being prepared.
-fn between_seasons(is_continuing: bool) -> Theatre {
+pub(super) fn between_seasons(is_continuing: bool) -> Theatre {
     let mut theatre = Theatre::new(3, |_, package| package.is_continuing = is_continuing);
     theatre.subscribe("ada", &[11, 12]).unwrap();
     theatre.wait(DAY_MS);
@@ -33,7 +33,7 @@ fn between_seasons(is_continuing: bool) -> Theatre {
     theatre
 }
 
-fn in_renewal(is_continuing: bool) -> Theatre {
+pub(super) fn in_renewal(is_continuing: bool) -> Theatre {
     let mut theatre = between_seasons(is_continuing);
     theatre.roll_over();
     theatre.open();
@@ -284,7 +284,7 @@ fn without_a_swap_round_movers_are_offered_their_own_seats() {
 }
 
 #[test]
-fn a_continuing_subscription_is_invoiced_but_never_for_more_than_was_said() {
+fn a_continuing_subscription_is_invoiced_but_never_for_more_than_was_agreed() {
     let mut theatre = between_seasons(true);
     let customer = theatre.state().customer_by_email(SHOP, &email("ada")).unwrap().clone();
     let change = CustomerChange::Edit { expected: customer.version, details: details("ada") };
@@ -301,9 +301,9 @@ fn a_continuing_subscription_is_invoiced_but_never_for_more_than_was_said() {
     let RightState::Kept(order) = theatre.right("ada").state else { panic!("{:?}", theatre.right("ada")) };
     assert_eq!(theatre.state().invoices_of(order).map(|invoice| invoice.unpaid).collect::<Vec<_>>(), [2 * BACK]);
     assert_eq!(theatre.news(theatre.right("ben").id).pop(), Some(News::Offered));
+    assert_eq!(theatre.right("ben").former_price(theatre.state()), Some(FRONT));
     theatre.wait_days(OFFER_MS);
-    let RightState::Kept(order) = theatre.right("ben").state else { panic!() };
-    assert_eq!(theatre.state().unpaid(SHOP, order), FRONT + 1_000);
+    assert_eq!(theatre.right("ben").state, RightState::Lapsed, "silence is no yes to a higher price");
 }
 
 #[test]
@@ -424,13 +424,15 @@ fn a_right_follows_what_happens_to_last_seasons_order_and_customer() {
 fn a_restore_repeats_lost_answers_and_invoices_nobody_twice() {
     let mut old = in_renewal(true);
     let (ada, ben) = (old.right("ada").id, old.right("ben").id);
+    let post = old.post.clone();
     let office = old.office.losing(|office| {
-        let mut later = Theatre { office: office.clone(), season: 1 };
+        let mut later = Theatre { office: office.clone(), season: 1, post: post.clone() };
         later.answer(ben, Answer::End).unwrap();
         later.wait_days(ANSWER_MS);
         *office = later.office;
     });
-    let (mut new, RightState::Kept(order)) = (Theatre { office, season: 1 }, old.right("ada").state.clone()) else {
+    let (mut new, RightState::Kept(order)) = (Theatre { office, season: 1, post }, old.right("ada").state.clone())
+    else {
         panic!()
     };
     new.wait_days(2 * DAY_MS);

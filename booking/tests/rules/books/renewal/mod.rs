@@ -1,12 +1,16 @@
 //! Renewal, and the theatre in which it is tested.
 //!
 //! - `examples`: single cases
+//! - `telling`: nobody lapses or is invoiced untold; letters
+//! - `recovering`: dates that are called off, undoing at the desk, late transfers
 //! - `random`: subscribers, staff and time act over three seasons
 //! - `swaps`: the swap round against a search of all possible results
 
 mod examples;
 mod random;
+mod recovering;
 mod swaps;
+mod telling;
 
 use std::sync::Arc;
 
@@ -88,6 +92,7 @@ fn wish(seats: &[u32]) -> Wish {
 struct Theatre {
     office: BoxOffice,
     season: usize,
+    post: telling::Post,
 }
 
 impl Theatre {
@@ -118,7 +123,7 @@ impl Theatre {
             office.apply(CreatePackage { id: package(season), organization: SHOP, details }.into_command()).unwrap();
         }
         office.is_strict = true;
-        Self { office, season: 0 }
+        Self { office, season: 0, post: telling::Post::default() }
     }
 
     fn state(&self) -> &State {
@@ -129,10 +134,11 @@ impl Theatre {
         self.office.fixture.now_ms
     }
 
-    /// Lets the ticks do all that is due.
+    /// Lets the ticks and the mail server do all that is due.
     fn wait(&mut self, ms: u64) {
         self.office.fixture.now_ms += ms;
-        while let Reply::Ticked { more: true } = self.office.apply(Command::Tick).unwrap() {}
+        while self.tick() {}
+        self.send_mail();
     }
 
     /// In steps of a day, as a leader would.
@@ -225,8 +231,12 @@ impl Theatre {
     /// With the right's link.
     fn answer(&mut self, right: RightId, answer: Answer) -> Result<(), Rejection> {
         self.office.clerk = Actor::Buyer;
-        let reply = self.apply(AnswerRight { right, organization: None, answer });
+        let reply = self.office.apply(AnswerRight { right, organization: None, answer }.into_command());
         self.office.clerk = CLERK;
+        if reply.is_ok() {
+            self.reach(right, 0);
+        }
+        self.wait(0);
         reply.map(drop)
     }
 

@@ -1,15 +1,16 @@
 //! Subscribers, buyers, staff and time act at random over three seasons. Between them, customers are merged and erased,
-//! and orders archived.
+//! and orders archived. `telling` checks at every tick that nobody lapses or is invoiced untold.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use booking::catalogue::ShowtimeState;
 use booking::command::{CancelSubscription, ChangeCustomer, CustomerChange, EraseCustomer, Pay, RenewalChange};
-use booking::ids::{CustomerId, RefundId, RightId};
+use booking::ids::{CustomerId, OrderId, RefundId, RightId};
 use booking::limits::DAY_MS;
 use booking::selling::inventory::PlaceState;
-use booking::selling::orders::TicketPlace;
+use booking::selling::orders::{OrderState, TicketPlace};
 use booking::selling::packages::SeasonTicketState;
-use booking::selling::packages::renewal::{Answer, News, Offers, Origin, RightState, SeatRight, Wish};
+use booking::selling::packages::renewal::{Answer, Offers, Origin, RightState, SeatRight, Wish};
 use booking::state::invariants;
 use itertools::Itertools as _;
 use seeded::Rng;
@@ -19,7 +20,7 @@ use crate::fixture::{SHOP, SHOW_START_MS};
 use crate::random::env_number;
 
 const STORIES: u64 = 60;
-const STEPS: usize = 70;
+const STEPS: usize = 90;
 
 struct Story {
     theatre: Theatre,
@@ -29,15 +30,21 @@ struct Story {
     since: BTreeMap<String, u64>,
     /// The seats that staff have blocked on each date.
     blocked: BTreeMap<(usize, usize), u32>,
-    /// The rights that had lapsed at the last check.
-    lapsed: BTreeSet<RightId>,
+    /// Orders that await a bank transfer, or did.
+    transfers: Vec<OrderId>,
     seen: BTreeMap<&'static str, u32>,
+}
+
+fn seat_of(place: TicketPlace) -> u32 {
+    if let TicketPlace::Seat(seat) = place { seat } else { panic!() }
 }
 
 impl Story {
     fn somebody_new(&mut self) -> String {
         self.people += 1;
-        format!("p{}", self.people)
+        let name = format!("p{}", self.people);
+        self.theatre.post.refused.extend(self.rng.one_in(4).then(|| email(&name)));
+        name
     }
 
     fn some_seats(&mut self, count: u32) -> Vec<u32> {
@@ -95,11 +102,63 @@ impl Story {
         );
         let pay = if self.rng.one_in(2) { Pay::Cash } else { self.theatre.office.pay_online() };
         let order = self.theatre.order("typed", hold.ok().filter(|_| self.rng.percent(85))?, pay).unwrap();
-        assert_eq!(order.total.amount, self.theatre.seats(right).into_iter().map(price).sum::<i64>());
+        let whole: i64 = self.theatre.seats(right).into_iter().map(price).sum();
+        assert_eq!(order.total.amount * 3, whole * i64::try_from(order.parts.len()).unwrap());
+        if order.online().is_none() && self.rng.one_in(4) {
+            self.theatre.office.refund(&order, &[], false).unwrap();
+            self.theatre.wait(0);
+            let now = self.theatre.state().seat_right(right.id).unwrap();
+            assert_eq!((&now.state, self.theatre.seats(now)), (&RightState::Open, self.theatre.seats(right)));
+            return Some("undone at the desk");
+        }
         if order.online().is_some() && self.rng.percent(70) {
             self.theatre.office.capture(order.id, order.total.amount).unwrap();
         }
         Some("kept")
+    }
+
+    fn date_state(&self, nth: usize) -> ShowtimeState {
+        self.theatre.state().showtime(date(self.theatre.season, nth)).unwrap().details.state
+    }
+
+    /// Calls the second date off, or lets it go ahead.
+    fn change_date(&mut self) -> &'static str {
+        let (state, what) = match self.date_state(1) {
+            ShowtimeState::OnSale if self.rng.one_in(2) => (ShowtimeState::Postponed, "postponed"),
+            ShowtimeState::OnSale => (ShowtimeState::Cancelled, "date cancelled"),
+            _ => (ShowtimeState::OnSale, "went ahead"),
+        };
+        self.theatre.set_date(1, state);
+        what
+    }
+
+    fn transfer(&mut self) -> Option<&'static str> {
+        let order = self.theatre.office.latest(self.transfers.pop()?);
+        let right = self.theatre.state().seat_right(order.season_seats()[0].right?)?.clone();
+        let is_unchanged = |part: &booking::selling::orders::OrderPart| {
+            let places = part.places.units().map(|unit| unit.place).sorted().collect_vec();
+            let state = self.theatre.state();
+            state.showtime(part.showtime).unwrap().details.state != ShowtimeState::Cancelled
+                && places == right.blocked_on(state, part.showtime).into_iter().sorted().collect_vec()
+        };
+        let is_late = order.state == OrderState::Failed
+            && right.state == RightState::Open
+            && order.parts.iter().all(is_unchanged);
+        self.theatre.transfer(order.id);
+        let now = &self.theatre.state().seat_right(right.id)?.state;
+        assert!(!is_late || *now == RightState::Kept(order.id), "the money for {right:?} is sent back");
+        is_late.then_some("transferred late")
+    }
+
+    fn use_post(&mut self, right: &SeatRight) -> Option<&'static str> {
+        match self.rng.index(4) {
+            0 => Some("posted").filter(|_| !self.theatre.post_letters().is_empty()),
+            1 => (right.is_untold() && self.theatre.ring(right.id)).then_some("rung"),
+            _ => {
+                self.theatre.post.is_down = self.rng.one_in(3);
+                None
+            }
+        }
     }
 
     fn swap(&mut self) -> Option<&'static str> {
@@ -124,7 +183,19 @@ impl Story {
         let rights = self.theatre.rights();
         let (right, nth, seat) =
             (rights.get(self.rng.index(rights.len())), self.rng.index(DATES), self.rng.below_u32(SEATS));
-        match self.rng.index(20) {
+        match self.rng.index(27) {
+            20 | 21 => self.use_post(right?),
+            22 => Some(self.change_date()),
+            23 => {
+                self.transfers.extend(self.theatre.order_by_transfer("typed", right?.id));
+                self.theatre.wait_days(self.rng.below(2) * 11 * DAY_MS);
+                None
+            }
+            24 => self.transfer(),
+            25 => {
+                self.theatre.wait_days(DAY_MS);
+                None
+            }
             0..=4 => self.answer(right?),
             5..=8 => self.keep(right?),
             9..=11 => {
@@ -168,10 +239,7 @@ impl Story {
         let places = |right: &SeatRight| {
             let substitutes = offers.of(right).unwrap().substitutes;
             let on = |nth: usize| match substitutes.iter().find(|(id, _)| *id == date(theatre.season, nth)) {
-                Some((_, places)) => places
-                    .iter()
-                    .map(|place| if let TicketPlace::Seat(seat) = place { *seat } else { panic!() })
-                    .collect(),
+                Some((_, places)) => places.iter().copied().map(seat_of).collect(),
                 None => theatre.seats(right),
             };
             (right.id, (0..DATES).flat_map(|nth| on(nth).into_iter().map(move |seat| (nth, seat))).collect())
@@ -179,7 +247,7 @@ impl Story {
         state.rights_in(package(theatre.season)).map(|right| &**right).filter(waiting).map(places).collect()
     }
 
-    fn check(&mut self) {
+    fn check(&self) {
         let (theatre, claims) = (&self.theatre, self.claims());
         assert_eq!(invariants::check(theatre.state()), [""; 0]);
         let of_staff = self
@@ -187,19 +255,32 @@ impl Story {
             .iter()
             .filter(|((season, _), _)| *season == theatre.season)
             .map(|((_, nth), seat)| (*nth, *seat));
-        let expected = claims.into_values().flatten().chain(of_staff).sorted().collect_vec();
-        let all = (0..DATES).cartesian_product(0..SEATS);
+        let mut expected = of_staff.collect_vec();
+        for right in theatre.rights() {
+            let blocked_on = |nth| {
+                right
+                    .blocked_on(theatre.state(), date(theatre.season, nth))
+                    .into_iter()
+                    .map(move |place| (nth, seat_of(place)))
+            };
+            expected
+                .extend(claims.get(&right.id).cloned().unwrap_or_else(|| (0..DATES).flat_map(blocked_on).collect()));
+            if let RightState::Kept(order) = right.state {
+                let order = theatre.office.latest(order);
+                for nth in (0..DATES).filter(|nth| self.date_state(*nth) != ShowtimeState::Cancelled) {
+                    let places = order.tickets_at(date(theatre.season, nth)).count() + blocked_on(nth).count();
+                    assert_eq!(places, right.seats.len(), "{right:?} has renewed, and lacks a seat on date {nth}");
+                }
+            }
+        }
+        let takes_place = |(nth, _): &(usize, u32)| self.date_state(*nth) != ShowtimeState::Cancelled;
+        let all = (0..DATES).cartesian_product(0..SEATS).filter(takes_place);
         let blocked = all.filter(|(nth, seat)| theatre.on_each_date(*seat)[*nth] == PlaceState::Blocked).collect_vec();
         assert_eq!(
-            blocked, expected,
+            blocked,
+            expected.into_iter().filter(takes_place).sorted().collect_vec(),
             "each undecided right has a place of its own on each date, and nothing else is kept"
         );
-        let lapsed = theatre.rights().into_iter().filter(|right| right.state == RightState::Lapsed).collect_vec();
-        // The outbox forgets old messages, so each right is checked only when it lapses.
-        for right in lapsed.iter().filter(|right| right.customer.is_some() && !self.lapsed.contains(&right.id)) {
-            assert!(theatre.news(right.id).contains(&News::Reminder), "{right:?} lapsed without a reminder");
-        }
-        self.lapsed = lapsed.iter().map(|right| right.id).collect();
     }
 
     /// Who should be asked, from the records of the season that ends: their seats and their seniority.
@@ -217,6 +298,10 @@ impl Story {
     }
 
     fn begin_season(&mut self) {
+        self.transfers.clear();
+        if self.date_state(1) != ShowtimeState::OnSale {
+            self.change_date();
+        }
         let over_ms = SHOW_START_MS + self.theatre.season as u64 * SEASON_MS + 60 * DAY_MS;
         self.theatre.wait(over_ms - self.theatre.now_ms());
         self.theatre.wait_days(25 * DAY_MS);
@@ -232,6 +317,9 @@ impl Story {
             let seat = self.rng.below_u32(SEATS);
             self.theatre.block(nth, &[seat]).unwrap();
             self.blocked.insert((self.theatre.season, nth), seat);
+        }
+        if self.rng.one_in(3) {
+            self.change_date();
         }
         if self.rng.one_in(3) {
             self.theatre.roll_over();
@@ -273,13 +361,13 @@ impl Story {
 #[test]
 fn no_right_is_lost_doubled_or_sold_over_three_seasons() {
     let mut seen = BTreeMap::new();
-    // In seed 81, a right stays lapsed until its reminder has left the outbox.
-    for seed in (0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES)).chain([81]) {
+    for seed in 0..env_number("BOOKING_SEEDS").unwrap_or(0).max(STORIES) {
         println!("seed {seed}");
         let mut theatre = Theatre::new(3, |_, package| package.is_continuing = seed.is_multiple_of(2));
         theatre.office.is_strict = false;
-        let (rng, (since, blocked, lapsed)) = (Rng::new(seed, 4), Default::default());
-        let mut story = Story { theatre, rng, people: 0, since, blocked, lapsed, seen };
+        theatre.office.enable_transfers(100);
+        let (rng, (since, blocked, transfers)) = (Rng::new(seed, 4), Default::default());
+        let mut story = Story { theatre, rng, people: 0, since, blocked, transfers, seen };
         for _ in 0..14 {
             story.theatre.wait(1_000);
             story.subscribe();
@@ -294,5 +382,5 @@ fn no_right_is_lost_doubled_or_sold_over_three_seasons() {
         }
         seen = story.seen;
     }
-    assert!(seen.len() == 15 && seen.values().all(|count| *count >= 10), "too little was tried: {seen:?}");
+    assert!(seen.len() == 22 && seen.values().all(|count| *count >= 10), "too little was tried: {seen:?}");
 }
