@@ -1,4 +1,4 @@
-"""aiosmtpd with STARTTLS and a password, for `services.mjs`. Prints each e-mail as a line of JSON until its input ends."""
+"""aiosmtpd with STARTTLS and a password, for `mail-server.mjs`. Prints each e-mail as a line of JSON until its input ends."""
 
 import json
 import ssl
@@ -11,6 +11,12 @@ port, certificate, key, password = sys.argv[1:]
 
 
 class Printer:
+    async def handle_RCPT(self, _server, _session, envelope, address, _options):
+        if address.startswith("nobody@"):
+            return "550 5.1.1 No such user"
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
+
     async def handle_DATA(self, _server, _session, envelope):
         print(json.dumps({"to": envelope.rcpt_tos[0], "text": envelope.content.decode()}), flush=True)
         return "250 OK"

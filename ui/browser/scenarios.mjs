@@ -82,6 +82,7 @@ const FILES = {
   'contention.mjs': 'contention',
   'staff-subscriptions.mjs': 'staffSubscriptions',
   'staff-renewal.mjs': 'staffRenewal',
+  'post.mjs': 'post',
   'staff-extras.mjs': 'staffExtras',
   'staff-memberships.mjs': 'staffMemberships',
 };

@@ -1,13 +1,12 @@
 //! An operator sets up mail and the backup with a mistake in each, restores from the recovery sheet and opens sales; and
 //! the buttons of System health. Every server is on loopback.
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { createInterface } from 'node:readline';
+import { execFile } from 'node:child_process';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { button, clerk, downloaded, look, printed } from './clerk.mjs';
 import { api, BINARY, PORT, until } from './demo.mjs';
+import { PASSWORD, withMailServer } from './mail-server.mjs';
 import { onThreeNodes } from './nodes.mjs';
 import { withOwnNode } from './own-node.mjs';
 import { newHouse } from './season.mjs';
@@ -15,32 +14,7 @@ import { alone } from './visitor.mjs';
 
 const run = promisify(execFile);
 const [NODE_PORT, SMTP_PORT, LATE_NODE_PORT] = [PORT + 80, PORT + 82, PORT + 84];
-const PASSWORD = 'not sixteen';
 const DAY_MS = 86_400_000;
-
-/** Calls `use` with a folder that has the server's certificate, and the list that its e-mails are added to. */
-async function withMailServer(use) {
-  const folder = mkdtempSync(`${tmpdir()}/usher-services-`);
-  const request =
-    'req -x509 -newkey rsa:2048 -nodes -subj /CN=mail -addext subjectAltName=IP:127.0.0.1 ' +
-    '-addext basicConstraints=CA:FALSE -keyout key.pem -out cert.pem';
-  await run('openssl', request.split(' '), { cwd: folder });
-  const python = process.env.USHER_PYTHON ?? 'python3';
-  const script = new URL('mail-server.py', import.meta.url).pathname;
-  const server = spawn(python, [script, String(SMTP_PORT), 'cert.pem', 'key.pem', PASSWORD], { cwd: folder });
-  const emails = [];
-  let errors = '';
-  server.stderr.on('data', (text) => (errors += text));
-  createInterface(server.stdout).on('line', (line) => emails.push(JSON.parse(line)));
-  try {
-    await until('the mail server has started', () => emails.length || server.exitCode !== null, 60_000);
-    assert.equal(server.exitCode, null, errors);
-    await use(folder, emails);
-  } finally {
-    server.kill();
-    rmSync(folder, { recursive: true });
-  }
-}
 
 export async function newOperator(cluster, houseName = 'Studio') {
   const { house, owner } = await newHouse(cluster, houseName);
@@ -182,7 +156,7 @@ async function confirm(page, row, name) {
 
 export const services = (demo) => ({
   'services: an operator sets up mail and the backup, restores it and opens sales': () =>
-    withMailServer((folder, emails) =>
+    withMailServer(SMTP_PORT, (folder, emails) =>
       withOwnNode({ port: NODE_PORT, settings: `mail.tls_ca = "${folder}/cert.pem"` }, (cluster) =>
         setUpAndRestore(cluster, folder, emails),
       ),

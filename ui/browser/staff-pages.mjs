@@ -63,6 +63,7 @@ function allAddresses({
     ...['programme?view=calendar', 'orders?view=unpaid', 'programme?view=events', 'orders?view=payouts'],
     ...[`door/${showtime}`, `vouchers/${voucher}`, `gifts/${gift}`, `till/${till}`, `till/${closedTill}`],
     ...[`venues/${venue}`, `month/${new Date().toISOString().slice(0, 7)}`, 'apps/new', 'webhooks/new'],
+    'post/posted',
     ...['subscriptions/new', `subscriptions/${subscription}`, `subscription/${subscription}?view=list`],
     ...['renewal', 'waitlist', 'import', 'next', 'swaps'].map((view) => `subscription/${subscription}?view=${view}`),
     ...[`desk/${subscription}`, `order/${seasonOrder}`, `extras/${extra}`, `order/${linesOrder}`],

@@ -68,7 +68,7 @@ export const staffRenewal = (demo) => ({
     await button(page.locator('dialog[data-current=true]'), /2 performances/).click();
     await page.locator('h1[data-state=renewal]').waitFor();
     await shows(figures, '0%', '5 seats', '€0', '0 seats');
-    assert.match(await downloaded(page, button(page, 'Print letters')), /^%PDF/);
+    await page.getByText('3 subscribers haven’t been told').waitFor();
     await look(page, 'renewal');
 
     await button(page, 'List').click();

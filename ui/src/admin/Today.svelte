@@ -122,7 +122,7 @@
       <header><h2>{tell('today.now')}</h2>{#if tonight.length}<span class="dim push" data-tonight={sold(tonight)}>{word('programme.today.of', { sold: sold(tonight), n: seats(tonight) })}{#if takings(tonight)}, <Exact text={takings(tonight, true)} />{/if}</span>{/if}</header>
       {#if today.length}<ul class="plain">{#each today as date (date.id)}<Evening {date} {at} {staff} next={date === soonest} inside={inside[date.id]} />{/each}</ul>{:else}<p class="in dim">{tell('today.none')}</p>{/if}
     </section>
-    {#if staff}<div class="beside"><Needs dates={needing} {at} {chores} {datesAre} />{#if may('finance')}{#await import('./programme/Advance.svelte') then { default: Advance }}<Advance dates={season ?? []} />{/await}{/if}</div>{/if}
+    {#if staff}<div class="beside"><Needs dates={needing} {at} {chores} {datesAre} />{#await import('./renewal/Running.svelte') then { default: Running }}<Running zone={all[0]?.zone ?? mine} />{/await}{#if may('finance')}{#await import('./programme/Advance.svelte') then { default: Advance }}<Advance dates={season ?? []} />{/await}{/if}</div>{/if}
     {#if staff && season}
       <dl class="figures">
         {#if sales}
@@ -149,7 +149,7 @@
   .day { display: grid; gap: var(--gap); grid-template-columns: minmax(0, 1fr); }
   .day > * { min-inline-size: 0; margin: 0; }
   .beside { display: grid; gap: var(--gap); grid-template-columns: minmax(0, 1fr); align-content: start; }
-  @media (max-width: 73.99em) { .beside { display: contents; } .beside > :global(:nth-child(2)) { order: 1; } }
+  @media (max-width: 73.99em) { .beside { display: contents; } .beside > :global(:nth-child(n + 2)) { order: 1; } }
   @media (min-width: 74em) { .day:not(.alone) { grid-template: auto auto 1fr / minmax(0, 1fr) 23rem; } .beside { grid-area: 1 / 2 / span 3; } }
   .first { margin-block-end: var(--gap); }
   p { margin: 0; }

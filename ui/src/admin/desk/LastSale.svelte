@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { cluster } from '../../api/clock';
   import { money, time } from '../../i18n/format';
   import { chargedLines, giftLineOf, lineName } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
@@ -34,6 +35,8 @@
 
   /** Created again for each sale. `onback` is called when a dialog has closed. */
   let { sold, zone, onback }: { sold: Sold; zone: string; onback: () => void } = $props();
+  /** So long after the sale, undoing a renewal makes the subscriber undecided again. */
+  const RENEWAL_UNDO_MS = 12 * 3_600_000;
   const work = new Work();
   let order = $state.raw(untrack(() => sold.order));
   let invoice: Schemas['Invoice'] | undefined = $state.raw();
@@ -51,6 +54,8 @@
   const preview = refundPreview(() => (asks === 'undo' && stands && !work.busy ? { order: order.id, body: undone } : undefined));
   const justification = new Justification({ choices: () => undone, previewed: () => preview.value?.unusual });
   justification.reason = word('desk.undo.reason');
+
+  const keepsSeats = () => sold.isRenewal && cluster.now() - Date.parse(order.placed_at) < RENEWAL_UNDO_MS;
 
   export const print = () => work.busy || work.do(async () => {
     if (cards) await saveCards(order);
@@ -102,7 +107,7 @@
 {:else if asks === 'payout' && due}<PayOut {order} refund={due} ondone={(now) => { close(); order = now; }} onno={close} />
 {:else if asks === 'undo'}
   <Confirm title={word('desk.undo.sure')} does={tell('cancel')} grave busy={work.busy} onyes={cancel} onno={close}>
-    <p><Filled text={word(order.unpaid ? 'desk.undo.unpaid' : 'desk.undo.more')} places={placesIn(withSeasonSeatsOnce(order))} amount={total} /></p>
+    <p><Filled text={word(keepsSeats() ? 'desk.undo.renewal' : 'desk.undo.places')} places={placesIn(withSeasonSeatsOnce(order))} /> {#if !order.unpaid}<Filled text={word('desk.undo.back')} amount={total} />{/if}</p>
     {#if lines.length}<p>{word('desk.undo.lines', { lines: lines.join(' · ') })}</p>{/if}
     {#if order.unpaid}<InvoiceEffect amount={order.total} unpaid={order.unpaid} />{/if}
     <Resold preview={preview.value} />

@@ -7,10 +7,11 @@ import type { Sold } from './sale.svelte';
 const KEPT_MS = 3_600_000;
 const key = () => `usher.last-sale.${organization()}.${who()}`;
 
-export const rememberSale = ({ order }: Sold): void => store(key(), { order: order.id, at: Date.now() }, visit);
+export const rememberSale = ({ order, isRenewal }: Sold): void =>
+  store(key(), { order: order.id, isRenewal, at: Date.now() }, visit);
 
 export async function recallSale(): Promise<Sold | undefined> {
-  const { order: id, at } = stored(key(), { order: '', at: 0 }, visit);
+  const { order: id, isRenewal, at } = stored(key(), { order: '', isRenewal: false, at: 0 }, visit);
   if (Date.now() - at > KEPT_MS) return undefined;
   const params = { path: { order: id } };
   const order = await given(client.GET('/api/v1/orders/{order}', { params })).catch(() => undefined);
@@ -21,5 +22,5 @@ export async function recallSale(): Promise<Sold | undefined> {
     !order.additions?.length &&
     !order.lines?.some(({ collected_at }) => collected_at) &&
     !order.tickets.some(({ inside_since, left_at }) => inside_since ?? left_at);
-  return isUntouched ? { order, isRecalled: true } : undefined;
+  return isUntouched ? { order, isRenewal, isRecalled: true } : undefined;
 }

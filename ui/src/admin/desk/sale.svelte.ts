@@ -27,7 +27,7 @@ import { withDefaultFirst } from './quotas';
 import { agreedTerms, readTogether } from './together';
 
 type Hold = Schemas['Hold'];
-export type Sold = { order: Schemas['Order']; change?: number | undefined; isRecalled?: boolean };
+export type Sold = { order: Schemas['Order']; change?: number | undefined; isRecalled?: boolean; isRenewal?: boolean };
 /** With a `subscription`, `showtime` is that subscription in the shape of a performance. */
 type Desk = { house: House; showtime: Schemas['Showtime']; subscription?: Subscription | undefined; title: string; zone: string; version: () => number; till: OwnTill; onsold: (sold: Sold) => void };
 
@@ -580,6 +580,7 @@ export class Sale {
   }
 
   async #sold(sold: Sold): Promise<void> {
+    const { isRenewal } = this;
     this.busy = true;
     updateRecord(sold.order.customer, this.buyer);
     const note = [...new Set(this.items.map((item) => item.reservation?.note))].filter(Boolean).join('\n');
@@ -588,7 +589,7 @@ export class Sale {
     const problem = note ? await given(client.PATCH('/api/v1/orders/{order}', { params, body: { note } })).then(() => undefined, problemOf) : undefined;
     this.finish();
     [this.busy, this.lostNote] = [false, problem ? note : ''];
-    this.desk.onsold(sold);
+    this.desk.onsold({ ...sold, isRenewal });
   }
 
   async #tick(): Promise<void> {

@@ -39,7 +39,7 @@
   });
 
   const fits = (text: string) => has(text, words);
-  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (TABS[entry.name] ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: entry.name === 'programme' || entry.name === 'subscriptions' ? tell(`palette.also.${entry.name}`) : '' })));
+  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (TABS[entry.name] ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: address === 'programme' || address === 'subscriptions' || address === 'post' ? tell(`palette.also.${address}`) : '' })));
   const places = [...pages, ...settingsFor(viewer()).map(({ href, title, also }) => ({ href, name: title, more: tellStaff('nav.settings'), also }))];
   const groups = $derived.by(() => {
     const shows = words.trim() ? dates.map(({ id, title, starts_at: at, zone }) => ({ href: `/admin/${may('orders') ? 'house' : 'door'}/${id}`, name: title, more: `${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}` })) : [];

@@ -26,6 +26,7 @@ export const HELP: Record<string, string> = {
   customer: 'guide/customers',
   'customers/duplicates': 'guide/customers#merge-duplicates',
   'customers/import': 'guide/customer-lists',
+  post: 'guide/letters',
   subscriptions: 'guide/subscriptions',
   subscription: 'guide/subscriptions',
   vouchers: 'guide/promo-codes',

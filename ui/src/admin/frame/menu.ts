@@ -30,6 +30,10 @@ export const TABS: Partial<Record<EntryName, Link[]>> = {
     { address: 'reservations', label: 'nav.reservations' },
     { address: 'gifts', label: 'nav.gifts' },
   ],
+  customers: [
+    { address: 'customers', label: 'nav.customers' },
+    { address: 'post', label: 'nav.post' },
+  ],
   reports: [
     { address: 'sales', label: 'nav.sales' },
     { address: 'reports', label: 'nav.takings' },

@@ -62,6 +62,7 @@ export const places: Record<string, Place> = {
     for: ['manage'],
     load: () => import('../customers/import/Import.svelte'),
   },
+  post: { under: ['customers'], for: ['sell'], load: () => import('../post/Post.svelte') },
   subscriptions: {
     under: ['subscriptions'],
     for: ['manage'],

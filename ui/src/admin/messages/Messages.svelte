@@ -34,12 +34,16 @@
     ['group.dates', ['reminder', 'thanks', 'moved', 'postponed', 'cancelled', 'sale_opens']],
     ['group.tickets', ['reseated', 'passed_on', 'void']],
     ['group.waitlist', ['waitlist_confirm', 'waitlist_joined', 'waitlist_offered', 'waitlist_ending', 'waitlist_lapsed', 'waitlist_invited']],
+    ['group.post', ['letter']],
   ];
   type Part = 'subject' | 'text' | 'html';
   type Wrong = Problem & { line: number; column: number; word?: string };
 
   // Each has a page of its own: what is saved when one leaves belongs to this one.
   const occasion = untrack(() => id) || 'tickets';
+  const isLetter = occasion === 'letter';
+  /** In a letter, the block `shows` is whatever the letter is about. */
+  const label: typeof tell = (key, values) => tell(isLetter && key === 'var.shows' ? 'var.news' : key, values);
   let language: Language = $state(last.language ?? spoken());
   let list: Schemas['TemplateOccasion'][] = $state.raw([]);
   let template: Schemas['Template'] | undefined = $state.raw();
@@ -142,7 +146,7 @@
       await given(asked);
       take(await asked);
       await overview();
-      told = tell('used');
+      told = tell(isLetter ? 'used.letter' : 'used');
     });
   const test = () =>
     work.do(async () => {
@@ -171,7 +175,7 @@
   const fields = $derived.by(() => {
     // The labels are in the language of the page.
     spoken();
-    return new Fields([...(known?.parts ?? []), ...(known?.variables ?? [])], tell);
+    return new Fields([...(known?.parts ?? []), ...(known?.variables ?? [])], label);
   });
   const needsCode = $derived(!fields.canShow(`${wording.subject}\n${wording.text}`));
   const chips = $derived(wantsCode || needsCode ? undefined : fields);
@@ -216,6 +220,7 @@
         <button type="button" lang={one} aria-pressed={one === language} onclick={() => speak(one)}>{LANGUAGES[one] ?? one}</button>
       {/each}
     </div>
+    {#if isLetter}<p class="note">{tell('letter.hint')}</p>{/if}
     {#if work.problem}<Refusal problem={work.problem} retry={template ? undefined : load} />{/if}
     {#if told}<div class="note good" role="status"><p>{told}</p></div>{/if}
     {#if conflict}<div class="note warn" role="alert"><h2>{tell('conflict')}</h2><button class="button small" type="button" onclick={load}>{tell('conflict.load')}</button></div>{/if}
@@ -231,7 +236,7 @@
       <fieldset class="field"><legend>{tell('insert')}</legend>
         <div class="chips">
           {#each [...(writing === 'subject' ? [] : (known?.parts ?? [])), ...(known?.variables ?? [])] as variable (variable)}
-            <button class="button" type="button" data-variable={variable} onclick={() => editors[writing]?.insert(variable)}>{tell(`var.${variable}` as MessageKey)}</button>
+            <button class="button" type="button" data-variable={variable} onclick={() => editors[writing]?.insert(variable)}>{label(`var.${variable}` as MessageKey)}</button>
           {/each}
         </div></fieldset>
       <Condition {fields} variables={known?.variables ?? []} onadd={(test, hasElse) => editors[writing]?.wrap(test, hasElse)} />

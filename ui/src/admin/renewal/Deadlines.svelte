@@ -33,6 +33,7 @@
   let form = $state(untrack(() => formOf(saved, cluster.now(), zone)));
   let setsSingles = $state(isOpening);
   const fault = $derived(faultOf(form, saved, cluster.now(), zone));
+  const isSooner = $derived(!!form.answerBy && form.answerBy < wallOf(saved.answer_by ?? '', zone));
   const unseated = $derived(countOf(renewal, 'impossible').rights);
   const emails = $derived(countOf(renewal, 'undecided').rights - renewal.letters);
 
@@ -74,6 +75,7 @@
   {onno}
 >
   {@render moment('answerBy', word(renewal.continuing ? 'renew.form.continuing' : 'renew.form.lapses'))}
+  {#if isSooner}<p class="note warn">{word('renew.form.sooner')}</p>{/if}
   <label class="check"><input type="checkbox" bind:checked={form.hasSwaps} />{word('renew.form.hasSwaps')}</label>
   {#if form.hasSwaps}{@render moment('swapsUntil', word('renew.form.swapsUntil.hint'))}{/if}
   {@render moment('newFrom', word('renew.form.newFrom.hint'))}

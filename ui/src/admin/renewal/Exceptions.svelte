@@ -1,27 +1,30 @@
-<!-- What staff have to do by hand in a renewal. Each entry names who is affected and has one action. -->
+<!-- What staff have to do by hand in a renewal. Each entry names who is affected and leads to the remedy. -->
 <script lang="ts">
-  import { Work } from '../../parts/work.svelte';
-  import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { obstacleOf } from './describe';
+  import { isPastDeadline, obstacleOf, unsoldIn, whyUntold } from './describe';
   import { countOf, type Filter, found } from './figures';
-  import { deskLink, type Renewal, type Right, saveLetters, seatsOf } from './renewal';
+  import { deskLink, type Renewal, type Right, seatsOf } from './renewal';
   import { word } from 'texts:admin-renewal';
 
   type Props = {
     renewal: Renewal;
     rights: Right[];
+    onopen: (right: Right) => void;
     onseats: (right: Right) => void;
     onfilter: (filter: Filter) => void;
     onsingles: () => void;
   };
-  let { renewal, rights, onseats, onfilter, onsingles }: Props = $props();
+  let { renewal, rights, onopen, onseats, onfilter, onsingles }: Props = $props();
   const SHOWN = 4;
-  const work = new Work();
   const isOpen = $derived(renewal.phase !== 'preparing' && !renewal.progress);
   const impossible = $derived(found(rights, 'impossible', ''));
   const overdue = $derived(found(rights, 'overdue', ''));
   const uninvoiced = $derived(found(rights, 'uninvoiced', ''));
+  const unsold = $derived(found(rights, 'unsold', ''));
+  // An e-mail may only be on its way, so those who have none come before the others.
+  const urgencyOf = (right: Right) => 2 * Number(isPastDeadline(right)) + Number(!right.email);
+  const untold = $derived(found(rights, 'untold', '').sort((a, b) => urgencyOf(b) - urgencyOf(a)));
+  const needsLettersLater = $derived(renewal.phase === 'preparing' && renewal.letters > 0);
   const singlesFrom = $derived(renewal.single_tickets_from);
   const areSinglesEarly = $derived(
     isOpen &&
@@ -29,7 +32,10 @@
       (!singlesFrom || Date.parse(singlesFrom) < Date.parse(renewal.new_subscribers_from ?? '')),
   );
   const count = $derived(
-    impossible.length + overdue.length + uninvoiced.length + Number(renewal.letters > 0) + Number(areSinglesEarly),
+    [impossible, overdue, uninvoiced, unsold].flat().length +
+      Math.max(untold.length, renewal.untold) +
+      Number(needsLettersLater) +
+      Number(areSinglesEarly),
   );
 </script>
 
@@ -56,7 +62,6 @@
     <h2>{word('renew.exceptions')}</h2>
     <span class="dim push">{count}</span>
   </header>
-  {#if work.problem}<div class="in"><Refusal problem={work.problem} /></div>{/if}
   <ul class="plain todo">
     {#each impossible.slice(0, SHOWN) as right (right.id)}
       <li>
@@ -83,18 +88,42 @@
       </li>
     {/each}
     {@render rest(uninvoiced, 'uninvoiced')}
-    {#if renewal.letters}
+    {#each unsold.slice(0, SHOWN) as right (right.id)}
+      {#each right.unsold ?? [] as date (date.showtime)}
+        {@const id = `${right.id}-${date.showtime}`}
+        <li>
+          {@render what(id, 'warn', right.name, unsoldIn(date))}
+          <a class="button" href="/admin/house/{date.showtime}" aria-describedby="exception-{id}">
+            {word('renew.unsold.open')}
+          </a>
+        </li>
+      {/each}
+    {/each}
+    {@render rest(unsold, 'unsold')}
+    {#if renewal.untold}
       <li>
+        {@render what('post', 'warn', word('renew.untold', { n: renewal.untold }), word('renew.untold.more'))}
+        {#if may('sell')}
+          <a class="button" href="/admin/post" aria-describedby="exception-post">{word('renew.letters.print')}</a>
+        {/if}
+      </li>
+    {/if}
+    {#each untold.slice(0, SHOWN) as right (right.id)}
+      <li data-untold>
         {@render what(
-          'letters',
-          'warn',
-          word('renew.letters', { n: renewal.letters }),
-          word(isOpen ? 'renew.letters.more' : 'renew.letters.later'),
+          right.id,
+          isPastDeadline(right) ? 'bad' : 'warn',
+          `${right.name}, ${seatsOf(right)}`,
+          whyUntold(right),
         )}
-        {#if isOpen && may('sell')}{@render action('letters', word('renew.letters.print'), () =>
-            work.do(() => saveLetters(renewal.package, word('renew.letters.file'))),
-          )}
-        {:else}{@render action('letters', word('renew.letters.who'), () => onfilter('letter'))}{/if}
+        {#if may('sell')}{@render action(right.id, word('renew.resolve'), () => onopen(right))}{/if}
+      </li>
+    {/each}
+    {@render rest(untold, 'untold')}
+    {#if needsLettersLater}
+      <li>
+        {@render what('letters', 'warn', word('renew.letters', { n: renewal.letters }), word('renew.letters.later'))}
+        {@render action('letters', word('renew.letters.who'), () => onfilter('letter'))}
       </li>
     {/if}
     {#if areSinglesEarly}

@@ -175,6 +175,7 @@
       <Exceptions
         {renewal}
         {rights}
+        onopen={open}
         onseats={(right) => (unseated = right)}
         onfilter={setFilter}
         onsingles={() => askSingles(wallOf(renewal.new_subscribers_from ?? '', zone))}

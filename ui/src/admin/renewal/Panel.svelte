@@ -4,13 +4,15 @@
   import { money } from '../../i18n/format';
   import { copy } from '../../parts/copy';
   import Exact from '../../parts/Exact.svelte';
+  import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import ReplaceLink from '../links/ReplaceLink.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
+  import { tell } from 'texts:admin';
   import { word as subscriptions } from 'texts:admin-subscriptions';
-  import { remarksOn, wantedBy } from './describe';
+  import { remarksOn, unsoldIn, wantedBy, whyUntold } from './describe';
   import type { LiveRenewal } from './live.svelte';
   import {
     answer,
@@ -31,7 +33,7 @@
   import Wishes from './Wishes.svelte';
   import { word } from 'texts:admin-renewal';
 
-  type Question = 'keep' | 'pause' | 'end' | 'leave' | 'undo' | 'bring_back';
+  type Question = 'told' | 'keep' | 'pause' | 'end' | 'leave' | 'undo' | 'bring_back';
   let { live, renewal, listed, onclose }: { live: LiveRenewal; renewal: Renewal; listed: Right; onclose: () => void } =
     $props();
   const work = new Work();
@@ -115,7 +117,26 @@
       {#if code && standing !== 'draft'}<dt>{word('renew.code')}</dt>
         <dd><Exact text={code} /></dd>{/if}
     </dl>
-    {#if right.overdue}<p class="note warn">{word('renew.overdue')}</p>
+    {#each right.unsold ?? [] as date (date.showtime)}
+      <p class="note warn">{unsoldIn(date)} <a href="/admin/house/{date.showtime}">{word('renew.unsold.open')}</a></p>
+    {/each}
+    {#if right.former_price && standing === 'open'}
+      <p class="note"><Filled text={word('renew.dearer')} price={money(right.former_price)} /></p>
+    {/if}
+    {#if right.untold}
+      <div class="note warn">
+        <p>{whyUntold(right)} {word('renew.untold.ways')}</p>
+        {#if may('sell')}
+          <div class="row">
+            <button class="button" type="button" onclick={() => (asks = 'told')}>{word('renew.ask.told')}</button>
+            <a class="button" href="/admin/post">{tell('nav.post')}</a>
+            {#if right.customer}
+              <a class="button" href="/admin/customer/{right.customer}">{word('renew.untold.address')}</a>
+            {/if}
+          </div>
+        {/if}
+      </div>
+    {:else if right.overdue}<p class="note warn">{word('renew.overdue')}</p>
     {:else if right.uninvoiced}<p class="note warn">{word('renew.uninvoiced')}</p>
     {:else if right.continues && standing === 'open'}<p class="note">{word('renew.continues')}</p>
     {:else if standing === 'draft'}<p class="note">{word('renew.draft')}</p>{/if}

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { stateOf } from './describe';
   import type { Right } from './renewal';
-  import { word } from 'texts:admin-renewal';
 
   let { right }: { right: Right } = $props();
   const { state, overdue } = $derived(right);
@@ -16,5 +15,5 @@
   class:bad={overdue || state === 'impossible'}
   data-state={state}
 >
-  {overdue ? word('renew.state.overdue') : stateOf(right)}
+  {stateOf(right)}
 </span>

@@ -9,13 +9,15 @@
   import Refusal from '../Refusal.svelte';
   import { readSubscriptions, spanOf, type Subscription } from '../subscriptions/subscription';
   import { everybody } from './figures';
-  import { readRenewal, renewalLink, rollOver } from './renewal';
+  import LeftOut from './LeftOut.svelte';
+  import { type Outcome, readRenewal, renewalLink, rollOver } from './renewal';
   import Unusual from './Unusual.svelte';
   import { word } from 'texts:admin-renewal';
 
   let { subscription }: { subscription: Subscription } = $props();
   const KINDS = ['kept', 'substituted', 'moved', 'impossible'] as const;
   const work = new Work();
+  let result: Outcome | undefined = $state.raw();
 
   const following = Query.of(readSubscriptions);
   const wanted = $derived(new URLSearchParams(here.query).get('to'));
@@ -34,7 +36,7 @@
   const rolled = new Query(
     () => chosen?.id,
     (to) => {
-      work.problem = undefined;
+      work.problem = result = undefined;
       return Promise.all([rollOver(to, { from, preview: true }), readRenewal(to)]);
     },
   );
@@ -42,8 +44,9 @@
   // The renewal's own page shows the progress, since a large house goes on after the server has answered.
   const confirm = (to: string) =>
     work.do(async () => {
-      await rollOver(to, { from, preview: false });
-      go(renewalLink(to));
+      const outcome = await rollOver(to, { from, preview: false });
+      if (outcome.left_out) result = outcome;
+      else go(renewalLink(to));
     });
 </script>
 
@@ -70,6 +73,10 @@
   <div class="stack" aria-live="polite">
     {#if isEarly}<p class="note warn">{word('renew.next.early', { span: spanOf(subscription.dates) })}</p>{/if}
     {#if rolled.problem}<Refusal problem={rolled.problem} retry={rolled.reload} />
+    {:else if chosen && result}
+      <LeftOut outcome={result} />
+      <p class="note good">{word('renew.next.done')}</p>
+      <a class="button main" href={renewalLink(chosen.id)}>{word('renew.go')}</a>
     {:else if chosen && rolled.current}
       {@const [outcome, renewal] = rolled.current}
       {@const n = KINDS.reduce((sum, kind) => sum + outcome[kind], 0)}
@@ -85,6 +92,7 @@
         {/each}
       </dl>
       <Unusual rights={outcome.exceptions} />
+      <LeftOut {outcome} />
       {#if hasSome}<p class="note">{word('renew.next.some')}</p>{/if}
       {#if n || hasSome}
         <p class="note" class:warn={renewal.phase !== 'preparing'}>

@@ -1,4 +1,5 @@
 // Describes anything unusual about a subscriber's seats.
+import { now } from '../../api/now.svelte';
 import { seatsIn } from '../desk/places';
 import { startOf } from '../subscriptions/subscription';
 import type { Renewal, Right } from './renewal';
@@ -14,8 +15,11 @@ export function obstacleOf({ obstacle }: Right): string {
 }
 
 /** There is one word for leaving, and a remark says how it came about. */
-export const stateOf = ({ state }: Right): string =>
-  word(`renew.state.${state === 'lapsed' || state === 'cancelled' ? 'ended' : state}`);
+export function stateOf({ state, untold, overdue }: Right): string {
+  if (untold) return word('renew.group.untold');
+  if (overdue) return word('renew.state.overdue');
+  return word(`renew.state.${state === 'lapsed' || state === 'cancelled' ? 'ended' : state}`);
+}
 
 export const remarksOn = (right: Right): string[] =>
   [
@@ -28,6 +32,17 @@ export const remarksOn = (right: Right): string[] =>
       word('renew.substitute', { when: startOf(one), seats: seatsIn(one.labels).join(' · ') }),
     ),
   ].filter(Boolean);
+
+export const isPastDeadline = ({ answer_by }: Right): boolean => Date.parse(answer_by ?? '') < now();
+
+export const whyUntold = (right: Right): string =>
+  [
+    word(right.email ? 'renew.untold.email' : 'renew.untold.no_email'),
+    word(isPastDeadline(right) ? 'renew.untold.late' : 'renew.untold.safe'),
+  ].join(' ');
+
+export const unsoldIn = (date: NonNullable<Right['unsold']>[number]): string =>
+  word('renew.unsold', { when: startOf(date), seats: seatsIn(date.labels).join(' · ') });
 
 export function wantedBy({ wanted }: Right, tiers: { id: string; name: string }[]): string {
   if (!wanted) return '';

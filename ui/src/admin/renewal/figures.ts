@@ -13,7 +13,15 @@ export const GROUPS = {
   impossible: ['impossible'],
 } as const satisfies Record<string, State[]>;
 export type Group = keyof typeof GROUPS;
-export const FILTERS = [...(Object.keys(GROUPS) as Group[]), 'overdue', 'uninvoiced', 'letter', 'substituted'] as const;
+export const FILTERS = [
+  ...(Object.keys(GROUPS) as Group[]),
+  'untold',
+  'overdue',
+  'uninvoiced',
+  'unsold',
+  'letter',
+  'substituted',
+] as const;
 export type Filter = (typeof FILTERS)[number];
 
 export function countOf({ counts }: Pick<Renewal, 'counts'>, ...groups: Group[]): { rights: number; seats: number } {
@@ -35,7 +43,8 @@ export function rateOf(rights: Right[]): { renewing: number; all: number; share:
 }
 
 function isIn(right: Right, filter: Filter): boolean {
-  if (filter === 'overdue' || filter === 'uninvoiced') return !!right[filter];
+  if (filter === 'untold' || filter === 'overdue' || filter === 'uninvoiced') return !!right[filter];
+  if (filter === 'unsold') return !!right.unsold?.length;
   if (filter === 'letter') return !right.email && isIn(right, 'undecided');
   if (filter === 'substituted') return right.substitutes.length > 0;
   return GROUPS[filter].some((state) => state === right.state);

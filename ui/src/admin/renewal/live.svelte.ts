@@ -59,7 +59,9 @@ export class LiveRenewal {
         const renewal = await readRenewal(this.id);
         const state = JSON.stringify(renewal);
         // Thousands of subscribers take many requests, so they are only read when the figures have changed.
-        const isListed = state === this.#listedFor || (renewal.progress && this.rights);
+        // An e-mail that goes out changes none of them.
+        const isSending = (this.rights?.filter(({ untold }) => untold).length ?? 0) > renewal.untold;
+        const isListed = (state === this.#listedFor && !isSending) || (renewal.progress && this.rights);
         return { renewal, state, rights: isListed ? this.rights : await readRights({ package: this.id }) };
       },
       onvalue: ({ renewal, rights, state }) => {

@@ -74,6 +74,27 @@ async function notices(): Promise<Chore[]> {
   return counted('notices', '/admin/withdrawals', page);
 }
 
+async function renewals(): Promise<Chore[]> {
+  const { items } = await given(client.GET('/api/v1/renewals'));
+  return items.flatMap((renewal) => {
+    const chore = (kind: Chore['kind'], n: number, query: string): Chore[] =>
+      n ? [{ kind, href: `/admin/subscription/${renewal.package}?${query}`, values: { n, name: renewal.name } }] : [];
+    const movers = renewal.phase === 'swap_round' && may('manage') ? renewal.counts.moving?.rights : 0;
+    return [
+      ...chore('untold', renewal.untold_overdue, 'view=renewal&list=untold'),
+      ...chore('moves', movers ?? 0, 'view=swaps'),
+      ...chore('unordered', renewal.overdue, 'view=renewal&list=overdue'),
+      ...chore('uninvoiced', renewal.uninvoiced, 'view=renewal&list=uninvoiced'),
+      ...chore('unsold', renewal.unsold, 'view=renewal&list=unsold'),
+    ];
+  });
+}
+
+async function post(): Promise<Chore[]> {
+  const { counts } = await given(client.GET('/api/v1/letters', { params: { query: { counts_only: true } } }));
+  return counts.envelopes ? [{ kind: 'post', href: '/admin/post', values: { n: counts.envelopes } }] : [];
+}
+
 async function payouts(): Promise<Chore[]> {
   const page = await given(client.GET('/api/v1/payouts', { params: { query: { limit } } }));
   return counted('payouts', '/admin/orders?view=payouts', page);
@@ -152,6 +173,8 @@ export const SOURCES: Source[] = [
   { right: 'orders', read: selling },
   { right: 'orders', read: sending },
   { right: 'sell', read: notices },
+  { right: 'sell', read: renewals },
+  { right: 'sell', read: post },
   { right: 'orders', read: payouts },
   { right: 'orders', read: unpaid, everyMs: 300_000 },
   { right: 'sell', read: toInvoice },
