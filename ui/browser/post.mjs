@@ -76,6 +76,7 @@ async function renewAndUndo(page) {
   await button(page, 'Helga Stone').click();
   await nav(dialog, 'Renew and take payment');
   await shows(page.locator('[data-total]'), '€90.00');
+  await page.getByText('The renewal includes the postponed performance.').waitFor();
   await downloaded(page, button(page, 'Sell 1 season ticket'));
   await button(page, /^Undo/).click();
   await dialog.getByText('The subscriber is undecided again').waitFor();

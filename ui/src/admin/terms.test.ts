@@ -13,6 +13,7 @@ const TERMS: [language: string, term: string, synonyms: RegExp][] = [
   ['en', 'price band', /price (categor|group|tier)/i],
   ['en', 'promo code', /discount code|coupon/i],
   ['en', 'general admission', /free seating/i],
+  ['en', 'continue, unless the subscriber renews', /renews every|renewed on invoice|renew by itself|renew for next/i],
   ['de', 'Kunde', /Käufer/],
   ['de', 'Termin', /Vorstellung|Aufführung/],
   ['de', 'Ticket', /Eintrittskarte|# Karten\b/],

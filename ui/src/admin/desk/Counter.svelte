@@ -148,7 +148,10 @@
     <Step number={1} at={step} title={subscription ? subscriptions('subs.tickets') : word('desk.tickets')} />
     {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscriptions('subs.problem')}</strong><br />{subscription.problem}</p></div>
     {:else if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
-    {#if sale.isRenewal}<div class="note"><p>{subscriptions('subs.desk.renewal')}</p></div>{/if}
+    {#if sale.isRenewal}
+      {@const postponed = subscription?.dates.filter(({ status }) => status === 'postponed').length}
+      <div class="note"><p>{subscriptions('subs.desk.renewal')}</p>{#if postponed}<p>{subscriptions('subs.desk.postponed', { n: postponed })}</p>{/if}</div>
+    {/if}
     {#if sale.hasOtherCurrency}<div class="note warn"><p>{word('desk.currency')}</p></div>{/if}
     <Grid bind:this={grid} {sale} {known} />
     {#if sale.member.schemes.length || sale.isPresale}{#await import('./Benefits.svelte') then { default: Benefits }}<Benefits {sale} />{/await}{/if}

@@ -196,7 +196,7 @@
 <Head title={name} window="{tell('messages')}: {name}">
   {#snippet sub()}<span role="status">{status}</span>{/snippet}
   <a class="button quiet" href="/admin/audience">{tell('messages.audience')}</a>
-  <button class="button" type="button" disabled={work.busy || !template} onclick={test}>{tell('test')}</button>
+  {#if !isLetter}<button class="button" type="button" disabled={work.busy || !template} onclick={test}>{tell('test')}</button>{/if}
   <button class="button main" type="button" disabled={work.busy || !!wrong || !(template?.draft || dirty)} aria-describedby="in-use" onclick={() => (lacksLink ? (warning = true) : use())}>{tell('use')}</button>
 </Head>
 <div class="desk">
@@ -242,7 +242,7 @@
       <Condition {fields} variables={known?.variables ?? []} onadd={(test, hasElse) => editors[writing]?.wrap(test, hasElse)} />
       {#if needsCode}<p class="small dim">{tell('chip.code.needed')}</p>
       {:else}<label class="check"><input type="checkbox" bind:checked={wantsCode} />{tell('chip.code')}</label>{/if}
-      <details open={!!wording.html || undefined}><summary>{tell('html')}</summary>
+      <details open={!!wording.html || undefined} hidden={isLetter}><summary>{tell('html')}</summary>
         <Source bind:this={editors.html} bind:value={wording.html} label={tell('html')} lines={8} max={100_000} wrong={lineOf('html')} describedby="wrong-html html-hint" oninput={typed} onfocus={focused('html')} />
         {@render mistake('html')}
         <p class="small dim" id="html-hint">{tell('html.hint')}</p></details>
@@ -251,7 +251,7 @@
     {/if}
   </div>
   <section class="see" aria-label={tell('messages.see')}>
-    {#if mail}<Preview {mail} {page} {shown} {orders} onorder={(chosen) => { order = chosen; void work.do(look); }} />{/if}
+    {#if mail}<Preview {mail} {page} {shown} {isLetter} {orders} onorder={(chosen) => { order = chosen; void work.do(look); }} />{/if}
   </section>
 </div>
 {#if warning}

@@ -4,9 +4,9 @@
   import Exact from '../../parts/Exact.svelte';
   import { tell } from 'texts:admin-messages';
 
-  type Props = { mail: Schemas['TemplatePreview']; page: string; shown: number; orders: Schemas['Order'][]; onorder: (order: string) => void };
+  type Props = { mail: Schemas['TemplatePreview']; page: string; shown: number; isLetter: boolean; orders: Schemas['Order'][]; onorder: (order: string) => void };
   /** `shown` counts what was saved: the page is loaded anew with each. */
-  let { mail, page, shown, orders, onorder }: Props = $props();
+  let { mail, page, shown, isLetter, orders, onorder }: Props = $props();
   const WAYS = ['mail', 'phone', 'text'] as const;
   let way: (typeof WAYS)[number] = $state('mail');
   /** The page that is seen stays until the next has been loaded. */
@@ -15,9 +15,11 @@
 </script>
 
 <div class="row views">
-  <div class="either" role="group" aria-label={tell('messages.see')}>
-    {#each WAYS as one (one)}<button type="button" aria-pressed={way === one} onclick={() => (way = one)}>{tell(`see.${one}`)}</button>{/each}
-  </div>
+  {#if !isLetter}
+    <div class="either" role="group" aria-label={tell('messages.see')}>
+      {#each WAYS as one (one)}<button type="button" aria-pressed={way === one} onclick={() => (way = one)}>{tell(`see.${one}`)}</button>{/each}
+    </div>
+  {/if}
   {#if orders.length}
     <label class="row as"><span class="small dim">{tell('see.as')}</span>
       <select class="input" value={mail.order} onchange={(e) => onorder(e.currentTarget.value)}>
@@ -30,10 +32,10 @@
 <article class:phone={way === 'phone'}>
   <header>
     <p><span class="dim">{tell('see.from')}</span> <Exact text={mail.from} /></p>
-    {#if mail.to}<p><span class="dim">{tell('see.to')}</span> <Exact text={mail.to} /></p>{/if}
+    {#if mail.to && !isLetter}<p><span class="dim">{tell('see.to')}</span> <Exact text={mail.to} /></p>{/if}
     <h3 data-subject><Exact text={mail.subject} /></h3>
   </header>
-  {#if way === 'text'}
+  {#if way === 'text' || isLetter}
     <pre translate="no" tabindex="-1">{mail.text}</pre>
   {:else}
     <div class="frames">

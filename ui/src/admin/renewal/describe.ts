@@ -38,7 +38,7 @@ export const isPastDeadline = ({ answer_by }: Right): boolean => Date.parse(answ
 export const whyUntold = (right: Right): string =>
   [
     word(right.email ? 'renew.untold.email' : 'renew.untold.no_email'),
-    word(isPastDeadline(right) ? 'renew.untold.late' : 'renew.untold.safe'),
+    isPastDeadline(right) ? word('renew.untold.late') : '',
   ].join(' ');
 
 export const unsoldIn = (date: NonNullable<Right['unsold']>[number]): string =>
