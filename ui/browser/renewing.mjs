@@ -221,6 +221,31 @@ export const renewing = (demo) => ({
     );
   },
 
+  'a dearer season needs the subscriber’s yes, and includes a postponed date': async () => {
+    const [{ call, next, sell, openRenewal }, page] = [await theatre(demo, true), await visitor(SMALL_PHONE)];
+    await sell({ name: 'Ben Okri', email: 'ben.dearer@example.org' }, 'D-1');
+    const prices = [
+      { tier: 'front', price: euros(30) },
+      { tier: 'back', price: euros(24) },
+    ];
+    await call('PATCH', `/packages/${next.id}`, { prices });
+    const codes = await openRenewal();
+    await call('PATCH', `/showtimes/${next.showtimes[0]}`, { state: 'postponed', reason: 'Our lead is ill.' });
+    const postponed = page.locator('li', { hasText: 'Parrot' }).getByText('New date to be announced');
+
+    await page.goto(`${demo.url}/renew#${codes['Ben Okri']}`);
+    await page.getByText('The price has gone up from €20').waitFor();
+    await page.getByText('After that we’ll release it.').waitFor();
+    await postponed.waitFor();
+    await checkAllViews(page, 'renewal-dearer');
+    await button(page, 'Renew and pay €24 by invoice').waitFor();
+    await button(page, 'Pay online instead').click();
+    await page.getByText('Show all 2 dates').click();
+    await postponed.waitFor();
+    await button(page, 'Pay €24.00').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
   'a continuing subscription says so, renews on invoice, and is cancelled with or without a refund': async () => {
     const [{ first, sell, openRenewal }, page] = [await theatre(demo, true), await visitor(SMALL_PHONE)];
     const continues = { hasText: /until you cancel.*at least 14 days before.*higher price unless you agree/ };

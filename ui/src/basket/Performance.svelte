@@ -145,7 +145,7 @@
       </div>
       <div class="stub">
         {#if line.isActive}
-          {#if season}<season.Held {hold} />{:else}<ul class="plain">
+          {#if season}<season.Held {hold} dates={season.evenings} />{:else}<ul class="plain">
               {#each tickets as ticket (ticket.key)}
                 {@const price = priceOf(ticket)}
                 <li data-ticket={ticket.key}>

@@ -7,7 +7,8 @@
   import type { Offer } from './offer';
   import { tell } from 'texts:subscriptions';
 
-  let { dates, about }: { dates: Offer['dates']; about?: Snippet<[Offer['dates'][number]]> } = $props();
+  type Shown = Offer['dates'][number] & { postponed?: boolean };
+  let { dates, about }: { dates: Shown[]; about?: Snippet<[Shown]> } = $props();
 </script>
 
 <ol class="plain">
@@ -16,7 +17,7 @@
     <li class:out={date.status !== 'included'}>
       {#if image?.files?.length}<Poster image={{ ...image, alt: '' }} sizes="(min-width: 44rem) 22vw, 5rem" />{/if}
       <div class="small">
-        <time datetime={date.starts_at}><Exact text={whenOf(date)} /></time>
+        <b><Exact text={whenOf(date)} /></b>
         <h3><a href="/e/{date.event}">{date.title}</a></h3>
         {#if date.summary}<p class="dim">{date.summary}</p>{/if}
         {#if date.status !== 'included'}<p class="tag">{tell(`season.out.${date.status}`)}</p>
@@ -61,7 +62,7 @@
   .out :global(.poster) {
     opacity: 0.45;
   }
-  time {
+  b {
     font-weight: 600;
   }
   h3 {

@@ -7,8 +7,9 @@
   import { placesLine, typeOf, whenOf } from './describe';
   import { tell } from 'texts:subscriptions';
 
-  let { hold }: { hold: Schemas['Hold'] } = $props();
-  const { seats = [], dates = [] } = $derived(hold.package ?? {}) as Partial<NonNullable<typeof hold.package>>;
+  type Dates = NonNullable<Schemas['Hold']['package']>['dates'];
+  let { hold, dates }: { hold: Schemas['Hold']; dates: Dates } = $props();
+  const seats = $derived(hold.package?.seats ?? []);
   const changed = $derived(dates.filter(({ places }) => places.some(({ substitute }) => substitute)));
   const notesOf = (places: { attributes?: string[] }[]) =>
     seatNotes({ attributes: places.flatMap(({ attributes }) => attributes ?? []) });

@@ -6,10 +6,12 @@ import { inWords } from '../show/rows';
 import { headline, includedDates, type Offer } from './offer';
 import { tell } from 'texts:subscriptions';
 
-type Dated = { starts_at: string; zone: string };
+type Dated = { starts_at: string; zone: string; postponed?: boolean };
 
-export const whenOf = ({ starts_at, zone }: Dated): string =>
-  `${date(starts_at, zone, { weekday: 'short', day: 'numeric', month: 'long' })}, ${time(starts_at, zone)}`;
+export const whenOf = ({ starts_at, zone, postponed }: Dated): string =>
+  postponed
+    ? tell('season.postponed')
+    : `${date(starts_at, zone, { weekday: 'short', day: 'numeric', month: 'long' })}, ${time(starts_at, zone)}`;
 
 /** Midnight is given as the last minute of the day before, so that nobody counts on one more day. */
 export function deadline(at: string | null | undefined, zone: string): string {
@@ -20,11 +22,12 @@ export function deadline(at: string | null | undefined, zone: string): string {
 
 /** "8 dates, 21 Sept 2027 to 25 Apr 2028". */
 export function datesLine(dates: Dated[]): string {
-  const [first, last, n] = [dates[0], dates.at(-1), dates.length];
+  const fixed = dates.filter(({ postponed }) => !postponed);
+  const [first, last, n] = [fixed[0], fixed.at(-1), dates.length];
   if (!first || !last) return '';
   const [start, end] = [dayKey(first.starts_at, first.zone), dayKey(last.starts_at, last.zone)];
   const to = date(last.starts_at, last.zone, { day: 'numeric', month: 'short', year: 'numeric' });
-  if (start === end) return tell('season.dates.day', { n, from: to });
+  if (start === end) return tell('season.dates.day', { n: fixed.length, from: to });
   const year = start.slice(0, 4) === end.slice(0, 4) ? undefined : 'numeric';
   return tell('season.dates', {
     n,

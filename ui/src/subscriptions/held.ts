@@ -16,10 +16,15 @@ export async function loadHeld(id: string): Promise<(hold: Schemas['Hold']) => H
 }
 
 function describeHeld(offer: Offer, hold: Schemas['Hold']) {
-  const [seats, dates] = [hold.package?.seats ?? [], hold.package?.dates ?? []];
+  const seats = hold.package?.seats ?? [];
+  // Only a renewal holds a postponed date.
+  const isPostponed = (id: string) =>
+    offer.dates.some(({ showtime, status }) => showtime === id && status === 'postponed');
+  const dates = (hold.package?.dates ?? []).map((date) => ({ ...date, postponed: isPostponed(date.showtime) }));
   const onHomePlan = (tier: string) => offer.prices.find((price) => price.tier === tier)?.home_tier ?? tier;
   return {
     offer,
+    evenings: dates,
     /** The request that holds the same places again. */
     places: ownPlaces(hold),
     seats: seats.filter(({ place }) => place).map((seat) => ({ ...seat, tier: onHomePlan(seat.tier) })),

@@ -12,12 +12,13 @@
   import { tell as tellSeason } from 'texts:subscriptions';
   import type { Right } from './api';
   import type { Renewal } from './renewal.svelte';
+  import { isPostponed } from './situation';
   import { tell } from 'texts:renewal';
 
   let { renewal, right, dates }: { renewal: Renewal; right: Right; dates: number } = $props();
-  const { price, single_price: singly, can, seats, substitutes } = $derived(right);
+  const { price, single_price: singly, former_price: former, can, seats, substitutes } = $derived(right);
   const { offer, isBusy } = $derived(renewal);
-  const isOnInvoice = $derived(right.continues && can.keep && !right.overdue);
+  const isOnInvoice = $derived((right.continues || !!former) && can.keep && !right.overdue);
   const people = $derived(
     [...grouped(seats, (seat) => typeOf(seat) || inLanguage(seat.tier_name))].map(
       ([type, all]) => `${all.length} × ${type}`,
@@ -50,11 +51,15 @@
     {dates ? tell('renew.party', { people: list(people), n: dates }) : list(people)}
     {#if singly && singly.amount > price.amount}<Filled text={tell('renew.singly')} price={money(singly, true)} />{/if}
   </p>
+  {#if former}<p class="note warn small"><Filled text={tell('renew.dearer')} price={money(former, true)} /></p>{/if}
 {/if}
 {#if substitutes.length}
   <p class="note warn small">
     <strong>{tellSeason('season.held.other', { n: substitutes.length })}</strong>
-    {#each substitutes as date (date.showtime)}<br /><Exact text="{whenOf(date)}: {labelsLine(date.labels)}" />{/each}
+    {#each substitutes as date (date.showtime)}
+      {@const when = whenOf({ ...date, postponed: isPostponed(right, date.showtime) })}
+      <br /><Exact text="{when}: {labelsLine(date.labels)}" />
+    {/each}
   </p>
 {/if}
 {#if price && isOnInvoice}

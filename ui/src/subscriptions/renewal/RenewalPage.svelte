@@ -12,13 +12,13 @@
   import Ticket from '../../show/Ticket.svelte';
   import Dates from '../Dates.svelte';
   import { datesLine, deadline, labelsLine, placesLine, venuesLine } from '../describe';
-  import { includedDates, postersOf } from '../offer';
+  import { postersOf } from '../offer';
   import type { Right } from './api';
   import Keep from './Keep.svelte';
   import OtherAnswers from './OtherAnswers.svelte';
   import Outcome from './Outcome.svelte';
   import type { Renewal } from './renewal.svelte';
-  import { hasSeats, situationOf } from './situation';
+  import { datesOf, hasSeats, situationOf } from './situation';
   import Thumbnail from './Thumbnail.svelte';
   import { tell } from 'texts:renewal';
 
@@ -34,7 +34,7 @@
   });
   const when = $derived(deadline(right.state === 'moving' ? right.swaps_until : right.answer_by, zone));
   const posters = $derived(offer ? postersOf(offer) : []);
-  const dates = $derived(offer ? includedDates(offer) : []);
+  const dates = $derived(offer ? datesOf(right, offer) : []);
   const notes = $derived(seatNotes({ attributes: right.seats.flatMap(({ attributes }) => attributes ?? []) }));
   const substitutes = $derived(hasSeats(right) ? right.substitutes : []);
   /** Lines break between these, so that a row keeps its letter. */

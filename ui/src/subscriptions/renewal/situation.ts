@@ -1,4 +1,5 @@
 // What the page tells a subscriber, from the state of their renewal.
+import { includedDates, type Offer } from '../offer';
 import type { Right } from './api';
 
 export type Situation =
@@ -25,6 +26,18 @@ export function situationOf({ state, origin, overdue, former, answer_by, swaps_u
   if (swapsEnd <= now && swapsEnd < Date.parse(answer_by ?? '')) return former?.length ? 'moved' : 'stayed';
   if (former?.length) return 'other';
   return origin === 'pause' ? 'back' : 'same';
+}
+
+export const isPostponed = ({ dates }: Right, id: string): boolean =>
+  !!dates?.some(({ showtime, postponed }) => showtime === id && postponed);
+
+/** A renewal includes the postponed dates that a new subscription leaves out. They come last. */
+export function datesOf(right: Right, offer: Pick<Offer, 'dates'>) {
+  const postponed = offer.dates.filter(({ showtime }) => isPostponed(right, showtime));
+  return [
+    ...includedDates(offer),
+    ...postponed.map((date) => ({ ...date, status: 'included' as const, postponed: true })),
+  ];
 }
 
 /** Whether the seats are the subscriber's, or are kept for them. */
