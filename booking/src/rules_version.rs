@@ -196,3 +196,6 @@ pub const TOLD_SUBSCRIBERS: u32 = 12;
 pub const KEPT_SEATS: u32 = 12;
 /// The wallet pass of a season ticket has all its dates.
 pub const SEASON_PASSES: u32 = 12;
+/// Each season ticket pays its own exchange fee, invoices name the package, and a subscription that was cancelled for
+/// the end of its season can still be ended at once.
+pub const SEASON_TERMS: u32 = 12;

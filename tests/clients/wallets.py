@@ -266,9 +266,18 @@ def a_card_shows_the_next_evening(wallet: str) -> None:
         if phone:
             return None if phone.has.get("voided") else (phone.has["barcodes"][0]["message"], shown(phone.has)["event"])
         saved = google.stored[name]
-        return (saved["barcode"]["value"], google.stored[saved["classId"]]["eventName"]["defaultValue"]["value"]) if saved["state"] == "ACTIVE" else None
+        return (saved["barcode"]["value"], saved["textModulesData"][0]["header"]) if saved["state"] == "ACTIVE" else None
 
     expect((own["card"]["code"], first["title"]), seen(), "the card")
+    # Without any update, the card must stay in view until its last evening.
+    starts = [datetime.fromisoformat(evening["starts_at"]) for evening in own["evenings"]]
+    if phone:
+        dates = [datetime.fromisoformat(one["date"]) for one in phone.has["relevantDates"]]
+        expect((starts, False), (dates, "relevantDate" in phone.has), "the card's dates")
+    else:
+        saved = google.stored[name]
+        ends = datetime.fromisoformat(saved["validTimeInterval"]["end"]["date"])
+        expect((True, False), (ends > starts[-1], "dateTime" in google.stored[saved["classId"]]), "the card's end")
     for what, change, wanted in [
         ("an evening that is passed on", (f"/api/v1/tickets/{first['ticket']}/transfer", {"name": "Zoe", "email": "zoe@example.org"}), (own["card"]["code"], second["title"])),
         ("a new card", (f"{path}/card",), None),

@@ -117,16 +117,18 @@ impl Composer {
         if let MessageKind::SeatRight(about) = kind {
             return self.renewal_letter(state, about, now_ms);
         }
+        let buyer = kind.order().and_then(|id| state.order(id)).map(|order| order.buyer.email.clone());
         let message = Message {
             id: MessageId::default(),
             organization: Some(organization),
-            to: Box::default(),
+            to: buyer.unwrap_or_default(),
             kind: kind.clone(),
             created_at_ms: now_ms,
             queued_at_ms: now_ms,
             delivery: DeliveryStatus::Waiting,
         };
-        let mut content = EmailContent::for_message(self, state, &message, Links::Hidden, now_ms)?;
+        // No link is printed, but only an e-mail that has its links has the cards.
+        let mut content = EmailContent::for_message(self, state, &message, Links::Shown, now_ms)?;
         let texts = &texts_and_formatter(Some(content.language)).0.letter;
         if let Some(invoice) = &content.invoice {
             let usual = if invoice.corrects.is_some() { texts.credit_note } else { texts.invoice };

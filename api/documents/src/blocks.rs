@@ -7,7 +7,7 @@ use crate::pdf_page::{
     Column, FULL_WIDTH, LEFT, PAGE_SIZE, Pdf, PdfError, PdfPage, RULE_COLOUR, TEXT_COLOUR, TextStyle,
 };
 
-const TOP: f32 = 56.0;
+pub(crate) const TOP: f32 = 56.0;
 const BOTTOM: f32 = PAGE_SIZE.1 - 44.0;
 /// More lines than these would not fit on one page.
 const LINES_MAX: usize = 38;

@@ -81,13 +81,13 @@ impl LoadedFont {
 pub(crate) struct FontStack(Vec<Arc<LoadedFont>>);
 
 /// A part of a line that has a single font and direction.
-pub(crate) struct TextRun<'a> {
-    pub(crate) text: &'a str,
+pub(crate) struct TextRun {
+    pub(crate) text: String,
     pub(crate) font: Font,
     pub(crate) glyphs: Vec<KrillaGlyph>,
 }
 
-impl TextRun<'_> {
+impl TextRun {
     /// As a multiple of the font size.
     pub(crate) fn width(&self) -> f32 {
         self.glyphs.iter().map(|glyph| glyph.x_advance).sum()
@@ -107,11 +107,12 @@ impl FontStack {
     /// Wraps a text into lines of at most `width`. Words that are too wide are split.
     pub(crate) fn lines(&self, text: &str, size: f32, width: f32) -> Vec<String> {
         let mut lines: Vec<String> = Vec::new();
-        let mut line = String::new();
+        let (mut line, mut line_width, space) = (String::new(), 0.0, self.width(" ", size));
         for word in text.split_whitespace() {
-            let longer = if line.is_empty() { word.to_owned() } else { format!("{line} {word}") };
-            if self.width(&longer, size) <= width {
-                line = longer;
+            let (gap, gap_width) = if line.is_empty() { ("", 0.0) } else { (" ", space) };
+            line_width += gap_width + self.width(word, size);
+            if line_width <= width {
+                line.extend([gap, word]);
                 continue;
             }
             if !line.is_empty() {
@@ -124,6 +125,7 @@ impl FontStack {
                     lines.push(std::mem::replace(&mut line, c.to_string()));
                 }
             }
+            line_width = self.width(&line, size);
         }
         if !line.is_empty() {
             lines.push(line);
@@ -133,7 +135,7 @@ impl FontStack {
 
     /// Splits a line into runs in visual order, from left to right (the Unicode bidirectional algorithm). The base
     /// direction comes from the first letter of `paragraph`, not of this line.
-    pub(crate) fn text_runs<'a>(&self, line: &'a str, paragraph: &str) -> Vec<TextRun<'a>> {
+    pub(crate) fn text_runs(&self, line: &str, paragraph: &str) -> Vec<TextRun> {
         if line.is_empty() {
             return Vec::new();
         }
@@ -149,7 +151,7 @@ impl FontStack {
             }
             let direction = if is_rtl { Direction::RightToLeft } else { Direction::LeftToRight };
             pieces.extend(parts.into_iter().map(|(text, loaded)| TextRun {
-                text,
+                text: text.to_owned(),
                 font: loaded.font.clone(),
                 glyphs: loaded.shape(text, direction),
             }));
@@ -342,7 +344,7 @@ mod tests {
         let mut title = "Sonata in C♯ minor, Trio in B♭".to_owned();
         assert!(fonts.transliterate(&mut title));
         let runs = fonts.bold.text_runs(&title, &title);
-        assert_eq!(runs.iter().map(|run| run.text).collect::<String>(), title);
+        assert_eq!(runs.iter().map(|run| &*run.text).collect::<String>(), title);
         let symbols = runs.iter().filter(|run| run.text.contains(['♯', '♭']));
         assert!(symbols.map(|run| run.text.trim()).eq(["♯", "♭"]), "each in the font that has it");
     }
@@ -377,7 +379,7 @@ mod tests {
             assert!(fonts.transliterate(&mut transliterated), "{line}");
             let runs = fonts.plain.text_runs(line, line);
             assert!(runs.iter().all(|run| run.width() > 0.0));
-            runs.iter().map(|run| (run.text.to_owned(), run.glyphs[0].text_range.start > 0)).collect()
+            runs.iter().map(|run| (run.text.clone(), run.glyphs[0].text_range.start > 0)).collect()
         };
         let run = |text: &str, is_rtl| (text.to_owned(), is_rtl);
         assert_eq!(lay_out("Ada שלום עולם 2"), [run("Ada ", false), run("2", false), run("שלום עולם ", true)]);

@@ -6,7 +6,7 @@ use booking::finance::books::invoices::Invoice;
 use krilla::image::Image;
 use krilla::metadata::Metadata;
 
-use crate::blocks::Block;
+use crate::blocks::{Block, TOP};
 use crate::fonts::Fonts;
 use crate::pdf_page::{
     Column, FULL_WIDTH, LEFT, MUTED_COLOUR, PAGE_SIZE, Pdf, PdfError, PdfPage, RIGHT, TEXT_COLOUR, TextStyle,
@@ -141,21 +141,23 @@ impl Pdf<'_> {
         letter: Letter,
     ) -> Result<(), PdfError> {
         let mut slip = letter.slip.as_ref();
-        let rest = self.page(|page| {
+        let mut draw_text = |page: &mut PdfPage<'_, '_>, top: f32, from: usize| {
+            let (end, rest) = page.blocks(fonts, TEXT_SIZE, top, letter.text.get(from..).unwrap_or_default());
+            if let Some(slip) = slip.take_if(|_| rest.is_empty() && end + 6.0 <= SLIP_TOP) {
+                page.draw_slip(fonts, slip);
+            }
+            (!rest.is_empty() || slip.is_some()).then_some(letter.text.len() - rest.len())
+        };
+        let mut next = self.page(|page| {
             draw_head(page);
             let top = WINDOW_TOP + WINDOW_HEIGHT;
             page.text_to_right(RIGHT, top, TextStyle::new(&fonts.plain, TEXT_SIZE, TEXT_COLOUR), &letter.date);
             let subject = TextStyle::new(&fonts.bold, 13.0, TEXT_COLOUR);
             let y = page.wrapped_text(FULL_WIDTH, top + 16.0, subject, &fonts.printable(&letter.subject), 3);
-            let (end, rest) = page.blocks(fonts, TEXT_SIZE, y + 2.0, &letter.text);
-            if let Some(slip) = slip.take_if(|_| rest.is_empty() && end + 6.0 <= SLIP_TOP) {
-                page.draw_slip(fonts, slip);
-            }
-            rest
+            draw_text(page, y + 2.0, 0)
         })?;
-        self.blocks(fonts, TEXT_SIZE, rest)?;
-        if let Some(slip) = slip {
-            self.page(|page| page.draw_slip(fonts, slip))?;
+        while let Some(from) = next {
+            next = self.page(|page| draw_text(page, TOP, from))?;
         }
         for invoice in &letter.invoices {
             self.invoice(fonts, invoice)?;

@@ -1,6 +1,8 @@
 //! Draws text and rectangles on an A4 PDF page, for tickets, invoices and letters. Positions are in points from the upper left
 //! corner.
 
+use std::collections::HashMap;
+
 use krilla::Document;
 use krilla::color::rgb;
 use krilla::error::KrillaError;
@@ -11,7 +13,7 @@ use krilla::page::PageSettings;
 use krilla::paint::{Fill, FillRule};
 use krilla::surface::Surface;
 
-use crate::fonts::FontStack;
+use crate::fonts::{FontStack, TextRun};
 use crate::qr::{QUIET_ZONE, QrMatrix};
 
 /// Red, green and blue.
@@ -29,8 +31,14 @@ fn fill((red, green, blue): Rgb) -> Fill {
     Fill { paint: rgb::Color::new(red, green, blue).into(), rule: FillRule::NonZero, ..Fill::default() }
 }
 
+/// Shaping takes most of the time, and the pages of a long file repeat most of their lines. The key is the font, the
+/// line and its paragraph.
+type ShapedLines = HashMap<(*const FontStack, String, String), Vec<TextRun>>;
+const SHAPED_LINES_MAX: usize = 2_000;
+
 pub(crate) struct PdfPage<'a, 'b> {
     surface: &'a mut Surface<'b>,
+    shaped: &'a mut ShapedLines,
 }
 
 #[derive(Clone, Copy)]
@@ -76,6 +84,7 @@ pub enum PdfError {
 /// A PDF that is written page by page.
 pub(crate) struct Pdf<'f> {
     document: Document,
+    shaped: ShapedLines,
     /// A few words in the corner of each new page.
     pub(crate) mark: Option<(TextStyle<'f>, String)>,
 }
@@ -88,14 +97,17 @@ impl Pdf<'_> {
     }
 
     pub(crate) fn continuing(document: Document) -> Self {
-        Self { document, mark: None }
+        Self { document, shaped: HashMap::new(), mark: None }
     }
 
     pub(crate) fn page<T>(&mut self, draw: impl FnOnce(&mut PdfPage<'_, '_>) -> T) -> Result<T, PdfError> {
         let settings = PageSettings::from_wh(PAGE_SIZE.0, PAGE_SIZE.1).ok_or(PdfError::PageSize)?;
         let mut page = self.document.start_page_with(settings);
         let mut surface = page.surface();
-        let mut canvas = PdfPage { surface: &mut surface };
+        if self.shaped.len() > SHAPED_LINES_MAX {
+            self.shaped.clear();
+        }
+        let mut canvas = PdfPage { surface: &mut surface, shaped: &mut self.shaped };
         let drawn = draw(&mut canvas);
         if let Some((style, mark)) = &self.mark {
             canvas.text_to_right(RIGHT, PAGE_SIZE.1 - 22.0, *style, mark);
@@ -142,10 +154,11 @@ impl PdfPage<'_, '_> {
     pub(crate) fn text(&mut self, mut x: f32, baseline: f32, style: TextStyle<'_>, line: &str, full_text: &str) {
         let TextStyle { font, size, colour } = style;
         self.surface.set_fill(Some(fill(colour)));
-        for piece in font.text_runs(line, full_text) {
+        let key = (std::ptr::from_ref(font), line.to_owned(), full_text.to_owned());
+        for piece in self.shaped.entry(key).or_insert_with(|| font.text_runs(line, full_text)) {
             let start = Point::from_xy(x, baseline);
             x += piece.width() * size;
-            self.surface.draw_glyphs(start, &piece.glyphs, piece.font, piece.text, size, false);
+            self.surface.draw_glyphs(start, &piece.glyphs, piece.font.clone(), &piece.text, size, false);
         }
     }
 

@@ -12,6 +12,8 @@
   const renewed = $derived(
     tickets.find(({ renewal }) => renewal?.state === 'kept' || renewal?.state === 'ordered')?.renewal,
   );
+  const hasDatesLeft = $derived(tickets.some((one) => nextEvening(one, now())));
+  const cancelLink = $derived(`/withdraw?cancel&order=${order}${open.token ? `#${open.token}` : ''}`);
 </script>
 
 {#snippet nextSeason({ package_name: name, code }: NonNullable<typeof renewed>)}
@@ -21,8 +23,11 @@
 {#if hasEnded(tickets)}
   <p class="note" data-ended>
     <strong>{tell('season.ended')}</strong>
-    {#if tickets.some((one) => nextEvening(one, now()))}{tell('season.ended.valid')}{/if}
+    {#if hasDatesLeft}{tell('season.ended.valid')}{/if}
     {#if renewed}{@render nextSeason(renewed)}{/if}
+    {#if hasDatesLeft && tickets.some(({ continuing }) => continuing) && !open.keptAt}
+      <a class="no-print" href={cancelLink}>{tell('season.ended.early')}</a>
+    {/if}
   </p>
 {:else if ticket && !open.keptAt}
   <div class="row no-print" data-continuing>
@@ -30,7 +35,7 @@
     {:else if !ticket.renewal || ticket.renewal.state === 'open'}<p class="small dim">
         {tell('season.continues')}
       </p>{/if}
-    <a class="button small" href="/withdraw?cancel&order={order}{open.token && `#${open.token}`}">
+    <a class="button small" href={cancelLink}>
       {tell('season.cancel')}
     </a>
   </div>

@@ -29,6 +29,10 @@ impl OrderContext<'_> {
             .new_tickets(&self.order)
             .any(|ticket| ticket.holder.is_none() && self.order.share_of(ticket).is_some());
         content.before.extend(has_card.then(|| self.texts.season.card_follows.to_owned()));
+        if exchange.new_tickets(&self.order).any(|ticket| self.order.share_of(ticket).is_some()) {
+            // Below one evening, the price of the whole season would read like a new charge.
+            (content.totals, content.below_total) = (Vec::new(), Vec::new());
+        }
         let difference = exchange.amounts.difference();
         if difference > 0 {
             let text = if exchange.paid.is_on_invoice() { texts.added_to_invoice } else { texts.paid };

@@ -129,7 +129,7 @@ fn track_body(request: Request) -> (Request, UnreadBody) {
 }
 
 /// These may read years of orders, or every customer, at a lower priority than sales.
-const REPORT_PATHS: [&str; 10] = [
+const REPORT_PATHS: [&str; 12] = [
     "/api/v1/reports",
     "/api/v1/events/{event}/pace",
     "/api/v1/events/{event}/occupancy",
@@ -140,6 +140,8 @@ const REPORT_PATHS: [&str; 10] = [
     "/api/v1/months/{month}",
     "/api/v1/months/{month}/download",
     "/api/v1/customer-export",
+    "/api/v1/letters/pdf",
+    "/api/v1/packages/{package}/letters",
 ];
 const REPORT_TIMEOUT: Duration = Duration::from_mins(10);
 

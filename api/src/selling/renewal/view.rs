@@ -506,9 +506,9 @@ impl<'a> RightViews<'a> {
         json.code = sells.then(|| app.tokens.right(right).to_string());
         if sells || caller.seat_right() == Some(right.id) {
             let can = self.state.choices(right, sells, self.now_ms);
+            let undo = can.undo && self.state.can_seat(right, self.now_ms);
             let (hold, keep, wish, pause) = (can.hold, can.keep_on_invoice, can.wish, can.pause);
-            json.can =
-                ChoicesJson { hold, keep, wish, pause, end: can.end, undo: can.undo, bring_back: can.bring_back };
+            json.can = ChoicesJson { hold, keep, wish, pause, end: can.end, undo, bring_back: can.bring_back };
             if let Some(order) = &mut json.order {
                 order.token = self.state.order(order.id).map(|found| app.tokens.order(found));
             }

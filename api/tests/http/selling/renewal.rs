@@ -404,6 +404,7 @@ async fn a_couple_somebody_without_email_and_a_refused_address_renew_by_post_ove
         json!({"details": by_post("Hans Shaw", "Lane 1\nYork"), "place": "1-2"}),
         json!({"details": {"name": "Olga", "phone": "+49 30 123456"}, "place": "1-3"}),
         row("gone", "1-4", ""),
+        row("gone", "1-6", ""),
         row("ada", "1-5", ""),
     ];
     house.import(&rows).await;
@@ -444,7 +445,7 @@ async fn a_couple_somebody_without_email_and_a_refused_address_renew_by_post_ove
         papers.len() == 6 && papers[..2] == ["Hans Shaw card no_email", "Hans Shaw invoice no_email"],
         "{papers:?}"
     );
-    assert_eq!(house.printed_pages("").await, 9, "a letter, an invoice and a card for each");
+    assert_eq!(house.printed_pages("").await, 10, "a letter and an invoice for each party, and a card for each seat");
     assert_eq!(house.right("Kate Shaw").await["price"]["amount"], 6_000);
 
     house.post_all().await;

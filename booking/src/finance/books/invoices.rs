@@ -85,7 +85,7 @@ pub struct InvoiceId {
 /// A line of an invoice. Amounts are sums in minor units; in a credit note they are negative, like the quantity.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct InvoiceLine {
-    /// The event's title.
+    /// The event's title, after the name of its package if it was sold in one.
     pub title: Box<str>,
     /// The names of the tier and the ticket type, or of an extra; empty for per-order fees.
     pub kind: Box<str>,
@@ -269,10 +269,19 @@ pub(crate) fn line(state: &State, order: &Order, item: &Item) -> InvoiceLine {
     });
     let names: Vec<&str> = names.into_iter().flatten().filter(|name| !name.is_empty()).collect();
     let event = showtime.and_then(|showtime| state.event(showtime.event));
+    let share =
+        part.and_then(|part| part.places.shares().next()).filter(|_| state.follows(rules_version::SEASON_TERMS));
+    let seat = share.and_then(|(_, share, _)| order.season_seat(share.season_ticket));
+    let package = seat.map(|seat| state.package_name(seat.package));
     // A membership has no showtime, and perhaps no period yet.
     let sold_at_ms = if item.kind == ItemKind::Membership { order.placed_at_ms } else { 0 };
     InvoiceLine {
-        title: event.map(|event| event.details.title.clone()).unwrap_or_default(),
+        title: package
+            .into_iter()
+            .chain(event.map(|event| &*event.details.title))
+            .collect::<Vec<_>>()
+            .join(": ")
+            .into(),
         kind: item.order_line(order).map_or_else(|| names.join(", ").into(), |line| line.name.clone()),
         is_fee: item.kind == ItemKind::Fee,
         starts_at_ms: showtime.map_or(sold_at_ms, |showtime| showtime.details.starts_at_ms),

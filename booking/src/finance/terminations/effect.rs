@@ -72,6 +72,15 @@ impl State {
         own.find(|one| one.state == SeasonTicketState::Active)
     }
 
+    /// One that was cancelled for the end of its season, and has dates left to give up.
+    fn cancelled_season_ticket(&self, order: &Order, refund: RefundId) -> Option<&Arc<SeasonTicket>> {
+        let mut own = order.season_seats().iter().filter_map(|seat| self.season_ticket(seat.id));
+        own.find(|one| {
+            let cancel = CancelSubscription { season_ticket: one.seat.id, organization: None, refund: Some(refund) };
+            self.plan_cancellation(&cancel, self.now_ms()).is_ok()
+        })
+    }
+
     /// Of the orders with the sender's address, the only one that fits the reference, or else the name.
     pub fn order_meant_by(&self, organization: OrganizationId, notice: &Declaration) -> Option<Arc<Order>> {
         let numbered: Vec<_> = self.memberships_numbered(organization, &notice.reference).map(|one| one.id).collect();
@@ -144,7 +153,8 @@ impl State {
                 Ok((Effect { last_day_ms, ..effect(0, 0) }, Step::LetLapse(last.id)))
             }
             (Contract::Subscription, Some(ending @ (Ending::Term | Ending::Now))) => {
-                let seat = &self.active_season_ticket(order).ok_or(Obstacle::Over)?.seat;
+                let cancelled = || self.cancelled_season_ticket(order, refund).filter(|_| ending == Ending::Now);
+                let seat = &self.active_season_ticket(order).or_else(cancelled).ok_or(Obstacle::Over)?.seat;
                 if !seat.is_continuing && ending == Ending::Term {
                     return Ok((effect(0, 0), Step::Nothing));
                 }

@@ -69,8 +69,15 @@ pub(super) fn terms(
     now_ms: u64,
 ) -> Result<ExchangeTerms, Rejection> {
     let mut terms = ExchangeTerms { is_choice: true, ..ExchangeTerms::UNLIMITED };
+    let mut fees = BTreeMap::new();
     for ticket in old {
-        terms = terms.strictest(state.exchange_terms(order, ticket, staff.is_some(), now_ms)?);
+        let own = state.exchange_terms(order, ticket, staff.is_some(), now_ms)?;
+        terms = terms.strictest(own);
+        fees.entry(order.season_ticket_of(ticket)).and_modify(|fee| *fee = own.fee.max(*fee)).or_insert(own.fee);
+    }
+    if state.follows(rules_version::SEASON_TERMS) {
+        // Each season ticket has its own allowance, and so its own fee.
+        terms.fee = fees.values().sum();
     }
     let Some(StaffTerms { fee, lower_price, .. }) = staff else {
         // One exchange of all evenings would use only one of the allowance.

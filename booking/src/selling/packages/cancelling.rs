@@ -81,11 +81,14 @@ fn ended_savings(state: &State, order: &Order, staying: &[&Ticket], given_up: &[
 impl State {
     pub fn plan_cancellation(&self, c: &CancelSubscription, now_ms: u64) -> Result<Cancellation, Rejection> {
         let record = season_tickets::find(self, c.season_ticket, c.organization)?;
-        if !record.seat.is_continuing || record.state != SeasonTicketState::Active {
+        // Whoever has cancelled for the end of the season may still give up its remaining dates.
+        let has_ended = record.state == SeasonTicketState::Ended;
+        let may_end_early = c.refund.is_some() && self.follows(rules_version::SEASON_TERMS);
+        if !record.seat.is_continuing || (has_ended && !may_end_early) {
             return Err(Conflict::NotContinuing.into());
         }
         let order = refunds::find(self, record.order, None)?;
-        let party = self.party_of(&record).into_iter().filter(|one| one.state == SeasonTicketState::Active);
+        let party = self.party_of(&record).into_iter().filter(|one| one.state == record.state);
         let party: Vec<_> = party.cloned().collect();
         let has_conditions = self.follows(rules_version::SEASON_CONDITIONS);
         // A ticket that was passed on is somebody else's now.
@@ -98,6 +101,9 @@ impl State {
         };
         let tickets = party.iter().flat_map(|one| order.tickets_of(one.seat.id)).filter(|one| one.is_paid_for());
         let (given_up, staying): (Vec<_>, Vec<_>) = tickets.partition(is_left);
+        if has_ended && given_up.is_empty() {
+            return Err(Conflict::NotContinuing.into());
+        }
         let refund = c.refund.filter(|_| !given_up.is_empty()).map(|id| RefundOrder {
             id,
             order: order.id,

@@ -3,6 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { problemOf } from '../../api/problem';
   import { money } from '../../i18n/format';
+  import { feeFor } from '../../pages/exchange/season';
   import { type Bands, isOnResale, onlyValid, type Ticket, typesFor } from '../orders/groups';
   import { printTickets } from '../printing/tickets';
   import ChangeType from './ChangeType.svelte';
@@ -42,7 +43,7 @@
 {/if}
 
 {#if task.kind === 'exchange'}
-  {@const fee = Math.max(0, ...task.options.map(({ exchange }) => exchange?.fee.amount ?? 0))}
+  {@const fee = feeFor(task.tickets, (id) => task.options.find((one) => one.id === id)?.exchange?.fee.amount)}
   <Exchange {order} tickets={task.tickets} {bands} {fee} {ondone} onclose={task.close} />
 {:else if task.kind === 'type'}
   <ChangeType {order} tickets={task.tickets} {bands} {ondone} onclose={task.close} />

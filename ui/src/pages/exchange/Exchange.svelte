@@ -19,7 +19,7 @@
   import { orderLink, queryValue, stepLink } from './links';
   import { describe } from './places';
   import Retype from './Retype.svelte';
-  import { otherDates } from './season';
+  import { feeFor, otherDates } from './season';
   import { attributesOf, spacesAmong } from './spaces';
   import Target from './Target.svelte';
   import { tell } from './words';
@@ -61,7 +61,10 @@
           tickets,
           spaces: spacesAmong(order, tickets),
           options,
-          terms,
+          terms: {
+            ...terms,
+            fee: { ...terms.fee, amount: feeFor(tickets, (id) => options[id]?.exchange?.fee.amount) },
+          },
           exchangesMax,
           isLastOfSeason,
           seasonDates: otherDates(seasons, showtime.id),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { otherDates } from './season';
+import { feeFor, otherDates } from './season';
 
 test('a subscriber still has neither the date being changed nor those that they gave up', () => {
   const evenings = [
@@ -9,4 +9,9 @@ test('a subscriber still has neither the date being changed nor those that they 
     { showtime: 'repaid', status: 'refunded' },
   ] as const;
   expect([...otherDates([{ evenings: [...evenings] }], 'changed')]).toEqual(['kept']);
+});
+
+test('each season ticket pays its own exchange fee, and single tickets share one', () => {
+  const tickets = [{ id: 'a', season_ticket: '1' }, { id: 'b', season_ticket: '2' }, { id: 'c' }, { id: 'd' }];
+  expect(feeFor(tickets, () => 300)).toBe(900);
 });

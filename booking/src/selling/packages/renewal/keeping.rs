@@ -186,6 +186,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
             OrderState::Paid | OrderState::PartlyRefunded if !matches!(right.state, RightState::Kept(_)) => {
                 let own = order.season_seats().iter().filter(|seat| seat.right == Some(id));
                 right.quoted = own.map(|seat| order.price_of(seat.id)).sum();
+                *right.missing_dates = recovering::dates_without(state, &right, order);
                 right.enter(state, cx, RightState::Kept(order.id));
                 recovering::block_missing_dates(state, cx, &[id]);
             }

@@ -87,3 +87,13 @@ impl<'a> Offers<'a> {
         }
     }
 }
+
+impl State {
+    /// Whether the seats that a right has or had can be its own now.
+    pub fn can_seat(&self, right: &SeatRight, now_ms: u64) -> bool {
+        Seating::of(self, right, now_ms).is_ok_and(|mut seating| {
+            seating.set_aside(right);
+            seating.members(right).and_then(|members| seating.seat(&members)).is_ok()
+        })
+    }
+}

@@ -15,12 +15,13 @@ use crate::{limits, rules_version};
 
 /// The places that a right could have on the dates for which it has neither a block nor tickets.
 fn missing_places(state: &State, right: &SeatRight, allows_substitutes: bool, now_ms: u64) -> Option<Places> {
-    let sold = if let RightState::Kept(order) = right.state {
-        state.order_in_memory(order)?.parts.iter().map(|part| part.showtime).collect()
-    } else {
-        right.state.is_undecided().then(Vec::new)?
+    let is_missing = |id: &ShowtimeId| {
+        if let RightState::Kept(_) = right.state {
+            right.missing_dates.as_ref().is_some_and(|dates| dates.contains(id))
+        } else {
+            right.state.is_undecided() && state.block(right.block_id(*id)).is_none()
+        }
     };
-    let is_missing = |id: &ShowtimeId| !sold.contains(id) && state.block(right.block_id(*id)).is_none();
     // Most rights lack nothing, and need no search.
     state.package(right.package)?.details.showtimes.iter().copied().find(is_missing)?;
     let seating = Seating::of(state, right, now_ms).ok()?;
@@ -43,10 +44,20 @@ pub(super) fn block_missing_dates(state: &mut State, cx: &mut Context, rights: &
     }
     for (allows_substitutes, id) in [false, true].into_iter().cartesian_product(rights) {
         let Some(right) = state.seat_right(*id).cloned() else { continue };
-        for on_date in missing_places(state, &right, allows_substitutes, cx.now_ms).unwrap_or_default() {
-            right.block(state, cx, on_date, right.state.is_undecided());
+        for (date, places) in missing_places(state, &right, allows_substitutes, cx.now_ms).unwrap_or_default() {
+            right.block(state, cx, (date, places), right.state.is_undecided());
+            state.renewals.rights.update(&mut cx.journal, *id, |right| {
+                right.missing_dates.iter_mut().for_each(|dates| dates.retain(|other| *other != date));
+            });
         }
     }
+}
+
+/// The dates of a right's package that its order lacks.
+pub(super) fn dates_without(state: &State, right: &SeatRight, order: &Order) -> Option<Vec<ShowtimeId>> {
+    let package = state.package(right.package).filter(|_| state.follows(rules_version::KEPT_SEATS))?;
+    let dates = package.details.showtimes.iter().filter(|id| order.parts.iter().all(|part| part.showtime != **id));
+    Some(dates.copied().collect_vec()).filter(|dates| !dates.is_empty())
 }
 
 /// Runs when a showtime has changed.

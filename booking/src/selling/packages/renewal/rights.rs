@@ -131,6 +131,8 @@ pub struct SeatRight {
     pub told: Added<Told, 12>,
     /// What the party last agreed to pay for a season, in minor units. It is known from the first offer on.
     pub agreed: Added<i64, 12>,
+    /// The dates that it was kept without, until seats have been blocked for it there.
+    pub missing_dates: Added<Vec<ShowtimeId>, 12>,
 }
 
 /// What a message about a right says. Append-only.
@@ -234,6 +236,7 @@ impl SeatRight {
             code_generation: Added(None),
             told: Added(None),
             agreed: Added(None),
+            missing_dates: Added(None),
         }
     }
 
@@ -259,14 +262,19 @@ impl SeatRight {
         self.agreed.filter(|agreed| *agreed < self.quoted && self.has_contract(state))
     }
 
-    /// What the party has paid for the season before. A price that is not known any more counts as 0.
-    fn price_before(&self, state: &State) -> Option<i64> {
-        let Origin::Season(first) = self.origin else { return None };
-        let party = state.party_of(state.season_ticket(first)?).into_iter();
+    /// Notes what the party has paid for the season before. Somebody who is new to it agrees to the first offer.
+    fn note_agreed_price(&mut self, state: &State) {
+        let Origin::Season(first) = self.origin else {
+            *self.agreed = Some(self.quoted);
+            return;
+        };
+        let party = state.season_ticket(first).map(|first| state.party_of(first)).unwrap_or_default();
         let price = |one: &Arc<SeasonTicket>| {
             one.price.or_else(|| Some(state.order_in_memory(one.order)?.price_of(one.seat.id)))
         };
-        Some(party.filter(|one| one.state == SeasonTicketState::Active).filter_map(price).sum())
+        *self.agreed = party.into_iter().filter(|one| one.state == SeasonTicketState::Active).map(price).sum();
+        // If that is not known any more, the new price may be higher.
+        self.is_continuing &= self.agreed.is_some();
     }
 
     /// Whether it should have been renewed on invoice, but could not be ordered.
@@ -296,7 +304,7 @@ impl SeatRight {
         }
         (self.is_reminded, self.quoted) = (false, seating::price_of(state, &self, cx.now_ms));
         if self.agreed.is_none() && state.follows(rules_version::TOLD_SUBSCRIBERS) {
-            *self.agreed = self.price_before(state).or(Some(self.quoted));
+            self.note_agreed_price(state);
         }
         self.await_telling(state, cx.now_ms);
         self.schedule(terms, cx.now_ms);

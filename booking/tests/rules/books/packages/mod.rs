@@ -221,6 +221,21 @@ fn an_exchange_costs_the_difference_of_single_prices_and_counts_for_its_season_t
 }
 
 #[test]
+fn two_season_tickets_that_are_exchanged_together_pay_two_fees() {
+    let rule = ExchangeRule { free: 0, fee: 300, ..EXCHANGE_RULE };
+    let mut office = BoxOffice::with_package(|package| package.exchanges = Some(rule));
+    let order = office.subscribe(&[1, 2]);
+    let tickets: Vec<_> = order.tickets.iter().filter(|ticket| ticket.part == 2).map(|ticket| ticket.id).collect();
+    let replaces = Added(Some(Box::new(Replaced { order: order.id, tickets: tickets.clone() })));
+    let hold = PlaceHold { replaces, ..office.wanted_at(3, &[5, 6]) };
+    let request = fixture::exchange(office.next_id(), order.id, tickets, vec![hold.id]);
+    office.clerk = Actor::Buyer;
+    office.apply(hold.into_command()).unwrap();
+    let quote = office.fixture.state.quote_exchange(&request, Actor::Buyer, office.fixture.now_ms).unwrap();
+    assert_eq!(quote.exchange.amounts.fee, 600);
+}
+
+#[test]
 fn subscribers_keep_most_evenings_and_get_no_refund_by_themselves() {
     let mut office = BoxOffice::with_package(|_| {});
     let (hold, pay) = (office.hold_package(&[1]).unwrap(), office.pay_online());

@@ -237,6 +237,7 @@ fn an_answer_can_be_taken_back_while_the_seats_are_free_and_gains_no_time() {
     theatre.answer(ada, Answer::End).unwrap();
     theatre.subscribe("cem", &[12]).unwrap();
     assert_eq!(theatre.answer(ada, Answer::Undo), Err(Conflict::RightSeatTaken.into()));
+    assert!(!theatre.state().can_seat(&theatre.right("ada"), theatre.now_ms()));
     theatre.wait(DAY_MS / 2);
     assert_eq!(theatre.right("ben").state, RightState::Lapsed);
 }
@@ -300,6 +301,8 @@ fn a_continuing_subscription_is_invoiced_but_never_for_more_than_was_agreed() {
 
     let RightState::Kept(order) = theatre.right("ada").state else { panic!("{:?}", theatre.right("ada")) };
     assert_eq!(theatre.state().invoices_of(order).map(|invoice| invoice.unpaid).collect::<Vec<_>>(), [2 * BACK]);
+    let invoice = theatre.state().invoices_of(order).next().unwrap();
+    assert!(invoice.lines.iter().all(|line| line.title.starts_with(theatre.state().package_name(package(1)))));
     assert_eq!(theatre.news(theatre.right("ben").id).pop(), Some(News::Offered));
     assert_eq!(theatre.right("ben").former_price(theatre.state()), Some(FRONT));
     theatre.wait_days(OFFER_MS);
@@ -340,6 +343,17 @@ fn cancelling_refunds_the_remaining_dates_and_stops_the_renewal() {
     assert_eq!(theatre.right("ben").state, RightState::Lapsed, "a cancelled contract does not come back by itself");
     theatre.season = 0;
     assert_eq!([theatre.on_each_date(11), theatre.on_each_date(2)], [[Sold, Free, Free], [Sold; 3]]);
+}
+
+#[test]
+fn a_subscription_that_ends_with_its_season_can_still_be_ended_at_once() {
+    let mut theatre = between_seasons(true);
+    let order = theatre.state().season_tickets_in(package(0)).next().unwrap().order;
+    for (ending, refunded) in [(Ending::Term, 0), (Ending::Now, 2 * BACK), (Ending::Now, 2 * BACK)] {
+        let notice = theatre.office.notice(order, Contract::Subscription, Some(ending));
+        theatre.apply(notice).unwrap();
+        assert_eq!(theatre.office.latest(order).refunded_amount(), refunded);
+    }
 }
 
 #[test]

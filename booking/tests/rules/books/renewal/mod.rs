@@ -31,7 +31,7 @@ use booking::selling::packages::renewal::{
     Answer, ImportedSubscriber, News, RenewalTerms, SeatMove, SeatRight, Swap, Wanted, Wish,
 };
 use booking::selling::packages::{PackageDetails, PackagePrice};
-use booking::{Actor, Command, Payload, Rejection, Reply, State};
+use booking::{Actor, Payload, Rejection, Reply, State};
 
 use super::{BoxOffice, CLERK};
 use crate::fixture::{RowSpec, SHOP, SHOW_START_MS, empty_hold, package_details, plain_order, plan};

@@ -8,7 +8,7 @@ use booking::command::{CancelSubscription, ChangeCustomer, CustomerChange, Erase
 use booking::ids::{CustomerId, OrderId, RefundId, RightId};
 use booking::limits::DAY_MS;
 use booking::selling::inventory::PlaceState;
-use booking::selling::orders::{OrderState, TicketPlace};
+use booking::selling::orders::{OrderPart, OrderState, TicketPlace};
 use booking::selling::packages::SeasonTicketState;
 use booking::selling::packages::renewal::{Answer, Offers, Origin, RightState, SeatRight, Wish};
 use booking::state::invariants;
@@ -135,11 +135,11 @@ impl Story {
     fn transfer(&mut self) -> Option<&'static str> {
         let order = self.theatre.office.latest(self.transfers.pop()?);
         let right = self.theatre.state().seat_right(order.season_seats()[0].right?)?.clone();
-        let is_unchanged = |part: &booking::selling::orders::OrderPart| {
-            let places = part.places.units().map(|unit| unit.place).sorted().collect_vec();
+        let is_unchanged = |part: &OrderPart| {
+            let places = part.places.seats.iter().map(|one| one.seat).sorted().collect_vec();
             let state = self.theatre.state();
             state.showtime(part.showtime).unwrap().details.state != ShowtimeState::Cancelled
-                && places == right.blocked_on(state, part.showtime).into_iter().sorted().collect_vec()
+                && places == right.blocked_on(state, part.showtime).into_iter().map(seat_of).sorted().collect_vec()
         };
         let is_late = order.state == OrderState::Failed
             && right.state == RightState::Open
@@ -268,7 +268,8 @@ impl Story {
             if let RightState::Kept(order) = right.state {
                 let order = theatre.office.latest(order);
                 for nth in (0..DATES).filter(|nth| self.date_state(*nth) != ShowtimeState::Cancelled) {
-                    let places = order.tickets_at(date(theatre.season, nth)).count() + blocked_on(nth).count();
+                    let parts = order.parts.iter().filter(|part| part.showtime == date(theatre.season, nth));
+                    let places = parts.map(|part| part.places.seats.len()).sum::<usize>() + blocked_on(nth).count();
                     assert_eq!(places, right.seats.len(), "{right:?} has renewed, and lacks a seat on date {nth}");
                 }
             }

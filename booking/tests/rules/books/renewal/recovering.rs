@@ -1,9 +1,10 @@
 //! Whoever renews has their seat on every date that takes place.
 
-use booking::catalogue::ShowtimeState;
-use booking::command::{CancelSubscription, UnblockPlaces};
+use booking::catalogue::changes::{Preview, PreviewRequest, ShowtimeEdit};
+use booking::catalogue::{ShowtimeDetails, ShowtimeState};
+use booking::command::{CancelSubscription, CancellationRefunds, UnblockPlaces};
 use booking::ids::{OrderId, RefundId, RightId};
-use booking::limits::DAY_MS;
+use booking::limits::{DAY_MS, UNDO_MS};
 use booking::selling::inventory::PlaceState::{Blocked, Free, Sold};
 use booking::selling::orders::{OrderState, TicketPlace};
 use booking::selling::packages::renewal::{Answer, News, RightState};
@@ -15,8 +16,13 @@ use crate::fixture::SHOP;
 
 impl Theatre {
     pub(super) fn set_date(&mut self, nth: usize, state: ShowtimeState) {
-        self.office.update_showtime(date(self.season, nth), |details| details.state = state);
-        self.wait(0);
+        let id = date(self.season, nth);
+        let details = ShowtimeDetails { state, ..self.state().showtime(id).unwrap().details.clone() };
+        let edits = vec![ShowtimeEdit { id, details, include: Some(true) }];
+        let request =
+            PreviewRequest { organization: SHOP, edits, refunds: CancellationRefunds::Later, prices_of: None };
+        self.apply(Preview::new(self.state(), request, self.now_ms()).unwrap().command()).unwrap();
+        self.wait(UNDO_MS);
     }
 
     pub(super) fn order_by_transfer(&mut self, name: &str, right: RightId) -> Option<OrderId> {
@@ -34,7 +40,6 @@ impl Theatre {
 #[test]
 fn a_postponed_date_is_renewed_with_the_rest() {
     let mut theatre = in_renewal(true);
-    theatre.hold(theatre.right("ben").id).unwrap();
     theatre.set_date(1, ShowtimeState::Postponed);
     assert_eq!(theatre.keep("ben", theatre.right("ben").id).unwrap().total.amount, FRONT);
     theatre.wait_days(ANSWER_MS);

@@ -130,8 +130,9 @@ fn among_equal_parties_no_seating_is_better_and_no_group_could_do_better_alone()
 /// Which wishes fit together is then a packing problem, so the round promises less.
 #[test]
 fn among_mixed_parties_nobody_is_worse_off_and_no_wish_is_left_that_free_seats_would_meet() {
-    let mut best = 0;
+    let (mut best, mut all_cases) = (0, 0);
     for (seed, parties, result) in cases(|_| None) {
+        all_cases += 1;
         let all = seatings(&parties.iter().collect_vec()).collect_vec();
         assert!(all.contains(&result), "seed {seed}: two parties share a seat");
         let alone = |other: &&Vec<usize>| other.iter().zip(&result).filter(|(one, own)| one != own).count() == 1;
@@ -142,7 +143,7 @@ fn among_mixed_parties_nobody_is_worse_off_and_no_wish_is_left_that_free_seats_w
         );
         best += u64::from(!all.iter().any(|other| is_better(other, &result)));
     }
-    println!("no other seating was better in {best} of the cases");
+    assert!(best * 100 >= all_cases * 65, "no other seating was better in only {best} of {all_cases} cases");
 }
 
 #[test]
