@@ -22,11 +22,12 @@ use crate::finance::books::accounting::zone_of;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
 use crate::http::response::ApiResponse;
-use crate::http::write_request::WriteRequest;
+use crate::http::write_request::LargeWriteRequest;
 use crate::json::time::Time;
 use crate::selling::tickets::PDF;
 
 const POSTED_LISTED_MS: u64 = 30 * DAY_MS;
+const POSTING_BYTES_MAX: usize = 64 * LETTERS_AT_ONCE_MAX;
 
 /// `card` is that of a subscription. `change` is a new date, a cancellation or other seats.
 #[derive(Debug, Serialize, ToSchema)]
@@ -116,7 +117,12 @@ impl Listed<'_> {
 }
 
 /// The letters of each envelope, which are in the order of their oldest letter.
-fn envelopes<'s>(app: &App, state: &'s State, letters: impl Iterator<Item = &'s Arc<Letter>>) -> Vec<Vec<Listed<'s>>> {
+fn envelopes<'s>(
+    app: &App,
+    state: &'s State,
+    letters: impl Iterator<Item = &'s Arc<Letter>>,
+    max: usize,
+) -> Vec<Vec<Listed<'s>>> {
     let (sends_email, now_ms) = (app.config.sends(state, Channel::Email), app.now_ms());
     let listed = letters.filter_map(|letter| {
         let reason = letter.reason(state, sends_email, now_ms)?;
@@ -129,7 +135,7 @@ fn envelopes<'s>(app: &App, state: &'s State, letters: impl Iterator<Item = &'s 
         })
     });
     let (mut numbers, mut all) = (BTreeMap::new(), Vec::<Vec<Listed<'_>>>::new());
-    for one in listed.take(LETTERS_AT_ONCE_MAX) {
+    for one in listed.take(max) {
         let key = (one.to.household().unwrap_or(one.to.id), search::names::key(&one.to.details.profile.postal_address));
         let nth = *numbers.entry(key).or_insert(all.len());
         match all.get_mut(nth) {
@@ -154,14 +160,14 @@ pub(crate) fn of_customers(
     let own = state
         .letters_of(organization)
         .filter(|letter| state.addressee(&letter.kind).is_some_and(|to| is_wanted(to.id)));
-    numbered(&envelopes(app, state, own))
+    numbered(&envelopes(app, state, own, usize::MAX))
 }
 
 fn selected<'s>(app: &App, state: &'s State, organization: OrganizationId, is_posted: bool) -> Vec<Vec<Listed<'s>>> {
     let since_ms = app.now_ms().saturating_sub(POSTED_LISTED_MS);
     let is_wanted =
         |letter: &&Arc<Letter>| letter.posted_at_ms.map_or(!is_posted, |at_ms| is_posted && at_ms >= since_ms);
-    envelopes(app, state, state.letters_of(organization).filter(is_wanted))
+    envelopes(app, state, state.letters_of(organization).filter(is_wanted), LETTERS_AT_ONCE_MAX)
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -284,7 +290,10 @@ pub(crate) struct PostingBody {
     description = "Or undo that. A subscriber whose offer is posted counts as told, and their time to answer begins. \
         Letters that have been e-mailed or replaced by a newer one meanwhile are passed over.",
     request_body = PostingBody, responses((status = 204, description = "Saved")))]
-pub(crate) async fn post(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
+pub(crate) async fn post(
+    AxumState(app): AxumState<App>,
+    LargeWriteRequest(request): LargeWriteRequest<POSTING_BYTES_MAX>,
+) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let PostingBody { letters, posted } = request.json()?;
     Ok(app.commit(&request, organization, PostLetters { organization, letters, is_posted: posted }).await?.no_content())

@@ -106,7 +106,8 @@ impl House {
 
     async fn post_all(&self) {
         let list = get(&self.node, "letters").await;
-        let letters: Vec<_> = list["items"].as_array().unwrap().iter().map(id).collect();
+        // Repeating them makes the body as large as a full list's.
+        let letters: Vec<_> = list["items"].as_array().unwrap().iter().map(id).cycle().take(10_000).collect();
         call(&self.node, "POST", "letters/posting", &json!({"letters": letters, "posted": true})).await.expect(204);
     }
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::PackageDates;
 use super::renewal::{keeping, rights};
 use crate::catalogue::plans::{Plan, attribute};
 use crate::command::rejection::{Conflict, Rejection, Resource};
@@ -84,7 +85,7 @@ pub struct SeasonTicket {
     pub language: Option<Box<str>>,
     /// The orders that have got places in one of its presales, with their showtimes. Only for a continuing one.
     pub presale_orders: Added<Vec<(OrderId, ShowtimeId)>, 12>,
-    /// What it was sold for, in minor units. Copied from the order, like the language.
+    /// What the whole season cost when it was sold, in minor units.
     pub price: Added<i64, 12>,
 }
 
@@ -136,6 +137,20 @@ fn was_given_up(state: &State, order: &Order, id: SeasonTicketId) -> bool {
     order.tickets_of(id).any(|ticket| refunded.contains(&ticket.id) && takes_place(ticket))
 }
 
+/// What a season ticket was sold for, plus the shares of the dates that were over or called off by then.
+fn season_price(state: &State, order: &Order, seat: &SeasonSeat) -> i64 {
+    let others = || {
+        let dates = PackageDates::new(state, state.package(seat.package)?, order.placed_at_ms);
+        let prices = dates.prices().ok()?;
+        let price =
+            prices.iter().find(|one| (&one.tier.id, &one.ticket_type.id) == (&seat.tier.0, &seat.ticket_type.0))?;
+        let shares = dates.all.iter().zip(&price.shares);
+        let unsold = shares.filter(|(date, _)| order.first_parts().iter().all(|part| part.showtime != date.id));
+        Some(unsold.map(|(date, share)| date.details.prices.without_fees(*share)).sum())
+    };
+    order.price_of(seat.id) + others().unwrap_or(0)
+}
+
 /// Brings the season tickets of an order into line with it.
 pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
     keeping::follow_order(state, cx, order);
@@ -156,6 +171,9 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
             SeasonTicketState::Active
         };
         if old.as_ref().is_none_or(|old| (old.state, old.customer) != (now, *order.customer)) {
+            let is_priced = state.follows(rules_version::TOLD_SUBSCRIBERS);
+            let price =
+                old.as_ref().and_then(|old| *old.price).or_else(|| is_priced.then(|| season_price(state, order, seat)));
             let record = SeasonTicket {
                 seat: seat.clone(),
                 organization: order.organization,
@@ -166,7 +184,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
                 presale_orders: old.as_ref().map(|old| old.presale_orders.clone()).unwrap_or_default(),
                 since_ms: old.map_or_else(|| state.subscriber_since_ms(seat, order), |old| old.since_ms),
                 language: order.buyer.language.clone(),
-                price: Added(state.follows(rules_version::TOLD_SUBSCRIBERS).then(|| order.price_of(seat.id))),
+                price: Added(price),
             };
             state.packages.season_tickets.insert(&mut cx.journal, seat.id, Arc::new(record));
             rights::follow_customer(state, cx, seat.id);

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::rights::{self, Origin};
 use super::seating::Seating;
+use super::telling::Telling;
 use super::{News, RenewalTerms, RightState, SeatMove, SeatRight, Wish, keeping, moving, waitlist, wishes};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, AnswerRight};
@@ -100,7 +101,7 @@ pub(crate) fn answer(state: &mut State, cx: &mut Context, actor: Actor, c: &Answ
     let mut right = rights::find(state, c.right, c.organization)?;
     let can = state.choices(&right, c.organization.is_some(), cx.now_ms);
     // Whoever answers knows of the offer.
-    right.mark_told(state, cx.now_ms, None);
+    right.mark_told(state, cx.now_ms, Telling::Other);
     match (&c.answer, state.renewal(right.package).and_then(|renewal| renewal.terms)) {
         (Answer::Continue, _) if can.keep_on_invoice => keeping::order_on_invoice(state, cx, actor, &right)?,
         (Answer::Move(wishes), _) if can.wish => {

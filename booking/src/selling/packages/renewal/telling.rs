@@ -18,6 +18,14 @@ pub enum Told {
     Of { deadline_ms: u64, letter: Option<MessageId> },
 }
 
+/// Unless the e-mail went out at once, a letter may have been printed, and its later deadline must hold.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Telling {
+    PromptEmail,
+    Letter(MessageId),
+    Other,
+}
+
 impl SeatRight {
     pub fn is_untold(&self) -> bool {
         self.state == RightState::Open && matches!(*self.told, Some(Told::NotSince(_)))
@@ -47,13 +55,14 @@ impl SeatRight {
     }
 
     /// Starts the time to answer of an open right. The caller stores it.
-    pub(super) fn mark_told(&mut self, state: &State, now_ms: u64, letter: Option<MessageId>) {
+    pub(super) fn mark_told(&mut self, state: &State, now_ms: u64, by: Telling) {
         let terms = state.renewal(self.package).and_then(|renewal| renewal.terms);
         let Some(terms) = terms.filter(|_| self.is_untold()) else { return };
-        let deadline_ms = self.deadline_if_told_ms(state, terms, letter.is_some(), now_ms);
+        let deadline_ms = self.deadline_if_told_ms(state, terms, by != Telling::PromptEmail, now_ms);
         if deadline_ms > self.deadline_ms(terms) {
             self.offered_until_ms = deadline_ms;
         }
+        let letter = if let Telling::Letter(id) = by { Some(id) } else { None };
         *self.told = Some(Told::Of { deadline_ms, letter });
         self.schedule(terms, now_ms);
     }
@@ -66,29 +75,31 @@ fn offered_right(state: &State, kind: &MessageKind) -> Option<SeatRight> {
     about.news.has_offer().then(|| SeatRight::clone(right))
 }
 
-fn follow_message(
-    state: &mut State,
-    cx: &mut Context,
-    kind: &MessageKind,
-    queued_at_ms: u64,
-    letter: Option<MessageId>,
-) {
+fn follow_message(state: &mut State, cx: &mut Context, kind: &MessageKind, queued_at_ms: u64, by: Telling) {
     let is_current = |right: &SeatRight| matches!(*right.told, Some(Told::NotSince(ms)) if ms <= queued_at_ms);
     if let Some(mut right) = offered_right(state, kind).filter(is_current) {
-        right.mark_told(state, cx.now_ms, letter);
+        right.mark_told(state, cx.now_ms, by);
         right.store_quietly(state, cx);
     }
 }
 
 /// Runs when the mail server has taken an e-mail.
 pub(crate) fn follow_email(state: &mut State, cx: &mut Context, email: &Message) {
-    follow_message(state, cx, &email.kind, email.queued_at_ms, None);
+    let is_prompt =
+        email.queued_at_ms == email.created_at_ms && cx.now_ms < email.created_at_ms + limits::EMAIL_AWAITED_MS;
+    follow_message(
+        state,
+        cx,
+        &email.kind,
+        email.queued_at_ms,
+        if is_prompt { Telling::PromptEmail } else { Telling::Other },
+    );
 }
 
 /// Runs when a letter was ticked off, or that was undone.
 pub(crate) fn follow_letter(state: &mut State, cx: &mut Context, letter: &Letter) {
     if letter.posted_at_ms.is_some() {
-        return follow_message(state, cx, &letter.kind, letter.created_at_ms, Some(letter.id));
+        return follow_message(state, cx, &letter.kind, letter.created_at_ms, Telling::Letter(letter.id));
     }
     let was_told_by_it =
         |right: &SeatRight| matches!(*right.told, Some(Told::Of { letter: Some(id), .. }) if id == letter.id);

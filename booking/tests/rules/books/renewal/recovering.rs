@@ -65,6 +65,11 @@ fn a_cancelled_date_that_goes_ahead_has_seats_for_those_who_renewed_or_still_may
     let id = theatre.state().blocks_of(date(1, 1)).find(|block| *block.seats == [2]).unwrap().id;
     theatre.apply(UnblockPlaces { id, organization: SHOP, showtime: date(1, 1) }).unwrap();
     assert_eq!(theatre.on_each_date(2), [Sold, Free, Sold]);
+
+    theatre.season = 2;
+    theatre.roll_over();
+    theatre.open();
+    assert_eq!(*theatre.right("ben").agreed, Some(FRONT), "the same price for all dates is no rise");
 }
 
 #[test]

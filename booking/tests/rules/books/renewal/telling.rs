@@ -111,7 +111,7 @@ impl Theatre {
         let command = AnswerRight { right, organization: Some(SHOP), answer: Answer::Told };
         let is_told = self.office.apply(command.into_command()).is_ok();
         if is_told {
-            self.reach(right, 1);
+            self.reach(right, 6);
         }
         is_told
     }
