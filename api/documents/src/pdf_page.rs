@@ -1,5 +1,5 @@
-//! Draws text and rectangles on an A4 PDF page, for tickets, invoices and letters. Positions are in points from the upper left
-//! corner.
+//! Draws text and rectangles on an A4 PDF page, for tickets, invoices and letters. Positions are in points from the
+//! upper left corner.
 
 use std::collections::HashMap;
 

@@ -3,6 +3,7 @@
 use booking::State;
 use booking::finance::money::Money;
 use booking::ids::EventId;
+use booking::limits::DAY_MS;
 use booking::selling::packages::PackageDates;
 use booking::selling::packages::renewal::{News, Offers, Origin, RightState, SeatRight};
 use translations::{Messages, fill};
@@ -10,6 +11,9 @@ use translations::{Messages, fill};
 use crate::blocks::DateRow;
 use crate::format::Formatter;
 use crate::showtime_view::ShowtimeView;
+
+/// A reminder that is posted nearer to its deadline than this would come too late.
+const REMINDER_BY_POST_MS: u64 = 3 * DAY_MS;
 
 #[derive(Debug)]
 pub struct Notice {
@@ -62,6 +66,9 @@ impl Notice {
         } else {
             right.deadline_if_told_ms(state, terms, is_by_post, now_ms)
         };
+        if is_by_post && news == News::Reminder && until_ms < now_ms + REMINDER_BY_POST_MS {
+            return None;
+        }
         let day = formatter.format_day(until_ms, dates.home().map_or("UTC", |home| &home.details.zone));
         let needs_no_answer = matches!(news, News::Invited | News::Reminder) && right.continues(state);
         let subject = if needs_no_answer { all.continuing_subject } else { email.subject };

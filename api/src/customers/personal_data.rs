@@ -86,7 +86,7 @@ const SECTIONS: &[Section] = &[
     ("calls", &["Call"], calls),
     ("letters", &["Letter"], |p| {
         let is_theirs = |id| p.customers.iter().any(|customer| customer.id == id);
-        values(crate::messages::letters::of_customers(p.app, p.state, p.organization, is_theirs).into_iter())
+        values(crate::messages::letters::of_customers(p.app, p.state, p.organization, is_theirs))
     }),
     ("terminations", &["Termination"], |p| {
         let own = p.state.terminations_of(p.organization).filter(|one| p.has_booked(&one.declaration.sender, None));

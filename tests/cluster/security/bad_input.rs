@@ -336,9 +336,11 @@ impl ResponseChecker {
             self.send(operation, call.clone().bytes(body).idempotency_key(&unique_key()), &what).await;
         }
         let limit = match operation.path.trim_start_matches("/api/v1/") {
-            "venues/{venue}/plans" | "customer-imports" | "showtime-changes" | "showtime-changes/preview" => {
-                PLAN_TOO_LARGE
-            }
+            "venues/{venue}/plans"
+            | "customer-imports"
+            | "letters/posting"
+            | "showtime-changes"
+            | "showtime-changes/preview" => PLAN_TOO_LARGE,
             "showtimes/{showtime}/scans/upload" | "blocks" | "events" | "events/{event}" | "description-previews" => {
                 UPLOAD_TOO_LARGE
             }

@@ -12615,6 +12615,7 @@ export interface components {
             name?: string;
             /** @description For all dates. */
             price: components["schemas"]["Money"];
+            renewal_price?: components["schemas"]["Money"] | null;
             /** @description The part of `price` for each of `dates`, in minor units. Empty if the package has a `problem` with its prices. */
             shares: number[];
             /** @description The same dates as single tickets, with their fees and taxes. */
@@ -14191,6 +14192,7 @@ export interface components {
         };
         SeatRight: {
             answer_by?: components["schemas"]["Time"] | null;
+            answer_by_if_told?: components["schemas"]["Time"] | null;
             can: components["schemas"]["RightChoices"];
             /** @description Only for staff with the scope `sell`. The subscriber's link is `/renew#` with this code. */
             code?: string | null;
@@ -14204,6 +14206,7 @@ export interface components {
             /** @description The labels of the seats that the party had before, if those were others. */
             former?: string[];
             former_price?: components["schemas"]["Money"] | null;
+            has_postal_address: boolean;
             id: string;
             language?: string | null;
             name: string;
@@ -14215,6 +14218,7 @@ export interface components {
             overdue?: boolean;
             package: string;
             package_name: string;
+            phone?: string | null;
             price?: components["schemas"]["Money"] | null;
             seats: components["schemas"]["RightSeat"][];
             /** @description Since when they have subscribed, or waited. */

@@ -101,6 +101,9 @@ struct PriceJson {
     price: MoneyJson,
     /// For the dates that are `included`, with taxes.
     current_price: MoneyJson,
+    /// For a renewal, which also includes postponed dates. Absent if that makes no difference.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    renewal_price: Option<MoneyJson>,
     /// The same dates as single tickets, with their fees and taxes.
     single_price: MoneyJson,
     /// The part of `price` for each of `dates`, in minor units. Empty if the package has a `problem` with its prices.
@@ -208,7 +211,7 @@ fn date(
 }
 
 /// Prices that no longer fit the showtimes are listed as they were entered, so that staff can correct them.
-fn prices(dates: &PackageDates<'_>, home: Option<&Showtime>) -> Vec<PriceJson> {
+fn prices(dates: &PackageDates<'_>, renewed: &PackageDates<'_>, home: Option<&Showtime>) -> Vec<PriceJson> {
     let (details, resolved) = (&dates.package.details, dates.prices().unwrap_or_default());
     let money = |amount| MoneyJson::new(amount, details.currency);
     let each = details.prices.iter().enumerate().map(|(nth, entered)| {
@@ -226,6 +229,7 @@ fn prices(dates: &PackageDates<'_>, home: Option<&Showtime>) -> Vec<PriceJson> {
             companion: found.and_then(|found| found.ticket_type.companion.map(|()| true)),
             price: money(entered.price),
             current_price: money(current),
+            renewal_price: found.map(|found| found.costs(renewed).0).filter(|price| *price != current).map(money),
             single_price: money(single),
             shares: found.map(|found| found.shares.clone()).unwrap_or_default(),
         }
@@ -259,7 +263,7 @@ pub(crate) fn view(state: &State, package: &Package, is_staff: bool, now_ms: u64
         max_places_per_order: dates.max_places_per_order(),
         home: home.zip(venue).map(|(home, venue)| HomeJson { showtime: home.id, plan: home.details.plan, venue }),
         dates: dates.all.iter().map(|showtime| date(state, &dates, showtime, venue, is_staff)).collect(),
-        prices: prices(&dates, home.map(|home| &**home)),
+        prices: prices(&dates, &PackageDates::for_renewal(state, package, now_ms), home.map(|home| &**home)),
         season_tickets: is_staff.then(active),
         version: package.version,
     }

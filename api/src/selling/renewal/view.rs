@@ -196,6 +196,9 @@ pub(crate) struct RightJson {
     name: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     email: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    phone: Option<String>,
+    has_postal_address: bool,
     /// Staff only; absent after an anonymous sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
@@ -232,6 +235,9 @@ pub(crate) struct RightJson {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     untold: bool,
+    /// While it is `untold`: the deadline that it gets if staff tell its holder now.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    answer_by_if_told: Option<Time>,
     /// Dates that were cancelled when it was renewed, and now take place. These seats are blocked for staff to sell.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
@@ -452,6 +458,9 @@ impl<'a> RightViews<'a> {
         }
         // The figures of an offer are for the dates that are left, which says nothing about an earlier order.
         let current = offer.as_ref().filter(|offer| Some(offer.price()) == price);
+        let details = right.customer.and_then(|id| state.customer(id)).map(|customer| &customer.details);
+        let if_told =
+            terms.filter(|_| right.is_untold()).map(|terms| right.deadline_if_told_ms(state, terms, true, self.now_ms));
         RightJson {
             id: right.id,
             organization: right.organization,
@@ -459,6 +468,8 @@ impl<'a> RightViews<'a> {
             package_name: self.package.details.name.to_string(),
             name: subscriber_name(state, right),
             email: email(state, right).map(str::to_owned),
+            phone: details.map(|details| details.phone.to_string()).filter(|phone| !phone.is_empty()),
+            has_postal_address: details.is_some_and(|details| !details.profile.postal_address.trim().is_empty()),
             customer: right.customer.and_then(|id| Some(state.customer(id)?.id)),
             code: None,
             language: right.language.as_deref().map(str::to_owned),
@@ -482,6 +493,8 @@ impl<'a> RightViews<'a> {
                 .filter(|_| right.state.is_undecided())
                 .map(|price| self.money(price)),
             untold: right.is_untold(),
+            // Whole minutes keep the ETag of a list the same from one poll to the next.
+            answer_by_if_told: if_told.map(|at_ms| Time(at_ms - at_ms % 60_000)),
             unsold: unsold(state, &self.dates, right).iter().filter_map(|one| self.substitutes(one)).collect(),
             overdue: right.is_overdue(),
             uninvoiced: lacks_invoice(state, right),

@@ -151,7 +151,7 @@ async fn a_cancellation_can_offer_a_choice_by_link() {
     let pending = id(&node.staff("POST", "/api/v1/showtime-changes", &body).await.expect(200)["pending"]);
     let completed = node.staff("POST", &format!("/api/v1/showtime-changes/{pending}/complete"), &Value::Null).await;
     assert!(completed.status.is_success());
-    tick(&node).await;
+    tick(node).await;
     let options =
         &node.with_token(&token, "GET", &format!("{path}/options"), &Value::Null).await.expect(200)["tickets"][0];
     assert_eq!(json!([options["choice"]["default"], options["exchange"]["fee"]["amount"]]), json!(["credit", 0]));

@@ -293,6 +293,7 @@ async fn the_swap_round_is_applied_as_previewed_and_lapsed_seats_go_to_the_waitl
     for (name, place) in [("ada", "1-2"), ("ben", "1-1"), ("cem", "1-1")] {
         house.answer(name, &json!({"decision": "move", "wishes": [{"places": [place]}]})).await.expect(200);
     }
+    assert!(house.last_mail("We have your request").await.contains("You keep your own seats"));
     let early = house.send("POST", "swaps", &json!({"preview": true})).await.expect(200);
     let ring = &early["chains"][0];
     assert_eq!(
@@ -412,6 +413,8 @@ async fn a_couple_somebody_without_email_and_a_refused_address_renew_by_post_ove
     call(node, "PATCH", &format!("showtimes/{}", house.dates[1]), &json!({"state": "postponed"})).await.expect(200);
     house.open().await;
     assert!(house.last_mail("Your subscription renews").await.contains("Date to be announced"));
+    let price = get(node, &format!("packages/{}", house.next)).await["prices"][0].take();
+    assert_eq!(json!([price["current_price"]["amount"], price["renewal_price"]["amount"]]), json!([3_000, 6_000]));
     house.wait_days(15).await;
     assert_eq!(
         house.to_post().await,
@@ -439,7 +442,11 @@ async fn a_couple_somebody_without_email_and_a_refused_address_renew_by_post_ove
     assert_eq!(get(node, "letters?posted=true").await["counts"]["letters"], 3);
     let path = format!("seat-rights/{}/answer", id(&house.right("Olga").await));
     assert_eq!(call(node, "POST", &path, &json!({"decision": "told"})).await.expect(200).get("untold"), None);
-    house.wait_days(19).await;
+    house.wait_days(13).await;
+    assert_eq!(house.to_post().await.len(), 3, "the reminders");
+    house.wait_days(4).await;
+    assert_eq!(house.to_post().await.len(), 0, "they would come too late");
+    house.wait_days(2).await;
     house.send_mail().await;
     let papers = house.to_post().await;
     assert!(

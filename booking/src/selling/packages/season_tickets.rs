@@ -144,9 +144,7 @@ fn season_price(state: &State, order: &Order, seat: &SeasonSeat) -> i64 {
         let prices = dates.prices().ok()?;
         let price =
             prices.iter().find(|one| (&one.tier.id, &one.ticket_type.id) == (&seat.tier.0, &seat.ticket_type.0))?;
-        let shares = dates.all.iter().zip(&price.shares);
-        let unsold = shares.filter(|(date, _)| order.first_parts().iter().all(|part| part.showtime != date.id));
-        Some(unsold.map(|(date, share)| date.details.prices.without_fees(*share)).sum())
+        Some(price.cost_on(&dates, |date| order.first_parts().iter().all(|part| part.showtime != date.id)))
     };
     order.price_of(seat.id) + others().unwrap_or(0)
 }

@@ -72,6 +72,12 @@ impl ResolvedPrice<'_> {
         matching_tier(date, self.tier)
     }
 
+    /// What one seat costs on some of all the package's dates, in minor units.
+    pub(super) fn cost_on(&self, dates: &PackageDates<'_>, is_counted: impl Fn(&Showtime) -> bool) -> i64 {
+        let counted = dates.all.iter().zip(&self.shares).filter(|(date, _)| is_counted(date));
+        counted.map(|(date, share)| date.details.prices.without_fees(*share)).sum()
+    }
+
     /// What a buyer pays now for one seat, and what the same dates cost as single tickets. Both are in minor units,
     /// with the fees and taxes of each ticket.
     pub fn costs(&self, dates: &PackageDates<'_>) -> (i64, i64) {

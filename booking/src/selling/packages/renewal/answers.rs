@@ -119,7 +119,7 @@ pub(crate) fn answer(state: &mut State, cx: &mut Context, actor: Actor, c: &Answ
         (Answer::End, _) if can.end => give_up(state, cx, &right),
         (Answer::Undo, Some(terms)) if can.undo => undo(state, cx, right, terms)?,
         (Answer::Told, _) if c.organization.is_some() && right.state == RightState::Open => {
-            right.store_quietly(state, cx)
+            right.store_quietly(state, cx);
         }
         (Answer::Move(_), _) if can.hold => return Err(Conflict::WishesTooLate.into()),
         (Answer::Pause, _) if can.hold => return Err(Conflict::PauseNotAllowed.into()),

@@ -39,7 +39,7 @@ pub use moving::SeatMove;
 pub use offers::{Offers, RightOffer};
 pub use rights::{News, Obstacle, Origin, RightMessage, RightState, SeatRight, Wanted};
 pub use swaps::Swap;
-pub use telling::Told;
+pub use telling::ToldState;
 pub use wishes::Wish;
 
 use super::{Package, PackageDates, PackageState};

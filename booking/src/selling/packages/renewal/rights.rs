@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FIRST, Rank, RenewalTerms, Told, Wish, answers, seating, waitlist};
+use super::{FIRST, Rank, RenewalTerms, ToldState, Wish, answers, seating, waitlist};
 use crate::catalogue::blocks;
 use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource};
+use crate::finance::terminations::{Contract, Declaration, Termination, TerminationState};
 use crate::ids::{
     BlockId, CustomerId, HoldId, MessageId, OrderId, OrganizationId, PackageId, RightId, SeasonTicketId, ShowtimeId,
     VenueId,
@@ -128,9 +129,11 @@ pub struct SeatRight {
     /// How often its code has been replaced.
     pub code_generation: Added<u16, 12>,
     /// Empty if it has had no offer since the rules have kept track of that.
-    pub told: Added<Told, 12>,
+    pub told: Added<ToldState, 12>,
     /// What the party last agreed to pay for a season, in minor units. It is known from the first offer on.
     pub agreed: Added<i64, 12>,
+    /// What a whole season cost at the last offer, in minor units.
+    pub season_price: Added<i64, 12>,
     /// The dates that it was kept without, until seats have been blocked for it there.
     pub missing_dates: Added<Vec<ShowtimeId>, 12>,
 }
@@ -236,6 +239,7 @@ impl SeatRight {
             code_generation: Added(None),
             told: Added(None),
             agreed: Added(None),
+            season_price: Added(None),
             missing_dates: Added(None),
         }
     }
@@ -259,13 +263,13 @@ impl SeatRight {
 
     /// What a continuing subscriber has paid so far, if they are asked for more and so have to say yes.
     pub fn former_price(&self, state: &State) -> Option<i64> {
-        self.agreed.filter(|agreed| *agreed < self.quoted && self.has_contract(state))
+        self.agreed.filter(|agreed| Some(*agreed) < *self.season_price && self.has_contract(state))
     }
 
     /// Notes what the party has paid for the season before. Somebody who is new to it agrees to the first offer.
     fn note_agreed_price(&mut self, state: &State) {
         let Origin::Season(first) = self.origin else {
-            *self.agreed = Some(self.quoted);
+            *self.agreed = *self.season_price;
             return;
         };
         let party = state.season_ticket(first).map(|first| state.party_of(first)).unwrap_or_default();
@@ -275,6 +279,27 @@ impl SeatRight {
         *self.agreed = party.into_iter().filter(|one| one.state == SeasonTicketState::Active).map(price).sum();
         // If that is not known any more, the new price may be higher.
         self.is_continuing &= self.agreed.is_some();
+    }
+
+    /// Whether its holder has sent a cancellation that staff have not dealt with yet.
+    pub(super) fn has_open_cancellation(&self, state: &State) -> bool {
+        let order = if let Origin::Season(first) = self.origin {
+            state.season_ticket(first).map(|one| one.order)
+        } else {
+            None
+        };
+        let customer = self.customer.and_then(|id| state.customer(id));
+        let is_theirs = |notice: &Termination| match notice.order {
+            Some(meant) => Some(meant) == order,
+            None => customer.is_some_and(|customer| customer.details.has_email(&notice.declaration.sender.email)),
+        };
+        state.terminations_of(self.organization).any(|notice| {
+            let Declaration { contract, cancels_at, .. } = notice.declaration;
+            notice.state == TerminationState::Open
+                && contract == Contract::Subscription
+                && cancels_at.is_some()
+                && is_theirs(notice)
+        })
     }
 
     /// Whether it should have been renewed on invoice, but could not be ordered.
@@ -303,8 +328,11 @@ impl SeatRight {
             self.offered_until_ms = cx.now_ms + terms.offer_ms;
         }
         (self.is_reminded, self.quoted) = (false, seating::price_of(state, &self, cx.now_ms));
-        if self.agreed.is_none() && state.follows(rules_version::TOLD_SUBSCRIBERS) {
-            self.note_agreed_price(state);
+        if state.follows(rules_version::TOLD_SUBSCRIBERS) {
+            *self.season_price = seating::season_price_of(state, &self, cx.now_ms);
+            if self.agreed.is_none() {
+                self.note_agreed_price(state);
+            }
         }
         self.await_telling(state, cx.now_ms);
         self.schedule(terms, cx.now_ms);

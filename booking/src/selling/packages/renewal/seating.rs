@@ -324,3 +324,10 @@ pub(super) fn price_of(state: &State, right: &SeatRight, now_ms: u64) -> i64 {
     let seating = Seating::of(state, right, now_ms).ok();
     seating.and_then(|seating| seating.price(&seating.members(right).ok()?).ok()).unwrap_or(0)
 }
+
+/// The same for all dates of the season, even those that are over or cancelled.
+pub(super) fn season_price_of(state: &State, right: &SeatRight, now_ms: u64) -> Option<i64> {
+    let seating = Seating::of(state, right, now_ms).ok()?;
+    let party = seating.party(&seating.members(right).ok()?).ok()?;
+    Some(party.iter().map(|one| one.price.cost_on(&seating.dates, |_| true)).sum())
+}

@@ -11,7 +11,7 @@ use crate::{limits, rules_version};
 
 /// Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Told {
+pub enum ToldState {
     /// Only a message that was queued at this time or later has the present offer.
     NotSince(u64),
     /// They know of this deadline: by this letter, or else by e-mail or from staff.
@@ -28,7 +28,7 @@ pub(super) enum Telling {
 
 impl SeatRight {
     pub fn is_untold(&self) -> bool {
-        self.state == RightState::Open && matches!(*self.told, Some(Told::NotSince(_)))
+        self.state == RightState::Open && matches!(*self.told, Some(ToldState::NotSince(_)))
     }
 
     /// The deadline that a message names if it goes out now. It never falls as time passes, so whoever is told after
@@ -47,11 +47,11 @@ impl SeatRight {
 
     /// Whether staff have brought its deadline forward since the subscriber was told.
     pub(super) fn knows_later_deadline(&self, terms: RenewalTerms) -> bool {
-        matches!(*self.told, Some(Told::Of { deadline_ms, .. }) if self.deadline_ms(terms) < deadline_ms)
+        matches!(*self.told, Some(ToldState::Of { deadline_ms, .. }) if self.deadline_ms(terms) < deadline_ms)
     }
 
     pub(super) fn await_telling(&mut self, state: &State, now_ms: u64) {
-        *self.told = state.follows(rules_version::TOLD_SUBSCRIBERS).then_some(Told::NotSince(now_ms));
+        *self.told = state.follows(rules_version::TOLD_SUBSCRIBERS).then_some(ToldState::NotSince(now_ms));
     }
 
     /// Starts the time to answer of an open right. The caller stores it.
@@ -63,7 +63,7 @@ impl SeatRight {
             self.offered_until_ms = deadline_ms;
         }
         let letter = if let Telling::Letter(id) = by { Some(id) } else { None };
-        *self.told = Some(Told::Of { deadline_ms, letter });
+        *self.told = Some(ToldState::Of { deadline_ms, letter });
         self.schedule(terms, now_ms);
     }
 }
@@ -76,7 +76,8 @@ fn offered_right(state: &State, kind: &MessageKind) -> Option<SeatRight> {
 }
 
 fn follow_message(state: &mut State, cx: &mut Context, kind: &MessageKind, queued_at_ms: u64, by: Telling) {
-    let is_current = |right: &SeatRight| matches!(*right.told, Some(Told::NotSince(ms)) if ms <= queued_at_ms);
+    // An offer lies in the future if cluster time was set back, which the outbox has followed.
+    let is_current = |right: &SeatRight| matches!(*right.told, Some(ToldState::NotSince(ms)) if ms <= queued_at_ms || ms > cx.now_ms);
     if let Some(mut right) = offered_right(state, kind).filter(is_current) {
         right.mark_told(state, cx.now_ms, by);
         right.store_quietly(state, cx);
@@ -102,7 +103,7 @@ pub(crate) fn follow_letter(state: &mut State, cx: &mut Context, letter: &Letter
         return follow_message(state, cx, &letter.kind, letter.created_at_ms, Telling::Letter(letter.id));
     }
     let was_told_by_it =
-        |right: &SeatRight| matches!(*right.told, Some(Told::Of { letter: Some(id), .. }) if id == letter.id);
+        |right: &SeatRight| matches!(*right.told, Some(ToldState::Of { letter: Some(id), .. }) if id == letter.id);
     if let Some(mut right) = offered_right(state, &letter.kind).filter(was_told_by_it) {
         right.await_telling(state, letter.created_at_ms);
         right.store_quietly(state, cx);

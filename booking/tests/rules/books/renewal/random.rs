@@ -123,10 +123,10 @@ impl Story {
 
     /// Calls the second date off, or lets it go ahead.
     fn change_date(&mut self) -> &'static str {
-        let (state, what) = match self.date_state(1) {
-            ShowtimeState::OnSale if self.rng.one_in(2) => (ShowtimeState::Postponed, "postponed"),
-            ShowtimeState::OnSale => (ShowtimeState::Cancelled, "date cancelled"),
-            _ => (ShowtimeState::OnSale, "went ahead"),
+        let (state, what) = if self.date_state(1) == ShowtimeState::OnSale {
+            self.rng.choose(&[(ShowtimeState::Postponed, "postponed"), (ShowtimeState::Cancelled, "date cancelled")])
+        } else {
+            (ShowtimeState::OnSale, "went ahead")
         };
         self.theatre.set_date(1, state);
         what

@@ -2,18 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use booking::catalogue::ShowtimeState;
 use booking::command::rejection::Conflict;
 use booking::command::{
-    AnswerRight, ChangeCustomer, CustomerChange, EraseCustomer, PostLetters, RenewalChange, ReportMessage,
-    UpdatePackage,
+    AnswerRight, ChangeCustomer, ChangeTermination, CustomerChange, DeclareTermination, EraseCustomer, PostLetters,
+    RenewalChange, ReportMessage, TerminationChange, UpdatePackage,
 };
 use booking::customers::CustomerDetails;
-use booking::ids::{MessageId, RightId};
+use booking::finance::terminations::{Contract, Ending};
+use booking::ids::{MessageId, RefundId, RightId};
 use booking::limits::{DAY_MS, LETTER_KEPT_MS};
 use booking::messages::MessageKind;
 use booking::messages::letters::PostReason;
 use booking::selling::inventory::PlaceState::{Blocked, Free};
-use booking::selling::packages::renewal::{Answer, ImportedSubscriber, News, RenewalTerms, RightState};
+use booking::selling::packages::renewal::{Answer, ImportedSubscriber, News, Origin, RenewalTerms, RightState};
 use booking::{Command, Payload as _, Reply};
 
 use super::examples::{between_seasons, in_renewal};
@@ -127,6 +129,14 @@ impl Theatre {
     }
 }
 
+fn raise_prices(theatre: &mut Theatre) {
+    let old = theatre.state().package(package(theatre.season)).unwrap().clone();
+    let mut dearer =
+        UpdatePackage { id: old.id, organization: SHOP, expected: old.version, details: old.details.clone() };
+    dearer.details.prices.iter_mut().for_each(|one| one.price += 300);
+    theatre.apply(dearer).unwrap();
+}
+
 /// Helga has seat 1, a postal address and no e-mail address, and is invited.
 fn with_helga(is_continuing: bool) -> (Theatre, RightId) {
     let mut theatre = Theatre::new(1, |_, package| package.is_continuing = is_continuing);
@@ -232,17 +242,10 @@ fn an_earlier_deadline_has_to_be_told_again() {
 
 #[test]
 fn a_price_above_last_seasons_needs_a_yes_also_after_a_pause_and_the_archive() {
-    let raise = |theatre: &mut Theatre| {
-        let old = theatre.state().package(package(theatre.season)).unwrap().clone();
-        let mut dearer =
-            UpdatePackage { id: old.id, organization: SHOP, expected: old.version, details: old.details.clone() };
-        dearer.details.prices.iter_mut().for_each(|one| one.price += 300);
-        theatre.apply(dearer).unwrap();
-    };
     let mut theatre = between_seasons(true);
     theatre.wait(crate::fixture::SHOW_START_MS + 90 * DAY_MS - theatre.now_ms());
     assert!(theatre.office.archive_later() < 2, "no order was archived");
-    raise(&mut theatre);
+    raise_prices(&mut theatre);
     theatre.roll_over();
     theatre.open();
     let (ada, ben) = (theatre.right("ada"), theatre.right("ben"));
@@ -251,7 +254,7 @@ fn a_price_above_last_seasons_needs_a_yes_also_after_a_pause_and_the_archive() {
     theatre.answer(ben.id, Answer::Pause).unwrap();
 
     theatre.season = 2;
-    raise(&mut theatre);
+    raise_prices(&mut theatre);
     theatre.roll_over();
     theatre.open();
     theatre.wait_days(ANSWER_MS);
@@ -271,4 +274,43 @@ fn wishes_and_a_failed_payment_get_one_email_each() {
     theatre.order("ada", hold, pay).unwrap();
     theatre.wait(DAY_MS);
     assert_eq!([theatre.news(ada), theatre.news(ben)], [[News::Invited, News::NotPaid], [News::Invited, News::Wished]]);
+}
+
+#[test]
+fn a_cancelled_date_does_not_hide_a_higher_price() {
+    let mut theatre = between_seasons(true);
+    raise_prices(&mut theatre);
+    theatre.set_date(1, ShowtimeState::Cancelled);
+    theatre.roll_over();
+    theatre.open();
+    let ben = theatre.right("ben");
+    assert!(ben.quoted < FRONT && ben.former_price(theatre.state()) == Some(FRONT), "{ben:?}");
+}
+
+#[test]
+fn a_cancellation_that_waits_for_staff_stops_the_invoice() {
+    let mut theatre = in_renewal(true);
+    let notices = ["ada", "ben"].map(|name| {
+        let Origin::Season(first) = theatre.right(name).origin else { panic!() };
+        let order = theatre.state().season_ticket(first).unwrap().order;
+        let unproved = DeclareTermination {
+            refund: None,
+            ..theatre.office.notice(order, Contract::Subscription, Some(Ending::Term))
+        };
+        theatre.apply(unproved.clone()).unwrap();
+        unproved.id
+    });
+    theatre.wait_days(ANSWER_MS + DAY_MS);
+    assert_eq!(
+        (&theatre.right("ada").state, theatre.news(theatre.right("ada").id)),
+        (&RightState::Open, vec![News::Invited])
+    );
+
+    for (id, change) in notices.into_iter().zip([TerminationChange::CarryOut(RefundId(1)), TerminationChange::Close]) {
+        theatre.apply(ChangeTermination { id, organization: Some(SHOP), change }).unwrap();
+    }
+    theatre.wait_days(3 * DAY_MS);
+    assert!(
+        theatre.right("ada").state == RightState::Ended && matches!(theatre.right("ben").state, RightState::Kept(_))
+    );
 }
