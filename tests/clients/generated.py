@@ -19,6 +19,7 @@ PAGE = (ROOT / "docs/api/quick-start.md").read_text()
 COMMAND_S = 240
 # Those that the page announces.
 WARNINGS = [
+    "WARNING parsing GET /api/v1/letters/pdf within desk_and_books.",
     "WARNING parsing POST /api/v1/venues/{venue}/plans within seating.",
     "WARNING parsing GET /api/v1/packages/{package}/letters within packages.",
 ]

@@ -199,6 +199,7 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/gift-vouchers/{gift}/replace",
     "/gift-vouchers/{gift}/unblock",
     "/gift-vouchers/{gift}/void",
+    "/letters/posting",
     "/mails/{mail}/retry",
     "/memberships",
     "/memberships/{membership}",
