@@ -76,7 +76,8 @@ async function renewAndUndo(page) {
   await button(page, 'Helga Stone').click();
   await nav(dialog, 'Renew and take payment');
   await shows(page.locator('[data-total]'), '€90.00');
-  await page.getByText('The renewal includes the postponed performance.').waitFor();
+  await page.locator('#tickets').getByText('€90', { exact: true }).waitFor();
+  await page.getByRole('heading', { name: '3 performances' }).waitFor();
   await downloaded(page, button(page, 'Sell 1 season ticket'));
   await button(page, /^Undo/).click();
   await dialog.getByText('The subscriber is undecided again').waitFor();
@@ -102,7 +103,7 @@ async function renew(cluster, emails) {
   await house.call('PUT', `/packages/${id}/renewal`, { answer_by: soon, swaps_until: soon });
   await until('the deadline has passed', async () => (await renewal()).untold_overdue === 4);
   await nav(page, 'Today');
-  await page.locator('[data-renewals]').getByText('Answers so far: 0 of 5').waitFor();
+  await page.locator('[data-renewals]').getByText('Still undecided: 5 of 5').waitFor();
   await page.getByText('decide about 4 subscribers').waitFor();
   await look(page, 'post-today');
   await nav(page.locator('[data-need=post]'), 'Review');
@@ -110,10 +111,15 @@ async function renew(cluster, emails) {
 
   await nav(page, 'Today');
   await nav(page.locator('[data-need=untold]'), 'Review');
-  await button(page.locator('[data-untold]', { hasText: 'Theo Marram' }), 'Resolve…').click();
+  const theo = page.locator('[data-untold]', { hasText: 'Theo Marram' });
+  await theo.getByText(/no postal address either.*496 0000/).waitFor();
+  assert.equal(await page.getByRole('link', { name: 'Print letters' }).count(), 0);
+  await button(theo, 'Resolve…').click();
   await dialog.getByText('their seats stay until you decide').waitFor();
   await look(page, 'post-untold');
   await button(dialog, 'I’ve told them…').click();
+  await dialog.getByText(/496 0000/).waitFor();
+  await dialog.getByText('Tell them to answer by').waitFor();
   await button(dialog, 'Mark as told').click();
   await page.locator('dialog [data-state=open]', { hasText: 'Undecided' }).waitFor();
   await button(dialog, 'Close').click();

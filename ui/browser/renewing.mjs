@@ -234,10 +234,13 @@ export const renewing = (demo) => ({
     const postponed = page.locator('li', { hasText: 'Parrot' }).getByText('New date to be announced');
 
     await page.goto(`${demo.url}/renew#${codes['Ben Okri']}`);
-    await page.getByText('The price has gone up from €20').waitFor();
+    await page.getByText('The price of a whole season has gone up from €20').waitFor();
     await page.getByText('After that we’ll release it.').waitFor();
     await postponed.waitFor();
     await checkAllViews(page, 'renewal-dearer');
+    // A new subscription in Front costs €15 without the postponed date, but a renewal costs €30.
+    await page.getByText('Ask for other seats').click();
+    await button(page, 'Front €6 more').waitFor();
     await button(page, 'Renew and pay €24 by invoice').waitFor();
     await button(page, 'Pay online instead').click();
     await page.getByText('Show all 2 dates').click();

@@ -31,7 +31,8 @@
 
   /** The date that an extra is for, unless there is only one. */
   function dateOf({ showtime }: Schemas['OrderLine']): string {
-    const date = rows.flatMap(({ hold }) => hold.package?.dates ?? []).find((one) => one.showtime === showtime);
+    const date = rows.flatMap(({ season }) => season?.evenings ?? []).find((one) => one.showtime === showtime);
+    if (date?.postponed) return say('state.postponed');
     if (date) return `${dayShort(date.starts_at, date.zone)}, ${time(date.starts_at, date.zone)}`;
     return (rows.length > 1 && rows.find(({ hold }) => hold.showtime === showtime)?.when) || '';
   }

@@ -13,17 +13,18 @@ export type Purchase = {
   wanted: Partial<WantedLines> & { adds_to?: string };
   headers: Record<string, string>;
 };
-export type SummaryRow = Priced & { text: string; when: string };
+export type SummaryRow = Priced & { text: string; when: string; season: Line['season'] };
 export const PROMO = 'usher.promo';
 
 /** A refusal that asking again would not change. */
 export const isFinal = ({ status }: Problem) => status >= 400 && status < 500 && status !== 429;
 
 export const summaryRows = (lines: Line[]): SummaryRow[] =>
-  lines.map(({ tickets, title, show, when, hold }) => ({
+  lines.map(({ tickets, title, show, when, hold, season }) => ({
     text: `${tickets.length} × ${title}`,
     when,
     hold,
+    season,
     showtime: show.showtime,
   }));
 

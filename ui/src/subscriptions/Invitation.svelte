@@ -1,5 +1,6 @@
 <!-- Leads from this season's tickets to the renewal for the next. People forward an order’s link, so that alone gets no code. -->
 <script lang="ts">
+  import { now } from '../api/now.svelte';
   import Filled from '../parts/Filled.svelte';
   import { renewalLink } from '../router.svelte';
   import { deadline } from './describe';
@@ -14,7 +15,8 @@
 <div class="note row no-print" class:warn={isOpen} data-renewal>
   <p class="small">
     <strong>{tell(isOpen ? 'season.renew' : 'season.renew.next', { name: renewal.package_name })}</strong>
-    {#if isOpen && renewal.answer_by}
+    <!-- Somebody who has not been told keeps their seats past the deadline. -->
+    {#if isOpen && renewal.answer_by && Date.parse(renewal.answer_by) > now()}
       <br /><Filled text={tell('season.renew.by')} when={deadline(renewal.answer_by, zone)} />
     {/if}
     {#if !renewal.code}<br />{tell('season.renew.proof')}{/if}

@@ -124,7 +124,12 @@
   </div>
   <div class="fields short">
     {#each ['salutation', 'title', 'number'] as const as field (field)}
-      <Field label={word(`cus.field.${field}`)} maxlength={LABEL_CHARS_MAX} bind:value={form[field]} />
+      <Field
+        label={word(`cus.field.${field}`)}
+        hint={field === 'salutation' ? word('cus.field.salutation.hint') : undefined}
+        maxlength={LABEL_CHARS_MAX}
+        bind:value={form[field]}
+      />
     {/each}
   </div>
   <label class="check"><input type="checkbox" bind:checked={form.institution} />{word('cus.field.institution')}</label>

@@ -17,7 +17,7 @@
   import type { Shown } from '../programme';
   import Reserve from '../reservations/Reserve.svelte';
   import Dates from '../subscriptions/Dates.svelte';
-  import { includedDates, isSoldAtDesk, type Subscription } from '../subscriptions/subscription';
+  import { isSoldAtDesk, type Subscription } from '../subscriptions/subscription';
   import { word as subscriptions } from 'texts:admin-subscriptions';
   import { tell } from 'texts:admin';
   import { sumOf } from './basket';
@@ -56,6 +56,9 @@
   const otherDates = $derived(`/admin/desk${sale.items.length ? '' : forCustomer(sale.buyer.customer)}`);
   const step = $derived(sale.hold ? 3 : sale.chosen.length ? 2 : 1);
   const open = $derived(till.of(sale.currency));
+  const dates = $derived(
+    subscription?.dates.filter(({ status }) => status === 'included' || (sale.isRenewal && status === 'postponed')) ?? [],
+  );
 
   async function focusGrid(): Promise<void> {
     await tick();
@@ -137,7 +140,7 @@
 
 <svelte:window {onkeydown} />
 <Head title={tell('nav.desk')} window="{tell('nav.desk')}: {shown.event.title}">
-  {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: includedDates(subscription).length })}{#if subscription.renewal_phase}{' · '}<a href="/admin/subscription/{subscription.id}?view=renewal&list">{subscriptions('subs.renewal')}</a>{/if}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
+  {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: dates.length })}{#if subscription.renewal_phase}{' · '}<a href="/admin/subscription/{subscription.id}?view=renewal&list">{subscriptions('subs.renewal')}</a>{/if}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
   <a class="button" href={otherDates}>{word('desk.other')}<kbd aria-hidden="true">D</kbd></a>
   <button class="button" type="button" disabled={!sale.ready && !sale.tickets} title={word('desk.add.hint')} onclick={addDate}>{word('desk.add')}<kbd aria-hidden="true">A</kbd></button>
   {#if !sale.hasSubscription}<button class="button" type="button" disabled={(!sale.ready && !sale.tickets) || sale.isJoining} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}
@@ -148,10 +151,7 @@
     <Step number={1} at={step} title={subscription ? subscriptions('subs.tickets') : word('desk.tickets')} />
     {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscriptions('subs.problem')}</strong><br />{subscription.problem}</p></div>
     {:else if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
-    {#if sale.isRenewal}
-      {@const postponed = subscription?.dates.filter(({ status }) => status === 'postponed').length}
-      <div class="note"><p>{subscriptions('subs.desk.renewal')}</p>{#if postponed}<p>{subscriptions('subs.desk.postponed', { n: postponed })}</p>{/if}</div>
-    {/if}
+    {#if sale.isRenewal}<div class="note"><p>{subscriptions('subs.desk.renewal')}</p></div>{/if}
     {#if sale.hasOtherCurrency}<div class="note warn"><p>{word('desk.currency')}</p></div>{/if}
     <Grid bind:this={grid} {sale} {known} />
     {#if sale.member.schemes.length || sale.isPresale}{#await import('./Benefits.svelte') then { default: Benefits }}<Benefits {sale} />{/await}{/if}
@@ -169,7 +169,7 @@
   </form>
   <div class="stack seats"><Seats bind:this={seats} {sale} {live} {step} /></div>
   <div class="pay"><Pay bind:this={pay} {sale} {step} onover={startOver} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
-  <div class="stack collect">{#if subscription}<Dates dates={includedDates(subscription)} />{:else}<ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} />{/if}</div>
+  <div class="stack collect">{#if subscription}<Dates {dates} />{:else}<ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} />{/if}</div>
   <div class="last" bind:offsetHeight={lastHeight}>
     <RecordNotices onback={focusGrid} />
     <div class="row" aria-live="polite">

@@ -60,6 +60,9 @@ export class SaleMember {
   }
   /** What the first ticket of a type costs this customer. */
   priceOf(offer: Offer, type: TicketType): TicketType {
+    const prices = this.sale.isRenewal ? this.sale.desk.subscription?.prices : undefined;
+    const price = prices?.find((one) => one.home_tier === offer.tier && (one.ticket_type_id || undefined) === type.id);
+    if (price?.renewal_price) return { ...type, total: price.renewal_price, further: price.renewal_price };
     return this.charged([{ offer: { ...offer, types: [type] }, counts: [1] }])[0]?.type ?? type;
   }
   get isInPresale(): boolean {

@@ -6,7 +6,7 @@
   import { seatsIn } from '../desk/places';
   import Refusal from '../Refusal.svelte';
   import SeatLegend from '../SeatLegend.svelte';
-  import { LiveSubscription } from '../subscriptions/live.svelte';
+  import { LiveRenewalSeats } from '../subscriptions/live.svelte';
   import { word as subscriptions } from 'texts:admin-subscriptions';
   import { word } from 'texts:admin-renewal';
 
@@ -14,7 +14,7 @@
   type Props = { subscription: string; count: number; chosen: string[] };
   let { subscription, count, chosen = $bindable() }: Props = $props();
   // svelte-ignore state_referenced_locally
-  const live = new LiveSubscription(subscription);
+  const live = new LiveRenewalSeats(subscription);
   const shows = () => true;
   let isListed = $state(false);
   let said = $state('');

@@ -1,9 +1,11 @@
 <!-- Opens a renewal, which invites the subscribers, or changes its deadlines. -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { client, given } from '../../api/client';
   import { cluster } from '../../api/clock';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { changeSubscription, includedDates, type Subscription } from '../subscriptions/subscription';
   import { momentOf, wallOf } from '../wall';
@@ -36,6 +38,12 @@
   const isSooner = $derived(!!form.answerBy && form.answerBy < wallOf(saved.answer_by ?? '', zone));
   const unseated = $derived(countOf(renewal, 'impossible').rights);
   const emails = $derived(countOf(renewal, 'undecided').rights - renewal.letters);
+  const { currency } = $derived(renewal.renewed);
+  const account = new Query(
+    () => (isOpening && renewal.continuing) || undefined,
+    () => given(client.GET('/api/v1/bank-account')),
+  );
+  const lacksAccount = $derived(account.value && !(account.value.iban && account.value.currency === currency));
 
   const save = () =>
     work.do(async () => {
@@ -85,6 +93,12 @@
     <span class="hint">{word('renew.form.offerDays.hint')}</span>
   </label>
   <label class="check"><input type="checkbox" bind:checked={setsSingles} />{word('renew.form.singles')}</label>
+  {#if lacksAccount}
+    <p class="note warn">
+      {word('renew.open.no_account', { currency })}
+      <a href="/admin/bank/settings">{word('renew.open.account')}</a>
+    </p>
+  {/if}
   {#if isOpening}
     <div class="note warn" data-invitations>
       <p>

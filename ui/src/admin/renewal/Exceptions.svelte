@@ -16,7 +16,7 @@
   };
   let { renewal, rights, onopen, onseats, onfilter, onsingles }: Props = $props();
   const SHOWN = 4;
-  const isOpen = $derived(renewal.phase !== 'preparing' && !renewal.progress);
+  const isOpen = $derived(renewal.phase !== 'preparing');
   const impossible = $derived(found(rights, 'impossible', ''));
   const overdue = $derived(found(rights, 'overdue', ''));
   const uninvoiced = $derived(found(rights, 'uninvoiced', ''));
@@ -103,7 +103,7 @@
     {#if renewal.untold}
       <li>
         {@render what('post', 'warn', word('renew.untold', { n: renewal.untold }), word('renew.untold.more'))}
-        {#if may('sell')}
+        {#if may('sell') && untold.some((right) => right.has_postal_address)}
           <a class="button" href="/admin/post" aria-describedby="exception-post">{word('renew.letters.print')}</a>
         {/if}
       </li>

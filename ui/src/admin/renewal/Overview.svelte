@@ -171,7 +171,7 @@
     </div>
   {/if}
   <div class="stack">
-    {#if hasSubscribers}
+    {#if hasSubscribers && !progress}
       <Exceptions
         {renewal}
         {rights}

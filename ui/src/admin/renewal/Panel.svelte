@@ -129,7 +129,7 @@
         {#if may('sell')}
           <div class="row">
             <button class="button" type="button" onclick={() => (asks = 'told')}>{word('renew.ask.told')}</button>
-            <a class="button" href="/admin/post">{tell('nav.post')}</a>
+            {#if right.has_postal_address}<a class="button" href="/admin/post">{tell('nav.post')}</a>{/if}
             {#if right.customer}
               <a class="button" href="/admin/customer/{right.customer}">{word('renew.untold.address')}</a>
             {/if}
@@ -209,6 +209,12 @@
     <p>
       <strong><Exact text={[seatsOf(right), right.price && money(right.price)].filter(Boolean).join(' · ')} /></strong>
     </p>
+    {#if question === 'told' && right.answer_by_if_told}
+      <p>
+        {#if right.phone}<Filled text={word('renew.untold.phone')} phone={right.phone} />{/if}
+        <Filled text={word('renew.sure.told.by')} when={deadline(right.answer_by_if_told, live.zone)} />
+      </p>
+    {/if}
     <p>
       {word(`renew.sure.${question}.more`)}
       {#if question === 'bring_back'}{word(right.email ? 'renew.offer.email' : 'renew.offer.letter', {

@@ -29,7 +29,7 @@
         <li>
           <div>
             <a href={renewalLink(renewal.package)}><strong>{renewal.name}</strong></a>
-            <div>{word('renew.running.answers', { answered: all - countOf(renewal, 'undecided').rights, all })}</div>
+            <div>{word('renew.running.undecided', { undecided: countOf(renewal, 'undecided').rights, all })}</div>
             <div class="small dim">
               {#if untold}{word('renew.untold', { n: untold })}.{/if}
               {#if moving}{word('renew.swaps.asked', { n: moving })}{/if}

@@ -19,7 +19,7 @@
 </script>
 
 <ol class="plain slip" aria-label={word('renew.steps')}>
-  {#each stepsOf(renewal) as step (step.phase)}
+  {#each stepsOf(renewal, now()) as step (step.phase)}
     {@const when = step.until ?? step.from}
     <li data-status={step.status} aria-current={step.status === 'now' ? 'step' : undefined}>
       <strong>{word(`renew.step.${step.phase}`)}</strong>

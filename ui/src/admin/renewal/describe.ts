@@ -38,8 +38,12 @@ export const isPastDeadline = ({ answer_by }: Right): boolean => Date.parse(answ
 export const whyUntold = (right: Right): string =>
   [
     word(right.email ? 'renew.untold.email' : 'renew.untold.no_email'),
+    right.has_postal_address ? '' : word('renew.untold.no_address'),
+    right.phone ? word('renew.untold.phone', { phone: right.phone }) : '',
     isPastDeadline(right) ? word('renew.untold.late') : '',
-  ].join(' ');
+  ]
+    .filter(Boolean)
+    .join(' ');
 
 export const unsoldIn = (date: NonNullable<Right['unsold']>[number]): string =>
   word('renew.unsold', { when: startOf(date), seats: seatsIn(date.labels).join(' · ') });

@@ -70,7 +70,7 @@ export type Step = {
 };
 const ORDER = ['preparing', 'renewal', 'swap_round', 'waiting', 'new_subscribers', 'single_tickets'];
 
-export function stepsOf(renewal: Renewal): Step[] {
+export function stepsOf(renewal: Renewal, now: number): Step[] {
   const { answer_by, swaps_until, new_subscribers_from, single_tickets_from } = renewal;
   const hasSwaps = !answer_by || Date.parse(swaps_until ?? '') > Date.parse(answer_by);
   const steps: Omit<Step, 'status'>[] = [
@@ -79,7 +79,12 @@ export function stepsOf(renewal: Renewal): Step[] {
     { phase: 'new_subscribers', from: new_subscribers_from },
     { phase: 'single_tickets', from: single_tickets_from },
   ];
+  // Single tickets that go on sale first do not end the sale to new subscribers.
+  const newFrom = Date.parse(new_subscribers_from ?? '');
+  const areSinglesFirst = !single_tickets_from || Date.parse(single_tickets_from) < newFrom;
   return steps.map((step) => {
+    if (step.phase === 'new_subscribers' && renewal.phase === 'single_tickets' && areSinglesFirst)
+      return { ...step, status: newFrom > now ? 'ahead' : 'now' };
     const ahead = ORDER.indexOf(step.phase) - ORDER.indexOf(renewal.phase);
     return { ...step, status: ahead > 0 ? 'ahead' : ahead < 0 ? 'over' : 'now' };
   });

@@ -3,6 +3,7 @@ import { onMount } from 'svelte';
 import { follow } from '../../api/follow';
 import { type Problem, problemOf } from '../../api/problem';
 import type { House } from '../../seats/house';
+import { atRenewalPrices } from '../../subscriptions/renewal/prices';
 import { Latest } from '../kit/latest';
 import { houseOf } from '../live-house.svelte';
 import { shown } from '../programme';
@@ -39,7 +40,7 @@ export class LiveRenewal {
   /** Call it after every change, because new wishes or deadlines change none of the counts. */
   readonly reload = async (): Promise<void> => {
     try {
-      const subscription = await readSubscription(this.id);
+      const subscription = atRenewalPrices(await readSubscription(this.id));
       if (subscription.home && !this.house) {
         const { showtime } = await shown(subscription.home.showtime);
         this.house = await houseOf({ showtime: asShowtime(subscription, showtime) });

@@ -18,12 +18,22 @@ test('the renewal rate stays as it is when movers and the waitlist are offered s
 
 test('the timeline has no swap round if it ends with the answers, and no current phase between two', () => {
   const at = '2027-04-01T10:00:00Z';
-  const steps = stepsOf({ phase: 'waiting', answer_by: at, swaps_until: at } as Renewal);
+  const steps = stepsOf({ phase: 'waiting', answer_by: at, swaps_until: at } as Renewal, NOW);
   expect(steps.map(({ phase, status }) => `${phase} ${status}`)).toEqual([
     'renewal over',
     'new_subscribers ahead',
     'single_tickets ahead',
   ]);
+});
+
+test.each([
+  ['2027-03-20', undefined, 'ahead'],
+  ['2027-03-20', '2027-03-01', 'ahead'],
+  ['2027-03-05', undefined, 'now'],
+  ['2027-03-01', '2027-03-05', 'over'],
+])('new subscribers from %s, with single tickets on sale from %s, are %s', (newFrom, singlesFrom, status) => {
+  const renewal = { phase: 'single_tickets', new_subscribers_from: newFrom, single_tickets_from: singlesFrom };
+  expect(stepsOf(renewal as Renewal, NOW).find(({ phase }) => phase === 'new_subscribers')?.status).toBe(status);
 });
 
 test('the list finds subscribers by name, seat and what is to be done', () => {

@@ -3,6 +3,7 @@ import { client, given } from '../../api/client';
 import { follow } from '../../api/follow';
 import { Refused } from '../../api/problem';
 import type { House } from '../../seats/house';
+import { atRenewalPrices } from '../../subscriptions/renewal/prices';
 import { LiveHouse } from '../live-house.svelte';
 import { type Shown, shown } from '../programme';
 import { asShowtime } from './as-performance';
@@ -13,9 +14,10 @@ const EVERY_MS = 1_500;
 
 export class LiveSubscription extends LiveHouse {
   subscription: Subscription | undefined = $state.raw();
+  protected readSubscription = readSubscription;
 
   protected override async read(id: string): Promise<Shown> {
-    const subscription = (this.subscription = await readSubscription(id));
+    const subscription = (this.subscription = await this.readSubscription(id));
     if (!subscription.home) throw new Refused({ code: 'conflict', status: 409, detail: word('subs.no_dates') });
     const { showtime, event, zone } = await shown(subscription.home.showtime);
     return { showtime: asShowtime(subscription, showtime), event: { ...event, title: subscription.name }, zone };
@@ -35,4 +37,9 @@ export class LiveSubscription extends LiveHouse {
     void look();
     return { stop: follow(look, () => true, EVERY_MS, EVERY_MS) };
   }
+}
+
+/** The same plan with the prices that a subscriber pays to renew. */
+export class LiveRenewalSeats extends LiveSubscription {
+  protected override readSubscription = (id: string) => readSubscription(id).then(atRenewalPrices);
 }

@@ -22,7 +22,7 @@
     lines.filter(({ hold }) => !hold.package && (offers.extras[hold.showtime]?.length || hold.extras?.length)),
   );
   const dates = $derived(
-    lines.flatMap(({ hold }) => hold.package?.dates ?? []).filter(({ showtime }) => offers.extras[showtime]?.length),
+    lines.flatMap(({ season }) => season?.evenings ?? []).filter(({ showtime }) => offers.extras[showtime]?.length),
   );
   const chosenFor = (id: string) => extras.filter(({ showtime }) => showtime === id);
 
@@ -58,7 +58,10 @@
     {#each dates as date, n (n)}
       {@const { showtime, title, starts_at: at, zone, places } = date}
       <details>
-        <summary>{title}, {dayShort(at, zone)}, <Exact text={time(at, zone)} /></summary>
+        <summary>
+          {#if date.postponed}{title} · {say('state.postponed')}
+          {:else}{title}, {dayShort(at, zone)}, <Exact text={time(at, zone)} />{/if}
+        </summary>
         <ExtraList
           rows={rowsOf(offers.extras[showtime] ?? [], { chosen: chosenFor(showtime), tickets: places.length })}
           onstep={(choice, by) => step(date, choice, by)}

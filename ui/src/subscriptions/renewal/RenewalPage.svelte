@@ -32,7 +32,8 @@
     if (right.state !== 'open') return tell(`renew.lead.${situation as Exclude<Right['state'], 'open'>}`, { n });
     return tell(`renew.lead.${right.overdue ? 'overdue' : right.continues ? 'continues' : 'open'}`, { n });
   });
-  const when = $derived(deadline(right.state === 'moving' ? right.swaps_until : right.answer_by, zone));
+  const answerBy = $derived(right.answer_by_if_told ?? right.answer_by);
+  const when = $derived(deadline(right.state === 'moving' ? right.swaps_until : answerBy, zone));
   const posters = $derived(offer ? postersOf(offer) : []);
   const dates = $derived(offer ? datesOf(right, offer) : []);
   const notes = $derived(seatNotes({ attributes: right.seats.flatMap(({ attributes }) => attributes ?? []) }));

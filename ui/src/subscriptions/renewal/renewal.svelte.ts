@@ -9,6 +9,7 @@ import { go, here } from '../../router.svelte';
 import { FREE, House } from '../../seats/house';
 import { type Offer, readOffer, tiersOfOffer } from '../offer';
 import { type Answer, readRight, type Right, sendAnswer } from './api';
+import { atRenewalPrices } from './prices';
 
 /** Nobody needs to know what is free: wishes may be for anybody's seats. */
 async function readHouse(offer: Offer, { plan, showtime }: NonNullable<Offer['home']>): Promise<House> {
@@ -16,7 +17,7 @@ async function readHouse(offer: Offer, { plan, showtime }: NonNullable<Offer['ho
     given(client.GET('/api/v1/plans/{plan}/geometry', { params: { path: { plan } } })),
     given(client.GET('/api/v1/showtimes/{showtime}', { params: { path: { showtime } } })),
   ]);
-  const house = new House(geometry, tiersOfOffer(offer), home);
+  const house = new House(geometry, tiersOfOffer(atRenewalPrices(offer)), home);
   house.states.fill(FREE);
   return house;
 }
