@@ -18,11 +18,7 @@ ROOT = Path(__file__).resolve().parents[2]
 PAGE = (ROOT / "docs/api/quick-start.md").read_text()
 COMMAND_S = 240
 # Those that the page announces.
-WARNINGS = [
-    "WARNING parsing GET /api/v1/letters/pdf within desk_and_books.",
-    "WARNING parsing POST /api/v1/venues/{venue}/plans within seating.",
-    "WARNING parsing GET /api/v1/packages/{package}/letters within packages.",
-]
+WARNINGS = ["WARNING parsing POST /api/v1/venues/{venue}/plans within seating."]
 # The generator's own HTTP client, which does not depend on our document, has loosely typed `__exit__` methods.
 MYPY = "[mypy]\nstrict = True\n[mypy-usher_client.client]\ndisable_error_code = arg-type\n"
 

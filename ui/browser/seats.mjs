@@ -308,9 +308,13 @@ export const seats = (demo) => ({
           ),
         ),
       );
-      const { height, covering } = await planRoom(page);
-      assert.deepEqual([covering, await tooWide(page)], [['zoom'], ''], what);
-      assert.ok(height >= least, `${what}: the plan is ${height} px high`);
+      // The page takes some frames to follow a new size of its window.
+      await until(`${what}: the plan has its room`, async () => {
+        const { height, covering } = await planRoom(page);
+        assert.deepEqual([covering, await tooWide(page)], [['zoom'], '']);
+        assert.ok(height >= least, `the plan is ${height} px high`);
+        return true;
+      });
       await checkFocusIsVisible(page, what);
     };
     const page = await openSeats(demo, showtime);

@@ -265,7 +265,8 @@ struct PrintQuery {
     description = "Envelope by envelope, with invoices and cards after their letter. Printing ticks nothing off.",
     params(("posted" = Option<bool>, Query, description = "Those that were posted in the last 30 days instead"),
         ("customer" = Option<String>, Query, description = "Only the envelope of this customer")),
-    responses((status = 200, description = "The letters", content((String = "application/pdf")))))]
+    responses((status = 200, description = "The letters as a PDF. The second type is for generated clients.",
+        content((String = "application/pdf"), (String = "application/octet-stream")))))]
 pub(crate) async fn print(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let (organization, PrintQuery { posted, customer }) = (request.caller.authorized()?.organization, request.query()?);
     ensure_consistency(&app, Consistency::Linearizable).await?;

@@ -14194,6 +14194,8 @@ export interface components {
             answer_by?: components["schemas"]["Time"] | null;
             answer_by_if_told?: components["schemas"]["Time"] | null;
             can: components["schemas"]["RightChoices"];
+            /** @description Its holder has sent a cancellation that is still open. Meanwhile it is not invoiced by itself. */
+            cancelling?: boolean;
             /** @description Only for staff with the scope `sell`. The subscriber's link is `/renew#` with this code. */
             code?: string | null;
             /** @description Whether it is renewed on invoice without an answer. */
@@ -16260,12 +16262,13 @@ export interface components {
                 "application/json": components["schemas"]["InvoiceSettings"];
             };
         };
-        /** @description The letters */
+        /** @description The letters as a PDF. The second type is for generated clients. */
         "200-17": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
+                "application/octet-stream": string;
                 "application/pdf": string;
             };
         };

@@ -1,6 +1,7 @@
 //! Season tickets in the e-mail that confirms an order: one card for each seat and a list of the dates, instead of a
 //! code for each date. Also the e-mail that confirms a cancellation.
 
+use booking::finance::terminations::TerminationState;
 use booking::ids::SeasonTicketId;
 use booking::messages::Message;
 use booking::selling::orders::Ticket;
@@ -78,7 +79,13 @@ impl OrderContext<'_> {
     pub(super) fn subscription_cancelled(&self, id: SeasonTicketId, message: &Message) -> Option<EmailContent> {
         let (texts, record) = (&self.texts.renewal, self.state.season_ticket(id)?);
         let (package, party) = (self.state.package_name(record.seat.package), self.state.party_of(record));
-        let time = self.format_time(self.showtimes.first()?, message.created_at_ms);
+        // Staff may have carried out a notice days after it came.
+        let notice = self.state.terminations_of(self.order.organization).find(|notice| {
+            let is_carried_out = matches!(notice.state, TerminationState::CarriedOut(_));
+            is_carried_out && notice.order == Some(self.order.id) && notice.since_ms == message.created_at_ms
+        });
+        let received_at_ms = notice.map_or(message.created_at_ms, |notice| notice.received_at_ms);
+        let time = self.format_time(self.showtimes.first()?, received_at_ms);
         let [subject, text] = [texts.cancelled.subject, texts.cancelled.text]
             .map(|text| fill(text, &[("package", package), ("time", &time)]));
         let goes_on = self.state.next_card_ticket(&self.order, id, message.created_at_ms).is_some();

@@ -30,7 +30,8 @@ struct LettersQuery {
         address and their code. The most senior first. To tick letters off, use `/letters`.",
     params(("right" = Option<String>, Query, description = "Only for this right, even if it has an e-mail address"),
         ("all" = Option<bool>, Query, description = "For those with an e-mail address too")),
-    responses((status = 200, description = "The letters", content((String = "application/pdf")))))]
+    responses((status = 200, description = "The letters as a PDF. The second type is for generated clients.",
+        content((String = "application/pdf"), (String = "application/octet-stream")))))]
 pub(crate) async fn print(
     AxumState(app): AxumState<App>,
     Id(id): Id<PackageId>,

@@ -228,6 +228,10 @@ pub(crate) struct RightJson {
     swaps_until: Option<Time>,
     /// Whether it is renewed on invoice without an answer.
     continues: bool,
+    /// Its holder has sent a cancellation that is still open. Meanwhile it is not invoiced by itself.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    cancelling: bool,
     /// What a continuing subscriber has paid so far, if `price` is higher. Then `continues` is false.
     #[serde(skip_serializing_if = "Option::is_none")]
     former_price: Option<MoneyJson>,
@@ -488,6 +492,7 @@ impl<'a> RightViews<'a> {
             answer_by: terms.map(|terms| Time(right.deadline_ms(terms))),
             swaps_until: terms.map(|terms| Time(terms.swaps_until_ms)),
             continues: right.continues(state),
+            cancelling: right.has_open_cancellation(state),
             former_price: right
                 .former_price(state)
                 .filter(|_| right.state.is_undecided())

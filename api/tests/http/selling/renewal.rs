@@ -480,3 +480,25 @@ async fn a_rollover_names_those_who_have_not_answered_for_the_season_before() {
     let party = &outcome["left_out_parties"][0];
     assert_eq!(json!([outcome["left_out"], party["name"], party["reason"]]), json!([1, "ben", "undecided"]));
 }
+
+#[tokio::test]
+async fn a_cancellation_that_waits_is_shown_and_keeps_the_day_on_which_it_came() {
+    let house = House::start().await;
+    let node = &house.node;
+    house.make_continuing().await;
+    call(node, "PATCH", &format!("packages/{}", house.season.package), &json!({"continuing": true})).await.expect(200);
+    let (order, _) = house.season.sell(node, &["1-1"]).await;
+    house.send("POST", "rollover", &json!({"from": house.season.package})).await.expect(200);
+    house.open().await;
+    let notice = json!({"organization": order["organization"], "kind": "cancellation", "contract": "subscription",
+        "ends": "term", "name": "Ada", "email": "ada@example.org"});
+    let notice = node.buyer("POST", "/api/v1/terminations", &notice).await.expect(201);
+    house.wait_days(15).await;
+    let ada = house.right("Ada").await;
+    assert_eq!(json!([ada["state"], ada["cancelling"]]), json!(["open", true]));
+
+    call(node, "PATCH", &format!("terminations/{}", id(&notice)), &json!({"state": "carried_out"})).await.expect(200);
+    let received = notice["received_at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap();
+    let day = received.in_tz("Europe/Berlin").unwrap().strftime("%A, %-d %B %Y").to_string();
+    assert!(house.last_mail("You’ve cancelled").await.contains(&day), "{day}");
+}

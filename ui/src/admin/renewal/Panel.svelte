@@ -138,6 +138,7 @@
       </div>
     {:else if right.overdue}<p class="note warn">{word('renew.overdue')}</p>
     {:else if right.uninvoiced}<p class="note warn">{word('renew.uninvoiced')}</p>
+    {:else if right.cancelling}<p class="note warn">{word('renew.cancelling')}</p>
     {:else if right.continues && standing === 'open'}<p class="note">{word('renew.continues')}</p>
     {:else if standing === 'draft'}<p class="note">{word('renew.draft')}</p>{/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}

@@ -30,6 +30,7 @@
   const heading = $derived(tell(`renew.is.${situation}`, { n }));
   const lead = $derived.by(() => {
     if (right.state !== 'open') return tell(`renew.lead.${situation as Exclude<Right['state'], 'open'>}`, { n });
+    if (right.cancelling) return tell('renew.lead.cancelling');
     return tell(`renew.lead.${right.overdue ? 'overdue' : right.continues ? 'continues' : 'open'}`, { n });
   });
   const answerBy = $derived(right.answer_by_if_told ?? right.answer_by);

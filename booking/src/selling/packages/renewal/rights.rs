@@ -281,8 +281,11 @@ impl SeatRight {
         self.is_continuing &= self.agreed.is_some();
     }
 
-    /// Whether its holder has sent a cancellation that staff have not dealt with yet.
-    pub(super) fn has_open_cancellation(&self, state: &State) -> bool {
+    /// Whether it would be invoiced, but its holder has sent a cancellation that staff have not dealt with yet.
+    pub fn has_open_cancellation(&self, state: &State) -> bool {
+        if self.state != RightState::Open || !self.continues(state) {
+            return false;
+        }
         let order = if let Origin::Season(first) = self.origin {
             state.season_ticket(first).map(|one| one.order)
         } else {

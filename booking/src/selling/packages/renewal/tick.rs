@@ -98,7 +98,7 @@ fn work_on(state: &mut State, cx: &mut Context, mut renewal: Renewal) {
 /// Returns how heavy it was.
 fn fall_due(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: RenewalTerms) -> usize {
     holding::expire_due(state, cx, right.package);
-    if keeping::is_kept_by_lost_sale(state, &right) || (right.continues(state) && right.has_open_cancellation(state)) {
+    if keeping::is_kept_by_lost_sale(state, &right) || right.has_open_cancellation(state) {
         right.due_ms = Some(cx.now_ms + limits::DAY_MS);
         right.enter(state, cx, RightState::Open);
         return HEAVY;
