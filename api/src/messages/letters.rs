@@ -136,7 +136,7 @@ fn envelopes<'s>(
     });
     let (mut numbers, mut all) = (BTreeMap::new(), Vec::<Vec<Listed<'_>>>::new());
     for one in listed.take(max) {
-        let key = (one.to.household().unwrap_or(one.to.id), search::names::key(&one.to.details.profile.postal_address));
+        let key = (one.to.household_or_self(), search::names::key(&one.to.details.profile.postal_address));
         let nth = *numbers.entry(key).or_insert(all.len());
         match all.get_mut(nth) {
             Some(envelope) => envelope.push(one),

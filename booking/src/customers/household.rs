@@ -20,7 +20,7 @@ impl Customer {
         *self.details.profile.household
     }
 
-    fn household_or_self(&self) -> CustomerId {
+    pub fn household_or_self(&self) -> CustomerId {
         self.household().unwrap_or(self.id)
     }
 
