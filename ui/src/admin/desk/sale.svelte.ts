@@ -2,10 +2,9 @@
 import { onMount, untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
-import { type Problem, problemOf, Refused } from '../../api/problem';
+import { type Problem, problemOf } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import type { House } from '../../seats/house';
-import { freeSpaces } from '../../seats/need';
 import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
 import { Latest } from '../kit/latest';
@@ -16,9 +15,10 @@ import { Payment } from '../paying/payment.svelte';
 import type { OwnTill } from '../paying/till.svelte';
 import { withSeasonSeats } from '../subscriptions/as-performance';
 import { pathOf, type Subscription } from '../subscriptions/subscription';
-import { asked, type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from './basket';
-import { isSpaceAt, spacesFor } from './companions';
-import { type Alternative, bestOf, chosenAt, withNeighbours } from './finding';
+import { type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from './basket';
+import { spacesFor } from './companions';
+import { type Alternative, chosenAt } from './finding';
+import { orderOf, placesFor, samePlaces } from './holds';
 import { dropItem, extendItems, keepBuyer, keepItem, type OpenedBlock, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
 import { SaleMember } from './member.svelte';
 import { lifting, needed, type Override } from './overrides';
@@ -338,13 +338,8 @@ export class Sale {
     [this.busy, this.refused] = [true, undefined];
     try {
       for (const item of this.#stale) {
-        const { id, token, places, areas = [] } = item.hold;
-        const body = {
-          places: places.map(({ id, ticket_type }) => ({ id, ticket_type })),
-          areas: areas.map(({ area, quantity, ticket_type }) => ({ area, quantity, ticket_type })),
-          overrides: item.overrides,
-          ...this.member.bodyFor(item),
-        };
+        const { id, token } = item.hold;
+        const body = { ...samePlaces(item.hold), overrides: item.overrides, ...this.member.bodyFor(item) };
         const hold = { ...(await given(client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: id } }, body }))), token };
         this.member.notePriced(hold, body);
         if (id === this.held?.id) this.#take((this.repriced = hold));
@@ -367,27 +362,10 @@ export class Sale {
     return withSeasonSeats(await given(client.POST('/api/v1/packages/{package}/holds', { ...pathOf(subscription.id), body })), subscription);
   }
 
-  /** How many more wheelchair spaces the companions of an offer need besides these seats, as far as there are any. */
-  #spacesMissing(offer: Offer, seats: Chosen[]): number {
-    const { house } = this.desk;
-    const free = freeSpaces(house, [house.tiers.findIndex(({ id }) => id === offer.tier)]);
-    const own = seatsOf(offer, this.#heldSeats).map(({ seat }) => seat).filter((seat) => isSpaceAt(house, seat));
-    const wanted = Math.min(spacesFor(offer, this.counts(offer)), new Set([...free, ...own]).size);
-    return Math.max(0, wanted - seatsOf(offer, seats).filter(({ seat }) => isSpaceAt(house, seat)).length);
-  }
-
   #body(withSpaces: boolean): Schemas['HoldBody'] {
-    const { house } = this.desk;
-    const mayMove = !this.reservation && !this.chosen.length;
-    const seats = this.offers.flatMap((offer) => {
-      const wanted = seatsOf(offer, this.#wantedSeats);
-      if (withSpaces && this.#spacesMissing(offer, wanted)) return mayMove ? [] : wanted;
-      return this.held ? withNeighbours(house, offer, wanted, sumOf(this.counts(offer)), mayMove) : wanted;
-    });
-    const spacesFirst = (a: number, b: number) => Number(isSpaceAt(house, b)) - Number(isSpaceAt(house, a));
-    const pick = (offer: Offer, quantity: number, spaces: number) => bestOf(house, offer, quantity, this.mine, spaces).sort(spacesFirst).map((seat) => house.ids[seat] ?? '');
-    const wanted = asked(this.offers, this.typed, seats, pick, (offer) => (withSpaces ? this.#spacesMissing(offer, seats) : 0));
-    if (!wanted) throw new Refused({ code: 'not-enough-places', status: 409 });
+    const { offers, typed, chosen, mine } = this;
+    const seats = { wanted: this.#wantedSeats, held: this.held && this.#heldSeats, isReserved: !!this.reservation };
+    const wanted = placesFor({ house: this.desk.house, offers, typed, chosen, mine, ...seats }, withSpaces);
     const [voucher, overrides] = [this.voucher.trim(), [...this.#ticked, ...(this.usesBlock ? ['blocked' as const] : [])]];
     return { ...wanted, ...(voucher === (this.held?.voucher ?? '') ? {} : { voucher }), ...(overrides.length ? { overrides } : {}) };
   }
@@ -609,17 +587,5 @@ export class Sale {
       [this.expired, this.refused] = [lapsed, undefined];
     }
     this.#itemsChanged();
-  }
-}
-
-/** The order that a hold became, in case the answer was lost. */
-async function orderOf({ id, token }: Hold): Promise<Schemas['Order'] | undefined> {
-  // Only the page that made a hold has its token. A reservation may have been sold at another desk.
-  if (!token) return undefined;
-  try {
-    const { order } = await given(client.GET('/api/v1/holds/{hold}', { params: { path: { hold: id } } }));
-    return order ? await given(client.GET('/api/v1/orders/{order}', { params: { path: { order } } })) : undefined;
-  } catch {
-    return undefined;
   }
 }
