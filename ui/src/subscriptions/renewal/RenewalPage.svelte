@@ -26,7 +26,7 @@
   const STRIP_MAX = 8;
   const { offer, house, zone, refusal } = $derived(renewal);
   const situation = $derived(situationOf(right, now()));
-  const n = $derived(right.seats.length || (right.wanted?.quantity ?? 0));
+  const n = $derived(right.seats.length || (right.wanted?.quantity ?? right.former?.length ?? 0));
   const heading = $derived(tell(`renew.is.${situation}`, { n }));
   const lead = $derived.by(() => {
     if (right.state !== 'open') return tell(`renew.lead.${situation as Exclude<Right['state'], 'open'>}`, { n });
@@ -71,7 +71,9 @@
           <div>
             <p class="small dim">{[right.package_name, right.name].filter(Boolean).join(' · ')}</p>
             <h2>
-              {#if right.seats.length}{#each phrases as text, nth (nth)}{nth ? ' ' : ''}<Exact {text} />{/each}
+              {#if right.seats.length && right.state !== 'impossible'}{#each phrases as text, nth (nth)}{nth
+                    ? ' '
+                    : ''}<Exact {text} />{/each}
               {:else}{n ? tell('renew.wanted', { n }) : tell('renew.waitlist')}{/if}
             </h2>
             {#if notes}<p class="small">{notes}</p>{/if}
