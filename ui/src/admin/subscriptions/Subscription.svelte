@@ -6,6 +6,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
+  import ArchiveGap from '../archive/ArchiveGap.svelte';
   import Confirm from '../Confirm.svelte';
   import { offersOf, sumOf } from '../desk/basket';
   import Head from '../frame/Head.svelte';
@@ -130,6 +131,7 @@
       {#if current.length > active.length}<dd>{word('subs.pending', { n: current.length - active.length })}</dd>{/if}
     </div>
   </dl>
+  <ArchiveGap />
   <div class="split">
     <section class="card">
       <header>
