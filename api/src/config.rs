@@ -91,6 +91,8 @@ pub struct Config {
     pub sends_sms: bool,
     /// Who is told of health conditions, beside the operators.
     pub alert_addresses: Vec<String>,
+    /// Whether one node is the operator's choice, and so no health condition.
+    pub accepts_single_node: bool,
     /// Only numbers that start with one of these can get text messages. If it is empty, all can.
     pub sms_countries: Vec<String>,
     /// Text messages to numbers that start with one of these have no link.
@@ -163,6 +165,7 @@ impl Config {
             mail: None,
             sends_sms: false,
             alert_addresses: Vec::new(),
+            accepts_single_node: false,
             sms_countries: Vec::new(),
             sms_without_links_to: Vec::new(),
             process: ProcessInfo::default(),

@@ -334,6 +334,8 @@ rows! {
     finance::lost_sales::decide                              SELL           Change,
     finance::lost_sales::read_search                         READ_PAYMENTS  Read,
     finance::lost_sales::search_again                        SELL           Change,
+    operations::continuous_backup::lost_changes::list        SELL           Read,
+    operations::continuous_backup::lost_changes::decide      SELL           Change,
     finance::tasks::list                                     READ_PAYMENTS  Read,
     finance::tasks::retry                                    SELL           Change,
     finance::tasks::resolve                                  SELL           Change,

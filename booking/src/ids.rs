@@ -173,6 +173,8 @@ ids! {
     CreditId = "crd";
     /// An event in the change feed.
     ChangeEventId = "chg";
+    /// A change that a restore has lost.
+    LostChangeId = "lch";
     WebhookId = "whk";
     /// Showtimes that are sold together.
     PackageId = "pkg";

@@ -199,3 +199,7 @@ pub const SEASON_PASSES: u32 = 12;
 /// Each season ticket pays its own exchange fee, invoices name the package, and a subscription that was cancelled for
 /// the end of its season can still be ended at once.
 pub const SEASON_TERMS: u32 = 12;
+/// What a restore has lost is listed by name, and rights, customers and memberships follow their restored orders.
+pub const NAMED_LOSSES: u32 = 12;
+/// A rollover passes over those who have the package already, and a later deadline has its own reminder.
+pub const RENEWED_ONCE: u32 = 12;

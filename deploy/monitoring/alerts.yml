@@ -258,6 +258,14 @@ groups:
           summary: No continuous backup is set up
           description: Everything since the last backup file would be lost with the cluster. Run `usher backup setup`.
 
+      - alert: UsherBackupOnDataDisk
+        expr: max by (job) (usher_health_condition{kind="backup_on_data_disk"}) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The backup of the only node is on the same disk as its data
+          description: One disk failure would lose both. Run `usher backup setup` with a bucket or another machine's disk.
+
       - alert: UsherBackupUnverified
         expr: max by (job) (usher_backup_verification_failed == 1 or time() - usher_backup_verified_timestamp_seconds > 8 * 86400)
         for: 1h

@@ -129,7 +129,7 @@ impl ReleaseFixture {
         self.clock.jump(self.clock_offset_s + hours * 3_600);
     }
 
-    fn file(&self, name: &str) -> PathBuf {
+    pub fn file(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
     }
 
@@ -180,12 +180,17 @@ impl ReleaseFixture {
         self.file("archive").exists()
     }
 
-    /// Like `restore_to`, from the continuous backup.
-    pub fn restore_continuous_backup_to(&self, node: &Node) {
+    /// `usher backup restore` for the continuous backup.
+    pub fn restore_command(&self, node: &Node) -> Command {
         let mut restore = Command::new(node.binary());
         restore.args(["backup", "restore"]).arg(self.file("archive")).arg("--config").arg(&node.config);
         restore.arg("--recovery-key-file").arg(self.file("recovery.key")).envs(self.clock.environment());
-        let output = restore.output().unwrap();
+        restore
+    }
+
+    /// Like `restore_to`, from the continuous backup.
+    pub fn restore_continuous_backup_to(&self, node: &Node) {
+        let output = self.restore_command(node).output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     }
 

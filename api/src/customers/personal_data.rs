@@ -9,6 +9,7 @@ use booking::State;
 use booking::customers::Customer;
 use booking::ids::{CreditId, CustomerId, EntryId, HoldId, MessageId, OrderId, OrganizationId};
 use booking::messages::{Message, MessageKind};
+use booking::operations::backups::lost_changes::{self as lost, LostChange};
 use booking::selling::calls::Party;
 use booking::selling::orders::{Buyer, Order};
 use booking::selling::waitlist::Entry;
@@ -30,6 +31,7 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::time::Time;
 use crate::messages::outbox;
+use crate::operations::continuous_backup::lost_changes;
 use crate::selling::memberships::view::MembershipJson;
 use crate::selling::orders::view::{OrderViewer, view_in};
 use crate::selling::packages::season_tickets::Loaded;
@@ -112,6 +114,17 @@ const SECTIONS: &[Section] = &[
         let all = (!p.orders.is_empty()).then(|| p.state.credits_before(p.organization, CreditId(u128::MAX), false));
         let own = all.into_iter().flatten().filter(|credit| credit.orders.last().is_some_and(|id| p.has_order(*id)));
         values(own.map(|credit| credits::view(p.state, credit)))
+    }),
+    ("lost_changes", &["LostChange"], |p| {
+        let is_theirs = |person: &lost::Person| {
+            person.contact.as_ref().is_some_and(|contact| p.has_booked(contact, person.customer))
+        };
+        let own = p.state.lost_changes().filter(|change| change.organization == Some(p.organization));
+        values(own.filter_map(|change| {
+            let people: Vec<_> = change.people.iter().filter(|person| is_theirs(person)).cloned().collect();
+            (!people.is_empty())
+                .then(|| lost_changes::view(p.state, &LostChange { people, ..LostChange::clone(change) }))
+        }))
     }),
     ("lost_sales", &["LostSale"], |p| {
         let all = p.state.lost_sales().filter(|sale| sale.organization == p.organization);

@@ -383,6 +383,7 @@ pub const EXCLUDED: &[(&str, &[&str])] = &[
             "LostSalesSearch",
         ],
     ),
+    ("The list of changes that a restore has lost, because it is only a reminder for staff.", &["LostChange"]),
 ];
 
 pub fn exported_kinds() -> impl Iterator<Item = &'static str> {

@@ -112,6 +112,7 @@ fn file_name(name: &str) -> String {
         streamed, and breaks off if it cannot be completed.\n\nAlso needs the scopes `sell` and `members`, and among \
         members an owner; a browser has to confirm the password first. Recorded in the audit log. 409 with the reason \
         `export-running` while this node is exporting the organization, or four others.",
+    extensions(("x-also-scopes" = json!(["sell", "members"]))),
     responses((status = 200, description = "The file", body = String, content_type = "application/zip")))]
 pub(crate) async fn download(
     AxumState(app): AxumState<App>,

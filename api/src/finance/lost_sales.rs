@@ -3,8 +3,9 @@
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::command::{ChangeLostSalesSearch, DecideLostSale, LostSaleDecision, SearchChange};
+use booking::finance::books::items::ItemKind;
 use booking::finance::lost_sales::search::Source;
-use booking::finance::lost_sales::{LostChange, LostOrder, LostSale, Obstacle};
+use booking::finance::lost_sales::{LostOrder, LostSale, Obstacle, SaleChange};
 use booking::finance::money::Money;
 use booking::identity::api_keys::Scope;
 use booking::ids::{self, GiftId, OrderId, OrganizationId, TicketId};
@@ -23,6 +24,7 @@ use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
 use crate::operations::continuous_backup::loss_report::ReportJson;
+use crate::operations::continuous_backup::lost_changes::{self, CountsJson};
 
 /// An order, or refunds of one, from after the backup.
 #[derive(Debug, Serialize, ToSchema)]
@@ -55,6 +57,8 @@ pub(crate) struct LostSaleJson {
     /// Present if the tickets are those of an exchange. `total` is then the difference that was paid.
     exchange: Option<LostExchangeJson>,
     showtimes: Vec<LostShowtimeJson>,
+    /// What was bought besides single tickets: subscriptions, extras, donations and memberships.
+    lines: Vec<LostLineJson>,
     /// The places in words, if `showtimes` cannot list them all.
     places_text: Option<String>,
     /// Whether all places are off sale for this order.
@@ -97,6 +101,14 @@ struct LostShowtimeJson {
 }
 
 #[derive(Debug, Serialize, ToSchema)]
+#[schema(as = LostLine)]
+struct LostLineJson {
+    name: String,
+    quantity: u32,
+    total: MoneyJson,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
 #[schema(as = LostGiftVoucher)]
 struct LostGiftJson {
     /// Empty if the voucher is lost too.
@@ -120,12 +132,12 @@ const fn obstacle_name(obstacle: Obstacle) -> &'static str {
     }
 }
 
-const fn change_name(change: LostChange) -> &'static str {
+const fn change_name(change: SaleChange) -> &'static str {
     match change {
-        LostChange::TransferPaid => "transfer_paid",
-        LostChange::GiftBlocked => "gift_voucher_blocked",
-        LostChange::GiftReplaced => "gift_voucher_replaced",
-        LostChange::GiftVoided => "gift_voucher_voided",
+        SaleChange::TransferPaid => "transfer_paid",
+        SaleChange::GiftBlocked => "gift_voucher_blocked",
+        SaleChange::GiftReplaced => "gift_voucher_replaced",
+        SaleChange::GiftVoided => "gift_voucher_voided",
     }
 }
 
@@ -159,6 +171,21 @@ fn showtimes(state: &State, sale: &LostSale, lost: &LostOrder) -> Vec<LostShowti
     parts.collect()
 }
 
+/// A gift voucher has a field of its own.
+fn lines(state: &State, order: &Order) -> Vec<LostLineJson> {
+    let line = |name: &str, quantity, amount| LostLineJson {
+        name: name.to_owned(),
+        quantity,
+        total: Money { amount, ..order.total }.into(),
+    };
+    let subscriptions = order.season_seats().chunk_by(|one, other| one.package == other.package).filter_map(|seats| {
+        let package = state.package(seats.first()?.package).filter(|one| one.organization == order.organization)?;
+        Some(line(&package.details.name, seats.len() as u32, seats.iter().map(|seat| order.price_of(seat.id)).sum()))
+    });
+    let others = order.stored_lines().iter().filter(|one| one.kind() != ItemKind::GiftVoucher);
+    subscriptions.chain(others.map(|one| line(&one.name, one.quantity, one.total()))).collect()
+}
+
 fn view_gift_change(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     let gift = state.gift(GiftId(sale.id.0))?;
     let money = |amount| Money { amount, currency: gift.currency }.into();
@@ -178,6 +205,7 @@ fn view_gift_change(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
         disputed: false,
         exchange: None,
         showtimes: Vec::new(),
+        lines: Vec::new(),
         places_text: None,
         blocked: false,
         gift_vouchers_spent: Vec::new(),
@@ -210,7 +238,8 @@ pub(crate) fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     let buyer = &exchanged.filter(|other| other.organization == sale.organization).unwrap_or(order).buyer;
     let promised = sale.refunds.iter().filter(|refund| sale.is_only_promised(refund)).map(|refund| refund.amount);
     let missing = if sale.refunds.is_empty() && sale.invoice_payments.is_some() { "invoice_payment" } else { "refund" };
-    let is_listed = sold.is_some() || (!showtimes.is_empty() && showtimes.len() == order.parts.len());
+    let has_no_places = order.parts.is_empty() && !order.stored_lines().is_empty();
+    let is_listed = sold.is_some() || has_no_places || (!showtimes.is_empty() && showtimes.len() == order.parts.len());
     Some(LostSaleJson {
         id: sale.id.to_string(),
         kind: lost.map_or(sale.change.map_or(missing, change_name), |_| sold.map_or("tickets", |_| "gift_voucher")),
@@ -233,7 +262,9 @@ pub(crate) fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
             difference: money(one.exchange.amounts.difference()),
         }),
         places_text: lost.filter(|_| !is_listed).map(|lost| lost.places.to_string()),
-        blocked: (!showtimes.is_empty() || exchange.is_some()) && state.are_lost_places_blocked(sale),
+        lines: lost.map(|lost| lines(state, &lost.order)).unwrap_or_default(),
+        blocked: (!showtimes.is_empty() || exchange.is_some() || (lost.is_some() && has_no_places))
+            && state.are_lost_places_blocked(sale),
         showtimes,
         gift_vouchers_spent: spent.collect(),
         gift_voucher_sold: sold.map(|gift| gift.code.to_string()).filter(|code| !code.is_empty()),
@@ -275,6 +306,11 @@ struct SearchJson {
     log_read: bool,
     /// What else that log has. It counts for all organizations, so with several only operators get it.
     report: Option<ReportJson>,
+    changes: CountsJson,
+    /// What staff have to ask about if that log is missing or incomplete, as far as the organization uses it:
+    /// `erasures`, `access`, `desk`, `exchanges`, `credit`, `transfers`, `cancellations`, `reservations`, `bank`,
+    /// `waitlists`, `renewals`, `subscriptions` and `memberships`. More may be added.
+    checklist: Vec<&'static str>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -322,6 +358,8 @@ pub(crate) async fn read_search(AxumState(app): AxumState<App>, request: ReadReq
         since: state.lost_sales_search().map(|search| Time(search.since_ms)),
         open: own().count() - dismissed,
         dismissed,
+        changes: lost_changes::counts(&state, &request.caller, organization),
+        checklist: state.lost_sales_search().map_or_else(Vec::new, |_| lost_changes::checklist(&state, organization)),
         sources: sources(&app, &state, organization, is_operator),
     };
     Ok(state.ok(&json)?.with_body_etag())

@@ -485,6 +485,7 @@ fn resource_name(resource: Resource) -> &'static str {
         Resource::Scheme => "membership scheme",
         Resource::Membership => "membership",
         Resource::Termination => "termination",
+        Resource::LostChange => "lost_change",
         Resource::OrderLine => "order line",
         Resource::Venue => "venue",
         Resource::Plan => "seating plan",

@@ -185,6 +185,7 @@ from_path!(
     booking::ids::FundId,
     booking::ids::MembershipId,
     booking::ids::TerminationId,
+    booking::ids::LostChangeId,
     booking::ids::SchemeId,
     u32,
     u64,

@@ -82,12 +82,12 @@ pub(crate) struct AuditEntryJson {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = AuditPerformance)]
-struct PerformanceJson {
+pub(crate) struct PerformanceJson {
     starts_at: Time,
     zone: String,
 }
 
-fn performance(state: &State, object: &str) -> Option<PerformanceJson> {
+pub(crate) fn performance(state: &State, object: &str) -> Option<PerformanceJson> {
     let details = &state.showtime(object.parse().ok()?)?.details;
     Some(PerformanceJson { starts_at: Time(details.starts_at_ms), zone: details.zone.to_string() })
 }
@@ -98,7 +98,7 @@ pub(crate) fn actor_name(state: &State, actor: Actor) -> Option<Box<str>> {
 }
 
 /// The name by which people know a user, an order or a ticket.
-fn object_name(state: &State, object: &str) -> Option<Box<str>> {
+pub(crate) fn object_name(state: &State, object: &str) -> Option<Box<str>> {
     if let Ok(order) = object.parse() {
         return Some(state.booking_reference(order)?.to_string().into());
     }

@@ -54,6 +54,8 @@ macro_rules! commands {
             #[expect(unused_variables, reason = "most cells of the table do not look at the payload")]
             impl Command {
                 pub const NAMES: &[&str] = &[$(stringify!($name)),*];
+                /// The source text of each command's cell in the column `lost`.
+                pub const LOSSES: &[&str] = &[$(stringify!($lost)),*];
 
                 /// The rules version that introduced the command. Its [`Added`](crate::Added) fields may need a later
                 /// version.

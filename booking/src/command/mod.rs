@@ -38,8 +38,9 @@ pub use payloads::accounts::{
 };
 pub use payloads::archive::{ArchiveOrders, ArchiveRecords, GiveUpSegment, RecallOrders};
 pub use payloads::backups::{
-    AddLostSale, BackupChange, ChangeBackup, ChangeLostSalesSearch, ChangeSuccession, DecideLostSale, LostSaleDecision,
-    MarkRestored, OpenSales, RepeatLost, SearchChange, SendSetAside, SuccessionChange,
+    AddLostChange, AddLostSale, BackupChange, ChangeBackup, ChangeLostSalesSearch, ChangeSuccession, DecideLostChange,
+    DecideLostSale, LostChangeDecision, LostSaleDecision, MarkRestored, OpenSales, RepeatLost, SearchChange,
+    SendSetAside, SuccessionChange,
 };
 pub use payloads::balance::{BalanceEntry, BalanceEntryKind, ImportBalance};
 pub use payloads::bank::{
@@ -247,6 +248,11 @@ impl Command {
     pub(crate) fn erases(&self) -> bool {
         if let Self::RepeatLost(lost) = self {
             return lost.command.erases();
+        } else if let Self::AddLostChange(lost) = self {
+            return lost.change.steps.0.iter().any(Self::erases);
+        } else if let Self::DecideLostChange(lost) = self {
+            // Only the state knows what it repeats.
+            return lost.decision == LostChangeDecision::Repeat;
         }
         matches!(self, Self::DeleteUser(_) | Self::EraseBuyer(_) | Self::EraseCustomer(_))
     }

@@ -47,15 +47,16 @@ use crate::ids::{
 use crate::integrations::webhooks::{self, Webhook};
 use crate::messages::templates::TemplateId;
 use crate::messages::{self, contacts, mailings, sale_alerts};
-use crate::operations::backups::lost_commands::Loss::{self, Counted, Harmless, Offered, Repeated};
-use crate::operations::backups::lost_commands::{self as lost, LossTopic as T};
+use crate::operations::backups::lost_changes::Loss::{self, Harmless, Listed, Offered, Repeated, Sale};
+use crate::operations::backups::lost_changes::{self, LossTopic as T};
 use crate::operations::{backups, certificates};
 use crate::rules_version::{
     ARCHIVE, ARCHIVE_GAPS, AUDITED_EXPORTS, BACKUPS, BALANCES, BOOKS, BRIEFINGS, BULK_BLOCKS, CERTIFICATES,
     CHANGE_FEED, CORRECTIONS, CUSTOMERS, EXCHANGES, FIRST_RULES_VERSION as FIRST, FRONT_OF_HOUSE, HOLD_CHANGES,
     HOLDER_TRANSFERS, LETTERS, LOST_CHANGES, LOST_SALES, MAIL_SERVER, MEMBERSHIPS, MERCHANTS, MESSAGES, NAMED_CREDIT,
-    ONE_LINK, ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION, REMOTE_PAYMENTS,
-    SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS, UPDATED_BOOKINGS, WAITLISTS, WITHDRAWALS,
+    NAMED_LOSSES, ONE_LINK, ORDER_LINES, PACKAGES, PERIODS, PRICE_DEFAULTS, PROMOTER_LINKS, QUEUES, RECONCILIATION,
+    REMOTE_PAYMENTS, SENDING_PAUSES, SET_TIME, SHOWTIME_CHANGES, TERMINATIONS, UPDATED_BOOKINGS, WAITLISTS,
+    WITHDRAWALS,
 };
 use crate::selling::door::{self, Scanned};
 use crate::selling::extras::{self, Extra};
@@ -91,13 +92,13 @@ commands! {
         rule: organizations::create(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(AuditLog::Cluster, A::OrganizationCreated, c.id).named(&c.name),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     3 CreateApiKey(CreateApiKey) -> KeyId {
         rule: api_keys::create(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::KeyCreated, c.id).named(&c.name),
-        lost: Counted(T::Accounts),
+        lost: Listed(T::Accounts),
     }
     4 RevokeApiKey(RevokeApiKey) -> KeyId {
         rule: api_keys::revoke(state, cx, c)?,
@@ -109,74 +110,74 @@ commands! {
         rule: catalogue::venues::create(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::VenueCreated, c.id).named(&c.details.name),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Replaces a venue's details.
     6 UpdateVenue(UpdateVenue) -> Arc<Venue> {
         rule: catalogue::venues::update(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::VenueChanged, c.id).named(&c.details.name),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Deletes a venue that has no plans.
     7 DeleteVenue(DeleteVenue) -> () {
         rule: catalogue::venues::delete(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::VenueDeleted, c.id).named(state.venue_name(c.id)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     8 ImportPlan(Arc<Plan>) -> PlanId {
         rule: catalogue::venues::import_plan(state, cx, c)?,
         since: FIRST, priority: New, weight: ALONE,
         audit: entry(c.organization, A::PlanImported, c.id).named(&c.name),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     9 CreateEvent(CreateEvent) -> Arc<Event> {
         rule: catalogue::events::create(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::EventCreated, c.id).named(&c.details.title),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Replaces an event's details.
     10 UpdateEvent(UpdateEvent) -> Arc<Event> {
         rule: catalogue::events::update(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::EventChanged, c.id).named(&c.details.title),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Deletes an event that has no showtimes.
     11 DeleteEvent(DeleteEvent) -> () {
         rule: catalogue::events::delete(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::EventDeleted, c.id).named(state.event_title(c.id)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     12 CreateShowtime(Box<CreateShowtime>) -> Arc<Showtime> {
         rule: catalogue::showtimes::create(state, cx, c)?,
         since: FIRST, priority: New, weight: ALONE,
         audit: entry(c.organization, A::ShowtimesCreated, c.id).named(state.event_title(c.event)).with_count(1),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Replaces a showtime's details, and migrates its places if the plan changes.
     13 UpdateShowtime(Box<UpdateShowtime>) -> Arc<Showtime> {
         rule: catalogue::showtimes::update(state, cx, c)?,
         since: FIRST, priority: New, weight: ALONE,
         audit: drafts::showtime(state, c.organization, c.id, c.details.state),
-        lost: Counted(T::Performances),
+        lost: Listed(T::Performances),
     }
     /// Takes places off sale.
     14 BlockPlaces(BlockPlaces) -> Arc<Block> {
         rule: blocks::block(state, cx, c)?,
         since: FIRST, priority: New, weight: 64,
         audit: drafts::places_blocked(state, c),
-        lost: Counted(T::Blocks),
+        lost: Listed(T::Blocks),
     }
     /// Removes a block and puts its places back on sale.
     15 UnblockPlaces(UnblockPlaces) -> Arc<Block> {
         rule: blocks::unblock(state, cx, c)?,
         since: FIRST, priority: InProgress, weight: 64,
         audit: drafts::places_unblocked(state, c),
-        lost: Counted(T::Blocks),
+        lost: Listed(T::Blocks),
     }
     /// Holds places for a buyer until a deadline.
     16 PlaceHold(PlaceHold) -> Arc<Hold> {
@@ -203,68 +204,68 @@ commands! {
         rule: books::register::check_order(state, c).and_then(|()| orders::placing::place(state, cx, actor, c))?,
         since: c.pay.since(), priority: InProgress, weight: 4,
         audit: drafts::sale(state, c),
-        lost: Offered,
+        lost: Sale,
     }
     /// Registers an image whose files are already stored on a majority of the nodes.
     20 AddImage(AddImage) -> Arc<Image> {
         rule: images::add(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::ImageAdded, c.id),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Creates vouchers that differ only in their codes, all or none.
     21 CreateVouchers(Box<CreateVouchers>) -> NewVouchers {
         rule: promo_codes::create(state, cx, c)?,
         since: FIRST, priority: New, weight: ALONE,
         audit: entry(c.organization, A::VouchersCreated, c.first).named(&c.details.note).with_count(c.codes.len()),
-        lost: Counted(T::PromoCodes),
+        lost: Listed(T::PromoCodes),
     }
     /// Replaces a voucher's details.
     22 UpdateVoucher(Box<UpdateVoucher>) -> Arc<Voucher> {
         rule: promo_codes::update(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::VoucherChanged, c.id).named(&c.details.note),
-        lost: Counted(T::PromoCodes),
+        lost: Listed(T::PromoCodes),
     }
     23 DeleteVoucher(DeleteVoucher) -> () {
         rule: promo_codes::delete(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: drafts::voucher_deleted(state, c),
-        lost: Counted(T::PromoCodes),
+        lost: Listed(T::PromoCodes),
     }
     /// Creates a series of showtimes, all or none.
     24 CreateShowtimes(Box<CreateShowtimes>) -> Box<[ShowtimeId]> {
         rule: catalogue::series::create(state, cx, c)?,
         since: FIRST, priority: New, weight: ALONE,
         audit: entry(c.organization, A::ShowtimesCreated, c.event).named(state.event_title(c.event)).with_count(c.times.len()),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Cancels an order, and refunds it if it was paid.
     25 CancelOrder(CancelOrder) -> Arc<Order> {
         rule: payments::reports::cancel(state, cx, actor, c)?,
         since: FIRST, priority: InProgress, weight: 1,
         audit: entry(c.organization?, A::OrderCancelled, c.order),
-        lost: Offered,
+        lost: Sale,
     }
     26 RefundOrder(Box<RefundOrder>) -> Arc<Order> {
         rule: refunds::refund(state, cx, actor, c)?,
         since: FIRST, priority: InProgress, weight: if c.gift.is_some() { 4 } else { 1 },
         audit: drafts::refund(c),
-        lost: Offered,
+        lost: Sale,
     }
     /// Records the provider's report about a payment.
     27 ReportPayment(Box<ReportPayment>) -> Arc<Order> {
         rule: payments::reports::report(state, cx, actor, c)?,
         since: FIRST, priority: InProgress, weight: 1,
         audit: None,
-        lost: Offered,
+        lost: Sale,
     }
     /// Records the provider's report about a refund.
     28 ReportRefund(Box<ReportRefund>) -> Arc<Order> {
         rule: refunds::reports::report(state, cx, actor, c)?,
         since: FIRST, priority: InProgress, weight: 1,
         audit: None,
-        lost: Offered,
+        lost: Sale,
     }
     /// Records why an attempt at a task failed.
     29 ReportTaskError(ReportTaskError) -> () {
@@ -278,27 +279,27 @@ commands! {
         rule: tasks::retry(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::TaskRetried, c.id),
-        lost: Offered,
+        lost: Sale,
     }
     /// Closes a failing task by hand, with the outcome that staff have established.
     31 ResolveTask(ResolveTask) -> Arc<Task> {
         rule: tasks::resolve(state, cx, actor, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::TaskResolved, c.id).named(&c.note),
-        lost: Offered,
+        lost: Sale,
     }
     /// Starts refunding all tickets of a cancelled showtime, in batches.
     32 RefundShowtime(RefundShowtime) -> Arc<Showtime> {
         rule: refunds::showtime::begin(state, cx, actor, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::ShowtimeRefunded, c.showtime).named(state.showtime_title(c.showtime)),
-        lost: Counted(T::Performances),
+        lost: Listed(T::Performances),
     }
     33 ScanTicket(ScanTicket) -> Box<Scanned> {
         rule: door::scan(state, cx, actor, c)?,
         since: FIRST, priority: InProgress, weight: 1,
         audit: None,
-        lost: Counted(T::Scans),
+        lost: Listed(T::Scans),
     }
     34 TransferTicket(Box<TransferTicket>) -> Arc<Order> {
         rule: door::transfer(state, cx, actor, c)?,
@@ -318,7 +319,7 @@ commands! {
         rule: orders::editing::update(state, cx, actor, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization?, A::OrderChanged, c.order),
-        lost: Counted(T::OrderDetails),
+        lost: if c.organization.is_some() { Listed(T::OrderDetails) } else { Repeated(T::OrderDetails) },
     }
     /// Sends a link for sign-up, password reset or a change of e-mail address.
     37 AskLink(AskLink) -> LinkId {
@@ -331,7 +332,7 @@ commands! {
         rule: accounts::links::invite(state, cx, c)?,
         since: c.role.since(), priority: New, weight: 1,
         audit: drafts::invited(c),
-        lost: Counted(T::Accounts),
+        lost: Listed(T::Accounts),
     }
     39 RevokeInvitation(RevokeInvitation) -> () {
         rule: accounts::links::revoke(state, cx, c)?,
@@ -344,7 +345,9 @@ commands! {
         rule: accounts::links::follow(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: drafts::link_followed(state, c),
-        lost: lost::of_link(state, c),
+        lost: if c.is_invitation(state) { Listed(T::Accounts) }
+            else if c.resets(state).is_some() { Repeated(T::Access) }
+            else { Offered(T::Accounts) },
     }
     /// Signs a user in.
     41 BeginSession(BeginSession) -> SessionId {
@@ -371,7 +374,7 @@ commands! {
         rule: accounts::users::update(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: account_entry(state, c.user, A::AccountChanged),
-        lost: Counted(T::Accounts),
+        lost: Repeated(T::Accounts),
     }
     /// Deletes a user and erases their personal data.
     45 DeleteUser(DeleteUser) -> Option<UserId> {
@@ -385,14 +388,14 @@ commands! {
         rule: accounts::staff::set_role(state, cx, c)?,
         since: c.role.map_or(FIRST, accounts::Role::since), priority: New, weight: 1,
         audit: drafts::role_set(c),
-        lost: lost::of_role(state, c),
+        lost: if c.takes_rights(state) { Repeated(T::Access) } else { Listed(T::Accounts) },
     }
     /// Grants or revokes a user's operator rights.
     47 SetOperator(SetOperator) -> UserId {
         rule: accounts::staff::set_operator(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: drafts::operator_set(c),
-        lost: if c.is_operator { Counted(T::Accounts) } else { Repeated(T::Access) },
+        lost: if c.is_operator { Listed(T::Accounts) } else { Repeated(T::Access) },
     }
     /// Publishes a key that tokens will be signed with.
     48 AddSigningKey(Box<AddSigningKey>) -> SigningKeyId {
@@ -405,14 +408,14 @@ commands! {
         rule: openid::clients::create(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::ClientCreated, c.id).named(&c.details.name),
-        lost: Counted(T::Accounts),
+        lost: Listed(T::Accounts),
     }
     /// Replaces a client's details.
     50 UpdateClient(Box<UpdateClient>) -> Arc<Client> {
         rule: openid::clients::update(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::ClientChanged, c.id).named(&c.details.name),
-        lost: Counted(T::Accounts),
+        lost: Listed(T::Accounts),
     }
     /// Deletes a client and all its grants.
     51 DeleteClient(DeleteClient) -> () {
@@ -453,7 +456,7 @@ commands! {
         rule: organizations::update(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.id, A::OrganizationChanged, c.id).named(&c.name),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Moves tickets to other places of their showtime, all or none.
     57 Reseat(Box<Reseat>) -> () {
@@ -462,7 +465,7 @@ commands! {
         audit: entry(c.organization, A::TicketsMoved, c.showtime)
             .named(state.showtime_title(c.showtime))
             .with_count(c.moves.len()),
-        lost: Counted(T::SeatChanges),
+        lost: Listed(T::SeatChanges),
     }
     /// Records the outcome of sending a message.
     58 ReportMessage(ReportMessage) -> () {
@@ -503,7 +506,7 @@ commands! {
         rule: accounts::second_factor::set(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: account_entry(state, c.user, A::SecondFactorSet),
-        lost: Counted(T::Accounts),
+        lost: Repeated(T::Accounts),
     }
     64 RemoveSecondFactor(RemoveSecondFactor) -> UserId {
         rule: accounts::second_factor::remove(state, cx, c)?,
@@ -515,7 +518,7 @@ commands! {
         rule: accounts::staff::transfer(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: entry(c.organization, A::OwnershipTransferred, c.to),
-        lost: Counted(T::Accounts),
+        lost: Listed(T::Accounts),
     }
     /// Updates the time at which these API keys were last used. Nodes send this in batches.
     66 MarkKeysUsed(Vec<KeyId>) -> () {
@@ -542,7 +545,7 @@ commands! {
         rule: accounts::passkeys::add(state, cx, c)?,
         since: FIRST, priority: New, weight: 1,
         audit: account_entry(state, c.user, A::PasskeyAdded),
-        lost: Counted(T::Accounts),
+        lost: Offered(T::Accounts),
     }
     70 RemovePasskey(RemovePasskey) -> UserId {
         rule: accounts::passkeys::remove(state, cx, c)?,
@@ -554,21 +557,21 @@ commands! {
         rule: waitlist::joining::join(state, cx, c)?,
         since: WAITLISTS, priority: New, weight: 4,
         audit: None,
-        lost: Counted(T::Waitlists),
+        lost: Repeated(T::Waitlists),
     }
     /// Confirms the e-mail address of a waitlist entry.
     72 ConfirmEntry(EntryId) -> Arc<Entry> {
         rule: waitlist::joining::confirm(state, cx, *c)?,
         since: WAITLISTS, priority: New, weight: 4,
         audit: None,
-        lost: Counted(T::Waitlists),
+        lost: Repeated(T::Waitlists),
     }
     /// Changes the preferences of a waitlist entry.
     73 ChangeEntry(Box<ChangeEntry>) -> Arc<Entry> {
         rule: waitlist::joining::change_preferences(state, cx, c)?,
         since: WAITLISTS, priority: New, weight: 16,
         audit: None,
-        lost: Counted(T::Waitlists),
+        lost: Repeated(T::Waitlists),
     }
     74 LeaveWaitlist(LeaveWaitlist) -> Arc<Entry> {
         rule: waitlist::joining::leave(state, cx, c)?,
@@ -580,14 +583,14 @@ commands! {
         rule: waitlist::joining::set(state, cx, c)?,
         since: WAITLISTS, priority: New, weight: 16,
         audit: entry(c.organization, A::WaitlistChanged, c.showtime).named(state.showtime_title(c.showtime)),
-        lost: Counted(T::Waitlists),
+        lost: Listed(T::Waitlists),
     }
     /// Offers seats to a waitlist entry ahead of its turn.
     76 OfferSeats(OfferSeats) -> Arc<Entry> {
         rule: waitlist::allocation::offer(state, cx, c)?,
         since: WAITLISTS, priority: New, weight: 16,
         audit: entry(c.organization, A::SeatsOffered, c.entry),
-        lost: Counted(T::Waitlists),
+        lost: Listed(T::Waitlists),
     }
     /// Transfers a ticket on behalf of the person to whom it was last transferred.
     77 TransferHeldTicket(Box<TransferHeldTicket>) -> Arc<Order> {
@@ -601,20 +604,20 @@ commands! {
         rule: messages::templates::save(state, cx, c)?,
         since: c.id.occasion.since(), priority: New, weight: 1,
         audit: None,
-        lost: Counted(T::Messages),
+        lost: Listed(T::Messages),
     }
     /// Activates the draft of an e-mail template.
     79 UseTemplate(UseTemplate) -> () {
         rule: messages::templates::publish(state, cx, c)?,
         since: c.id.occasion.since(), priority: New, weight: 1,
         audit: entry(c.id.organization, A::TemplateUsed, c.id),
-        lost: Counted(T::Messages),
+        lost: Listed(T::Messages),
     }
     80 ResetTemplate(TemplateId) -> () {
         rule: messages::templates::reset(state, cx, *c)?,
         since: c.occasion.since(), priority: New, weight: 1,
         audit: entry(c.organization, A::TemplateReset, c),
-        lost: Counted(T::Messages),
+        lost: Listed(T::Messages),
     }
     /// Records that a custom e-mail template failed to render.
     81 ReportTemplate(ReportTemplate) -> () {
@@ -635,21 +638,21 @@ commands! {
         rule: sale_alerts::register(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: None,
-        lost: Counted(T::Waitlists),
+        lost: Repeated(T::Waitlists),
     }
     /// Unsubscribes an e-mail address from optional messages, or subscribes it again.
     84 Subscribe(Subscribe) -> () {
         rule: messages::consent::subscribe(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: None,
-        lost: if c.subscribed { Counted(T::Customers) } else { Repeated(T::Refusals) },
+        lost: if c.subscribed { Offered(T::Customers) } else { Repeated(T::Refusals) },
     }
     /// Sets the hours in which non-urgent e-mails are held back.
     85 SetQuietHours(SetQuietHours) -> () {
         rule: messages::quiet::set(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: entry(c.organization, A::QuietHoursChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Extends a waitlist offer whose e-mail is delayed, so that the recipient still has the full time to respond.
     86 DelayOffer(DelayOffer) -> () {
@@ -663,27 +666,30 @@ commands! {
         rule: contacts::updates::change(state, cx, c)?,
         since: MESSAGES, priority: InProgress, weight: 1,
         audit: drafts::contact_changed(c),
-        lost: lost::of_contact(c),
+        lost: match c.change {
+            ContactChange::Phone(None) | ContactChange::RemoveBrowser(_) => Repeated(T::Refusals),
+            ContactChange::Phone(Some(_)) | ContactChange::AddBrowser(_) => Repeated(T::OrderDetails),
+        },
     }
     /// Sets an image's background colours and focus point.
     88 SetImageStyle(SetImageStyle) -> () {
         rule: images::style::set(state, cx, actor, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: None,
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Starts inviting a whole waitlist to an extra date, in batches.
     89 InviteWaiting(InviteWaiting) -> () {
         rule: waitlist::inviting::invite(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: entry(c.organization, A::WaitlistInvited, c.from).named(state.showtime_title(c.from)),
-        lost: Counted(T::Waitlists),
+        lost: Listed(T::Waitlists),
     }
     90 SetVenueNotes(Box<SetVenueNotes>) -> () {
         rule: catalogue::notes::set(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: entry(c.organization, A::VenueChanged, c.venue).named(state.venue_name(c.venue)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     91 SendAnnouncement(Box<SendAnnouncement>) -> MailingId {
         rule: mailings::staff::send(state, cx, c)?,
@@ -691,7 +697,7 @@ commands! {
         audit: entry(c.organization, A::AnnouncementSent, c.showtime)
             .named(state.showtime_title(c.showtime))
             .with_count(c.announcement.recipient_count as usize),
-        lost: Counted(T::Messages),
+        lost: Listed(T::Messages),
     }
     92 StopAnnouncement(StopAnnouncement) -> MailingId {
         rule: mailings::staff::stop(state, cx, c)?,
@@ -704,14 +710,14 @@ commands! {
         rule: mailings::staff::set(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: entry(c.organization, A::MessagesChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Replaces the images of the views from a venue's sections.
     94 SetVenueViews(Box<SetVenueViews>) -> () {
         rule: catalogue::views::set(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: entry(c.organization, A::VenueChanged, c.venue).named(state.venue_name(c.venue)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Erases a buyer's personal data in one organization, one batch of orders per command.
     95 EraseBuyer(EraseBuyer) -> Erased {
@@ -725,76 +731,76 @@ commands! {
         rule: privacy::set(state, cx, actor, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: entry(c.organization, A::RetentionChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Imports orders that were sold in another ticket system, all or none.
     97 ImportOrders(Box<ImportOrders>) -> ImportTotals {
         rule: imports::import(state, cx, actor, c)?,
         since: MESSAGES, priority: New, weight: ALONE,
         audit: drafts::orders_imported(c),
-        lost: Counted(T::ImportedTickets),
+        lost: Listed(T::ImportedTickets),
     }
     /// Sends the buyers of imported orders their new tickets, one batch per command.
     98 SendImported(SendImported) -> SendProgress {
         rule: imports::send_tickets(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 64,
         audit: (!c.is_continuation).then(|| entry(c.organization, A::ImportedTicketsSent, c.organization)),
-        lost: Counted(T::ImportedTickets),
+        lost: Listed(T::ImportedTickets),
     }
     /// Deletes a showtime that has no orders, active holds or waitlist entries.
     99 DeleteShowtime(DeleteShowtime) -> () {
         rule: catalogue::deletion::delete_showtime(state, cx, c)?,
         since: MESSAGES, priority: New, weight: ALONE,
         audit: entry(c.organization, A::ShowtimeDeleted, c.id).named(state.showtime_title(c.id)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Deletes a seating plan that no showtime or order uses.
     100 DeletePlan(DeletePlan) -> () {
         rule: catalogue::deletion::delete_plan(state, cx, c)?,
         since: MESSAGES, priority: New, weight: 1,
         audit: entry(c.organization, A::PlanDeleted, c.id).named(state.plan(c.id).map_or("", |plan| &plan.name)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Fills an organization with example data, all or nothing.
     101 MakeExample(Box<MakeExample>) -> () {
         rule: example::create(state, cx, actor, c)?,
         since: MESSAGES, priority: New, weight: ALONE,
         audit: entry(c.organization, A::ExampleMade, c.venue.id).named(&c.venue.details.name).with_count(c.events.len()),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Starts removing the example data and everything that was added to it, in batches.
     102 RemoveExample(RemoveExample) -> () {
         rule: example::removal::begin(state, cx, actor, c)?,
         since: MESSAGES, priority: New, weight: ALONE,
         audit: drafts::example_removed(state, c),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Replaces a showtime's briefing for the staff at the doors.
     103 SetBriefing(SetBriefing) -> () {
         rule: catalogue::briefings::set(state, cx, c)?,
         since: BRIEFINGS, priority: New, weight: 1,
         audit: entry(c.organization, A::ShowtimeChanged, c.showtime).named(state.showtime_title(c.showtime)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Turns a hold into a reservation under a buyer's name, or changes an existing reservation.
     107 Reserve(Box<Reserve>) -> Reserved {
         rule: reservations::reserve(state, cx, actor, c)?,
         since: BOOKS, priority: InProgress, weight: 4,
         audit: drafts::hold(state, c.organization, c.hold, A::SeatsReserved),
-        lost: Counted(T::Reservations),
+        lost: Listed(T::Reservations),
     }
     108 PayOut(Box<PayOut>) -> Arc<Order> {
         rule: books::settlement::pay_out(state, cx, actor, c)?,
         since: BOOKS, priority: InProgress, weight: 4,
         audit: entry(c.organization, A::RefundPaidOut, c.order),
-        lost: Offered,
+        lost: Sale,
     }
     /// Takes a payment for an order on invoice.
     109 PayInvoice(Box<PayInvoice>) -> Arc<Order> {
         rule: books::settlement::pay_invoice(state, cx, actor, c)?,
         since: BOOKS, priority: InProgress, weight: 4,
         audit: entry(c.organization, A::InvoicePaid, c.order),
-        lost: Offered,
+        lost: Sale,
     }
     /// Gives tickets new codes; the old ones no longer work.
     110 ReissueTickets(ReissueTickets) -> Arc<Order> {
@@ -807,108 +813,109 @@ commands! {
         rule: books::tills::open(state, cx, actor, c)?,
         since: BOOKS, priority: New, weight: 1,
         audit: entry(c.organization, A::TillOpened, c.id).named(&c.desk),
-        lost: Counted(T::Tills),
+        lost: Listed(T::Tills),
     }
     /// Puts cash into a till, or takes it out.
     112 MoveCash(MoveCash) -> Arc<Till> {
         rule: books::tills::move_cash(state, cx, actor, c)?,
         since: BOOKS, priority: New, weight: 1,
         audit: entry(c.organization, A::CashMoved, c.till).named(&c.reason),
-        lost: Counted(T::Tills),
+        lost: Listed(T::Tills),
     }
     /// Closes a till permanently.
     113 CloseTill(Box<CloseTill>) -> Arc<Till> {
         rule: books::tills::close(state, cx, actor, c)?,
         since: BOOKS, priority: New, weight: 1,
         audit: entry(c.organization, A::TillClosed, c.till).named(&state.till(c.till)?.desk),
-        lost: Counted(T::Tills),
+        lost: Listed(T::Tills),
     }
     114 SellGift(Box<SellGift>) -> Arc<Gift> {
         rule: gift_vouchers::sell(state, cx, actor, c)?,
         since: BOOKS, priority: New, weight: 1,
         audit: entry(c.organization, A::GiftSold, c.gift.id),
-        lost: Offered,
+        lost: Sale,
     }
     115 SetInvoicing(Box<SetInvoicing>) -> () {
         rule: books::invoices::set(state, cx, c)?,
         since: BOOKS, priority: New, weight: 1,
         audit: entry(c.organization, A::InvoicingChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Issues an invoice for an order, or corrects it.
     116 IssueInvoice(Box<IssueInvoice>) -> Arc<Invoice> {
         rule: books::invoices::issue(state, cx, c)?,
         since: BOOKS, priority: New, weight: 16,
         audit: entry(c.organization, A::InvoiceIssued, c.order),
-        lost: Counted(T::Invoices),
+        lost: Listed(T::Invoices),
     }
     /// Changes the recipients and the timing of an organization's report.
     117 SetReportSchedule(Box<SetReportSchedule>) -> () {
         rule: books::schedule::set(state, cx, c)?,
         since: BOOKS, priority: New, weight: 1,
         audit: entry(c.organization, A::ReportScheduleChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Changes an organization's bank account and its terms for transfers.
     118 SetBankAccount(Box<SetBankAccount>) -> () {
         rule: bank_transfers::set(state, cx, actor, c)?,
         since: REMOTE_PAYMENTS, priority: New, weight: 16,
         audit: entry(c.organization, A::BankAccountChanged, c.organization).named(&c.account.iban),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Imports the credits of a bank statement, and pays the orders that they reference.
     119 ImportCredits(ImportCredits) -> CreditImportTotals {
         rule: bank_transfers::credits::import(state, cx, actor, c)?,
         since: REMOTE_PAYMENTS, priority: New, weight: ALONE,
         audit: entry(c.organization, A::StatementImported, c.organization).with_count(c.credits.len()),
-        lost: Counted(T::Bank),
+        lost: Listed(T::Bank),
     }
     /// Records a transfer that staff have seen in the bank account.
     120 RecordCredit(Box<RecordCredit>) -> Arc<Credit> {
         rule: bank_transfers::credits::record(state, cx, actor, c)?,
         since: REMOTE_PAYMENTS, priority: InProgress, weight: 4,
         audit: entry(c.organization, A::CreditDecided, c.id),
-        lost: Counted(T::Bank),
+        lost: Listed(T::Bank),
     }
     /// Assigns a credit to an order, ignores it, or marks its remainder as returned.
     121 DecideCredit(Box<DecideCredit>) -> Arc<Credit> {
         rule: bank_transfers::credits::decide(state, cx, actor, c)?,
         since: REMOTE_PAYMENTS, priority: InProgress, weight: 4,
         audit: entry(c.organization, A::CreditDecided, c.credit),
-        lost: Counted(T::Bank),
+        lost: Listed(T::Bank),
     }
     /// Changes which gift vouchers an organization sells online.
     122 SetGiftShop(Box<SetGiftShop>) -> () {
         rule: shop::set(state, cx, c)?,
         since: REMOTE_PAYMENTS, priority: New, weight: 1,
         audit: entry(c.organization, A::GiftShopChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     123 OrderGift(Box<OrderGift>) -> Arc<Order> {
         rule: shop::order(state, cx, actor, c)?,
         since: REMOTE_PAYMENTS, priority: New, weight: 1,
         audit: None,
-        lost: Offered,
+        lost: Sale,
     }
     125 ChangeMerchant(Box<ChangeMerchant>) -> () {
         rule: merchants::change(state, cx, actor, c)?,
         since: c.change.since(), priority: New, weight: 1,
         audit: drafts::merchant(c),
-        lost: lost::of_merchant(c),
+        lost: if matches!(c.change, MerchantChange::SaveKeys { .. } | MerchantChange::SetMode(_)) { Listed(T::Settings) }
+            else { Harmless },
     }
     /// Records the provider's report about a dispute.
     126 ReportDispute(Box<ReportDispute>) -> () {
         rule: merchants::disputes::report(state, cx, c)?,
         since: MERCHANTS, priority: InProgress, weight: 1,
         audit: None,
-        lost: Offered,
+        lost: Sale,
     }
     /// Sets up or adjusts the queue of a showtime.
     127 SetQueue(Box<SetQueue>) -> () {
         rule: queues::set(state, cx, c)?,
         since: QUEUES, priority: New, weight: 1,
         audit: entry(c.organization, A::QueueChanged, c.showtime).named(state.showtime_title(c.showtime)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Adds people to a queue and gives them their numbers.
     128 JoinQueue(JoinQueue) -> Box<[JoinOutcome]> {
@@ -936,7 +943,11 @@ commands! {
         rule: webhooks::change(state, cx, c)?,
         since: CHANGE_FEED, priority: New, weight: if c.change == WebhookChange::Resend(None) { ALONE } else { 1 },
         audit: drafts::webhook(state, c),
-        lost: lost::of_webhook(c),
+        lost: match c.change {
+            WebhookChange::Delete | WebhookChange::NewSecret(_) => Repeated(T::Access),
+            WebhookChange::Create { .. } | WebhookChange::Update { .. } => Listed(T::Settings),
+            WebhookChange::Reseal { .. } | WebhookChange::Test | WebhookChange::Resend(_) => Harmless,
+        },
     }
     /// Records the outcome of a webhook request.
     133 ReportDelivery(ReportDelivery) -> () {
@@ -950,14 +961,14 @@ commands! {
         rule: widget::set(state, cx, c)?,
         since: CHANGE_FEED, priority: New, weight: 1,
         audit: entry(c.organization, A::SitesChanged, c.organization).with_count(c.origins.len()),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Saves or removes an organization's credentials for Apple Wallet or Google Wallet.
     135 ChangeWallet(Box<ChangeWallet>) -> () {
         rule: wallets::change(state, cx, c)?,
         since: CHANGE_FEED, priority: New, weight: 1,
         audit: drafts::wallet(c),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Adds or removes a wallet pass, or records the outcome of updating it.
     136 ChangePass(Box<ChangePass>) -> () {
@@ -978,70 +989,70 @@ commands! {
         rule: gift_changes::change(state, cx, actor, c)?,
         since: CORRECTIONS, priority: New, weight: 1,
         audit: drafts::gift(c),
-        lost: Offered,
+        lost: Sale,
     }
     /// Sets whether payments on site are taken at another cash register.
     139 SetDeskSettings(SetDeskSettings) -> () {
         rule: books::register::set(state, cx, c)?,
         since: CORRECTIONS, priority: New, weight: 1,
         audit: drafts::desk_settings(c),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Reverses a payment, payout or cash movement that staff recorded by hand.
     140 ReversePosting(Box<ReversePosting>) -> () {
         rule: books::corrections::reverse(state, cx, actor, c)?,
         since: CORRECTIONS, priority: InProgress, weight: 4,
         audit: drafts::correction(state, c.posting, A::PostingReversed, &c.reason),
-        lost: Counted(T::Corrections),
+        lost: Listed(T::Corrections),
     }
     /// Changes the payment method of a sale, payment or payout at the desk.
     141 ChangeMethod(Box<ChangeMethod>) -> () {
         rule: books::corrections::change_method(state, cx, actor, c)?,
         since: CORRECTIONS, priority: InProgress, weight: 4,
         audit: drafts::correction(state, c.posting, A::MethodChanged, &c.reason),
-        lost: Counted(T::Corrections),
+        lost: Listed(T::Corrections),
     }
     /// Changes an organization's accounting settings.
     142 SetAccounting(Box<SetAccounting>) -> () {
         rule: books::accounting::set(state, cx, c)?,
         since: CORRECTIONS, priority: New, weight: 1,
         audit: entry(c.organization, A::AccountingChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Closes a month for good.
     143 CloseMonth(Box<CloseMonth>) -> () {
         rule: books::months::close(state, cx, actor, c)?,
         since: CORRECTIONS, priority: New, weight: ALONE,
         audit: entry(c.organization, A::MonthClosed, c.organization).named(&c.report.period.month.to_string()),
-        lost: Counted(T::Months),
+        lost: Listed(T::Months),
     }
     /// Imports the lines of a bank statement, each with the verdict whether an earlier statement has listed it.
     144 ImportStatement(ImportStatement) -> () {
         rule: bank_transfers::statements::import(state, cx, actor, c)?,
         since: CORRECTIONS, priority: New, weight: ALONE,
         audit: entry(c.organization, A::StatementImported, c.organization).with_count(c.lines.len()),
-        lost: Counted(T::Bank),
+        lost: Listed(T::Bank),
     }
     /// Says whether a credit is the same transfer as an earlier record.
     145 AnswerCredit(Box<AnswerCredit>) -> Arc<Credit> {
         rule: bank_transfers::questions::answer(state, cx, actor, c)?,
         since: CORRECTIONS, priority: InProgress, weight: 4,
         audit: entry(c.organization, A::CreditDecided, c.credit),
-        lost: Counted(T::Bank),
+        lost: Listed(T::Bank),
     }
     /// Reverses a credit, or undoes a decision about it.
     146 CorrectCredit(Box<CorrectCredit>) -> Arc<Credit> {
         rule: bank_transfers::corrections::correct(state, cx, actor, c)?,
         since: CORRECTIONS, priority: InProgress, weight: 4,
         audit: entry(c.organization, A::CreditCorrected, c.credit).named(&c.reason),
-        lost: Counted(T::Bank),
+        lost: Listed(T::Bank),
     }
     /// Saves what the columns of a bank's CSV files mean.
     147 SetColumnMapping(Box<SetColumnMapping>) -> () {
         rule: bank_transfers::statements::set_mapping(state, cx, c)?,
         since: CORRECTIONS, priority: New, weight: 1,
         audit: entry(c.organization, A::BankColumnsChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Records that sending is paused on a channel, or has resumed.
     148 ReportPause(ReportPause) -> () {
@@ -1062,7 +1073,7 @@ commands! {
         rule: backups::change(state, cx, c)?,
         since: BACKUPS, priority: InProgress, weight: 1,
         audit: backups::audit(c),
-        lost: lost::of_backup(c),
+        lost: if matches!(c.0, BackupChange::Set(_) | BackupChange::TurnOff) { Listed(T::Settings) } else { Harmless },
     }
     /// Records that the state was restored from a backup. It is applied offline, and never proposed.
     151 MarkRestored(MarkRestored) -> () {
@@ -1097,7 +1108,7 @@ commands! {
         rule: messages::mail_server::change(state, cx, c)?,
         since: MAIL_SERVER, priority: InProgress, weight: 1,
         audit: messages::mail_server::audit(c),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Replaces the places of an active hold, without freeing those that stay.
     156 ChangeHold(Box<ChangeHold>) -> Arc<Hold> {
@@ -1111,7 +1122,7 @@ commands! {
         rule: withdrawal::withdraw(state, cx, actor, c)?,
         since: WITHDRAWALS, priority: InProgress, weight: 1,
         audit: entry(c.organization?, A::OrderCancelled, c.order),
-        lost: Offered,
+        lost: Sale,
     }
     /// E-mails a buyer the links for withdrawing.
     158 SendWithdrawalLinks(SendWithdrawalLinks) -> () {
@@ -1125,7 +1136,7 @@ commands! {
         rule: bank_transfers::statements::record_end(state, cx, c)?,
         since: RECONCILIATION, priority: New, weight: 1,
         audit: None,
-        lost: Counted(T::Bank),
+        lost: Listed(T::Bank),
     }
     /// Opens sales as the successor of other clusters or as a copy, or records that this cluster was replaced.
     160 ChangeSuccession(Box<ChangeSuccession>) -> () {
@@ -1146,7 +1157,7 @@ commands! {
         rule: lost_sales::deciding::decide(state, cx, actor, c)?,
         since: LOST_SALES, priority: InProgress, weight: 16,
         audit: entry(c.organization, lost_sales::deciding::action(c.decision), c.order),
-        lost: Offered,
+        lost: Sale,
     }
     /// Starts the search for lost sales again, or records its progress.
     163 ChangeLostSalesSearch(Box<ChangeLostSalesSearch>) -> () {
@@ -1160,46 +1171,48 @@ commands! {
         rule: catalogue::events::set_promoter_link(state, cx, c)?,
         since: PROMOTER_LINKS, priority: New, weight: 1,
         audit: drafts::promoter_link(state, c),
-        lost: if c.is_on { Counted(T::Accounts) } else { Repeated(T::Access) },
+        lost: if c.is_on { Listed(T::Accounts) } else { Repeated(T::Access) },
     }
     /// Changes several showtimes as previewed, or none. `audit::drafts` has an entry for each.
     165 ChangeShowtimes(Box<ChangeShowtimes>) -> () {
         rule: catalogue::changes::apply(state, cx, actor, c)?,
         since: SHOWTIME_CHANGES, priority: New, weight: ALONE,
         audit: None,
-        lost: Counted(T::Performances),
+        lost: Listed(T::Performances),
     }
     /// Undoes a pending change, or ends its wait. `audit::drafts` has an entry for each showtime.
     166 DecideShowtimeChange(DecideShowtimeChange) -> () {
         rule: catalogue::changes::pending::decide(state, cx, c)?,
         since: SHOWTIME_CHANGES, priority: InProgress, weight: ALONE,
         audit: None,
-        lost: Counted(T::Performances),
+        lost: Listed(T::Performances),
     }
     /// Blocks or releases places at several showtimes. `audit::drafts` has an entry for each.
     167 ChangeBlocks(Box<ChangeBlocks>) -> () {
         rule: blocks::bulk::change(state, cx, c)?,
         since: BULK_BLOCKS, priority: New, weight: ALONE,
         audit: None,
-        lost: Counted(T::Blocks),
+        lost: Listed(T::Blocks),
     }
     168 SetPriceDefaults(Box<SetPriceDefaults>) -> () {
         rule: organizations::set_price_defaults(state, cx, c)?,
         since: PRICE_DEFAULTS, priority: New, weight: 1,
         audit: entry(c.organization, A::OrganizationChanged, c.organization).named(state.organization_name(c.organization)),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     169 CreateCustomer(Box<CreateCustomer>) -> CustomerId {
         rule: customers::editing::create(state, cx, c)?,
         since: CUSTOMERS, priority: New, weight: 4,
         audit: entry(c.organization, A::CustomerCreated, c.organization),
-        lost: Counted(T::Customers),
+        lost: Listed(T::Customers),
     }
     170 ChangeCustomer(Box<ChangeCustomer>) -> () {
         rule: customers::editing::change(state, cx, c)?,
         since: CUSTOMERS, priority: New, weight: 16,
         audit: customers::editing::audit(c),
-        lost: lost::of_customer(c),
+        lost: if c.is_by_staff_only() { Listed(T::Customers) }
+            else if c.is_refusal() { Repeated(T::Refusals) }
+            else { Offered(T::Customers) },
     }
     /// Erases a customer, and some of its orders. It is repeated until none are left.
     171 EraseCustomer(EraseCustomer) -> Erased {
@@ -1212,32 +1225,32 @@ commands! {
         rule: customers::importing::import(state, cx, c)?,
         since: CUSTOMERS, priority: New, weight: ALONE,
         audit: entry(c.organization, A::CustomersImported, c.organization).with_count(c.rows.len()),
-        lost: lost::of_import(c),
+        lost: if c.refusals().is_some() { Repeated(T::Refusals) } else { Listed(T::Customers) },
     }
     173 SetCustomerSettings(SetCustomerSettings) -> () {
         rule: customers::settings::set(state, cx, c)?,
         since: CUSTOMERS, priority: New, weight: 4,
         audit: entry(c.organization, A::CustomerSettingsChanged, c.organization),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     174 ExchangeTickets(Box<ExchangeTickets>) -> Arc<Order> {
         rule: crate::selling::exchanges::completing::exchange(state, cx, actor, c)?,
         since: EXCHANGES, priority: InProgress, weight: 16,
         audit: entry(c.staff?.organization, A::TicketsExchanged, c.order),
-        lost: Offered,
+        lost: Sale,
     }
     /// Returns tickets for resale, or takes them back.
     175 SetResale(SetResale) -> Arc<Order> {
         rule: refunds::resale::set(state, cx, actor, c)?,
         since: EXCHANGES, priority: InProgress, weight: 16,
         audit: entry(c.organization?, if c.is_returned { A::TicketReturned } else { A::TicketTakenBack }, c.ticket),
-        lost: if c.is_returned { Counted(T::Returns) } else { Repeated(T::Returns) },
+        lost: Repeated(T::Returns),
     }
     176 OfferChoice(Box<OfferChoice>) -> Arc<Showtime> {
         rule: refunds::choice::offer(state, cx, c)?,
         since: EXCHANGES, priority: New, weight: 1,
         audit: entry(c.organization, A::ChoiceOffered, c.showtime).named(state.showtime_title(c.showtime)),
-        lost: Counted(T::Performances),
+        lost: Listed(T::Performances),
     }
     177 ArchiveRecords(Box<ArchiveRecords>) -> () {
         rule: crate::operations::archive::moving::archive(state, cx, c)?,
@@ -1261,18 +1274,18 @@ commands! {
         rule: merchants::disputes::write_off(state, cx, actor, c)?,
         since: BALANCES, priority: New, weight: 4,
         audit: entry(c.organization, A::OrderChanged, c.order),
-        lost: Counted(T::Corrections),
+        lost: Listed(T::Corrections),
     }
     /// Separates two customers, and corrects what was booked and spent while they were one.
     181 UndoMerge(Box<UndoMerge>) -> () {
         rule: customers::separating::undo_merge(state, cx, actor, c)?,
         since: NAMED_CREDIT, priority: New, weight: ALONE,
         audit: entry(c.organization, A::CustomersUnmerged, c.id),
-        lost: Counted(T::Customers),
+        lost: Listed(T::Customers),
     }
-    /// Repeats a command that a restore has lost. The command that it carries writes its own audit entry.
+    /// What rules 11 had in place of `AddLostChange`.
     182 RepeatLost(Box<RepeatLost>) -> () {
-        rule: lost::repeat(state, cx, c)?,
+        rule: lost_changes::repeating::repeat(state, cx, c)?,
         since: LOST_CHANGES, priority: InProgress, weight: ALONE,
         audit: None,
         lost: c.command.loss(state),
@@ -1282,14 +1295,14 @@ commands! {
         rule: crate::operations::archive::gaps::give_up(state, cx, c)?,
         since: ARCHIVE_GAPS, priority: New, weight: 1,
         audit: crate::operations::archive::gaps::audit(state, c),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Changes a customer's details, and the contact details of its upcoming bookings.
     184 EditCustomerAndBookings(Box<EditCustomerAndBookings>) -> () {
         rule: customers::bookings::edit(state, cx, actor, c)?,
         since: UPDATED_BOOKINGS, priority: New, weight: ALONE,
         audit: entry(c.organization, A::CustomerChanged, c.id),
-        lost: Counted(T::Customers),
+        lost: Listed(T::Customers),
     }
     /// Adds an audit entry for a download of personal data.
     185 ReportExport(ReportExport) -> () {
@@ -1302,19 +1315,19 @@ commands! {
         rule: packages::create(state, cx, c)?,
         since: PACKAGES, priority: New, weight: ALONE,
         audit: entry(c.organization, A::PackageCreated, c.id).named(&c.details.name),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     187 UpdatePackage(Box<UpdatePackage>) -> Arc<Package> {
         rule: packages::update(state, cx, c)?,
         since: PACKAGES, priority: New, weight: ALONE,
         audit: entry(c.organization, A::PackageChanged, c.id).named(&c.details.name),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     188 DeletePackage(DeletePackage) -> () {
         rule: packages::delete(state, cx, c)?,
         since: PACKAGES, priority: New, weight: ALONE,
         audit: entry(c.organization, A::PackageDeleted, c.id).named(state.package_name(c.id)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Holds the same places on all remaining dates of a package, and replies with the hold of the first.
     189 HoldPackage(Box<HoldPackage>) -> Arc<Hold> {
@@ -1335,7 +1348,7 @@ commands! {
         rule: packages::season_tickets::set(state, cx, c)?,
         since: PACKAGES, priority: New, weight: 4,
         audit: entry(c.organization, if c.is_ended { A::SeasonTicketEnded } else { A::SeasonTicketReinstated }, c.id),
-        lost: Counted(T::OrderDetails),
+        lost: Repeated(T::OrderDetails),
     }
     /// Gives a transferred ticket back to its buyer.
     192 UndoTransfer(UndoTransfer) -> Arc<Order> {
@@ -1349,13 +1362,13 @@ commands! {
         rule: packages::renewal::change(state, cx, c)?,
         since: PACKAGES, priority: New, weight: ALONE,
         audit: entry(c.organization, A::RenewalChanged, c.package).named(state.package_name(c.package)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     194 ImportSubscribers(Box<ImportSubscribers>) -> Box<[RowOutcome]> {
         rule: packages::renewal::importing::import(state, cx, c)?,
         since: PACKAGES, priority: New, weight: ALONE,
         audit: entry(c.organization, A::SubscribersImported, c.package).named(state.package_name(c.package)),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     /// Holds a right's places for the checkout.
     195 HoldRight(Box<HoldRight>) -> Arc<Hold> {
@@ -1368,20 +1381,20 @@ commands! {
         rule: packages::renewal::answers::answer(state, cx, actor, c)?,
         since: c.answer.since(), priority: InProgress, weight: 64,
         audit: entry(c.organization?, A::RightAnswered, c.right),
-        lost: if c.answer == Answer::Continue { Offered } else { Repeated(T::OrderDetails) },
+        lost: if c.answer == Answer::Continue { Sale } else { Repeated(T::OrderDetails) },
     }
     /// Gives rights their seats anew, all or none: one chain of the swap round, or an offer by staff.
     197 MoveRights(Box<MoveRights>) -> () {
         rule: packages::renewal::moving::move_rights(state, cx, c)?,
         since: PACKAGES, priority: New, weight: ALONE,
         audit: entry(c.organization, A::RightsMoved, c.package).named(state.package_name(c.package)),
-        lost: Counted(T::OrderDetails),
+        lost: Repeated(T::OrderDetails),
     }
     198 WaitForPackage(Box<WaitForPackage>) -> () {
         rule: packages::renewal::waitlist::join(state, cx, c)?,
         since: PACKAGES, priority: New, weight: 4,
         audit: entry(c.organization, A::PackageWaitlistJoined, c.package).named(state.package_name(c.package)),
-        lost: Counted(T::OrderDetails),
+        lost: Repeated(T::OrderDetails),
     }
     199 CancelSubscription(Box<CancelSubscription>) -> () {
         rule: packages::cancelling::cancel(state, cx, actor, c)?,
@@ -1393,51 +1406,51 @@ commands! {
         rule: extras::set(state, cx, c)?,
         since: ORDER_LINES, priority: New, weight: 16,
         audit: entry(c.organization, A::ExtraSaved, c.id).named(&c.details.name),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     201 SetFund(Box<SetFund>) -> Arc<Fund> {
         rule: donations::set(state, cx, c)?,
         since: ORDER_LINES, priority: New, weight: 1,
         audit: entry(c.organization, A::FundSaved, c.id).named(&c.details.name),
-        lost: Counted(T::Settings),
+        lost: Listed(T::Settings),
     }
     /// Marks the extras that go with a ticket as handed out, or undoes that.
     202 CollectExtras(Box<CollectExtras>) -> Box<[(OrderId, u16)]> {
         rule: extras::collecting::collect(state, cx, actor, c)?,
         since: ORDER_LINES, priority: InProgress, weight: 4,
         audit: None,
-        lost: Counted(T::Scans),
+        lost: Listed(T::Scans),
     }
     203 SetScheme(Box<SetScheme>) -> Arc<Scheme> {
         rule: memberships::schemes::set(state, cx, c)?,
         since: MEMBERSHIPS, priority: New, weight: 16,
         audit: entry(c.organization, A::SchemeSaved, c.id).named(&c.details.name),
-        lost: Counted(T::Programme),
+        lost: Listed(T::Programme),
     }
     204 GrantMembership(Box<GrantMembership>) -> MembershipId {
         rule: memberships::staff::grant(state, cx, c)?,
         since: MEMBERSHIPS, priority: New, weight: 4,
         audit: entry(c.organization, A::MembershipGranted, c.id).named(state.scheme_name(c.scheme)),
-        lost: Counted(T::Customers),
+        lost: Listed(T::Customers),
     }
     205 ChangeMembership(Box<ChangeMembership>) -> () {
         rule: memberships::staff::change(state, cx, c)?,
         since: MEMBERSHIPS, priority: New, weight: 4,
         audit: entry(c.organization, memberships::staff::audit_action(c.change), c.id),
-        lost: if c.change == MembershipChange::SendCard { Harmless } else { Counted(T::Customers) },
+        lost: if c.change == MembershipChange::SendCard { Harmless } else { Repeated(T::Customers) },
     }
     /// Starts a membership that was bought as a gift.
     206 ActivateMembership(Box<ActivateMembership>) -> () {
         rule: memberships::buying::activate(state, cx, c)?,
         since: MEMBERSHIPS, priority: New, weight: 4,
         audit: None,
-        lost: Counted(T::Customers),
+        lost: Repeated(T::Customers),
     }
     207 ImportMembers(Box<ImportMembers>) -> Box<[RowOutcome]> {
         rule: memberships::staff::import(state, cx, c)?,
         since: MEMBERSHIPS, priority: New, weight: ALONE,
         audit: entry(c.organization, A::MembersImported, c.scheme).named(state.scheme_name(c.scheme)),
-        lost: Counted(T::Customers),
+        lost: Listed(T::Customers),
     }
     208 SendMemberLink(Box<SendMemberLink>) -> () {
         rule: memberships::notices::send_link(state, cx, c)?,
@@ -1450,13 +1463,13 @@ commands! {
         rule: crate::selling::calls::set_rung(state, cx, actor, c)?,
         since: FRONT_OF_HOUSE, priority: New, weight: 1,
         audit: None,
-        lost: Counted(T::OrderDetails),
+        lost: Listed(T::OrderDetails),
     }
     210 SetPickup(Box<SetPickup>) -> Arc<Order> {
         rule: orders::pickup::set(state, cx, actor, c)?,
         since: FRONT_OF_HOUSE, priority: InProgress, weight: 1,
         audit: None,
-        lost: Counted(T::OrderDetails),
+        lost: Listed(T::OrderDetails),
     }
     211 AskSignInLink(Box<AskSignInLink>) -> () {
         rule: accounts::known_devices::ask(state, cx, c)?,
@@ -1495,13 +1508,26 @@ commands! {
         rule: terminations::change(state, cx, actor, c)?,
         since: TERMINATIONS, priority: InProgress, weight: 64,
         audit: entry(c.organization?, A::TerminationChanged, c.id),
-        lost: Counted(T::OrderDetails),
+        lost: if c.organization.is_some() { Listed(T::OrderDetails) } else { Offered(T::OrderDetails) },
     }
     /// Ticks letters off the list to post, or undoes that.
     217 PostLetters(Box<PostLetters>) -> () {
         rule: messages::letters::post(state, cx, c)?,
         since: LETTERS, priority: New, weight: ALONE,
         audit: None,
-        lost: Counted(T::Messages),
+        lost: Listed(T::Messages),
+    }
+    /// Lists a change that a restore has lost, and may repeat it. What it repeats writes its own audit entry.
+    218 AddLostChange(Box<AddLostChange>) -> () {
+        rule: lost_changes::add(state, cx, c)?,
+        since: NAMED_LOSSES, priority: InProgress, weight: if c.change.steps.0.is_empty() { 1 } else { ALONE },
+        audit: None,
+        lost: Listed(c.change.topic),
+    }
+    219 DecideLostChange(DecideLostChange) -> () {
+        rule: lost_changes::decide(state, cx, actor, c)?,
+        since: NAMED_LOSSES, priority: InProgress, weight: ALONE,
+        audit: None,
+        lost: Harmless,
     }
 }

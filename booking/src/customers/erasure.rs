@@ -10,6 +10,7 @@ use crate::identity::privacy;
 use crate::ids::{CustomerId, OrganizationId};
 use crate::limits;
 use crate::operations::archive::ArchiveKey;
+use crate::operations::backups::lost_changes;
 use crate::selling::holds::{self, HoldState};
 use crate::selling::orders::editing::{EraseHolders, erase_personal_data};
 use crate::selling::packages::renewal::rights;
@@ -56,6 +57,8 @@ pub(crate) fn clear_maintenance(state: &mut State, cx: &mut Context, id: Custome
 
 /// Erases a bounded number of the customer's orders. `upto` is set if some are left.
 fn erase_orders(state: &mut State, cx: &mut Context, actor: Actor, id: CustomerId) -> Erased {
+    let records: Vec<_> = state.records_of_customer(id).into_iter().map(|record| Some(record.id)).collect();
+    lost_changes::erase(state, cx, |_, person| records.contains(&person.customer));
     calls::erase_customer(state, cx, id);
     rights::forget_customer(state, cx, id);
     memberships::forget_customer(state, cx, id);

@@ -208,7 +208,7 @@ impl State {
         ids.into_iter().flatten().filter_map(|((_, id), ())| self.customer_record(*id))
     }
 
-    pub(super) fn customers_by_key(
+    pub(crate) fn customers_by_key(
         &self,
         organization: OrganizationId,
         key: u128,

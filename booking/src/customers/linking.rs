@@ -67,6 +67,10 @@ pub(crate) fn link(
         return None;
     }
     let typed = || CustomerDetails::of_buyer(buyer);
+    // A customer whom a restore has lost was none of those who have the address now, but may be their housemate.
+    let lost = cx.lost_customer.filter(|id| state.customer_record(*id).is_none());
+    let lost = lost.map(|_| Buyer { is_by_name: crate::Added(Some(())), ..buyer.clone() });
+    let buyer = lost.as_ref().unwrap_or(buyer);
     let is_by_name = buyer.is_by_name.is_some() && check_room(state, organization, buyer).is_ok();
     let known = match buyer.email.trim_ascii() {
         "" => state.recognise(organization, &typed(), false),

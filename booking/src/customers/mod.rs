@@ -132,7 +132,8 @@ fn find(state: &State, organization: OrganizationId, id: CustomerId) -> Result<&
 }
 
 fn create(state: &mut State, cx: &mut Context, organization: OrganizationId, details: CustomerDetails) -> CustomerId {
-    let id = CustomerId(derive_id(cx.now_ms, cx.at, cx.customers_created));
+    let lost = cx.lost_customer.take().filter(|id| state.customer_record(*id).is_none());
+    let id = lost.unwrap_or_else(|| CustomerId(derive_id(cx.now_ms, cx.at, cx.customers_created)));
     cx.customers_created += 1;
     let customer = Customer { id, organization, details, version: cx.at.index, ..Customer::default() };
     state.customers.all.insert(&mut cx.journal, id, Arc::new(customer));

@@ -22,6 +22,7 @@ use crate::messages::mailings::timetable::ShowtimeStart;
 use crate::messages::owners::{self, Setting};
 use crate::messages::{self, sale_alerts};
 use crate::operations::archive::ArchiveKey;
+use crate::operations::backups::lost_changes;
 use crate::selling::door::Holder;
 use crate::selling::orders::editing::{self, EraseHolders};
 use crate::selling::orders::{Buyer, Order, OrderStep};
@@ -146,6 +147,9 @@ pub(crate) fn erase_entries(
         leave_anonymously(state, cx, organization, *id)?;
         contacts::updates::remove(state, cx, ContactId::Entry(*id));
     }
+    lost_changes::erase(state, cx, |change, person| {
+        change.organization == Some(organization) && person.contact.as_ref().is_some_and(&is_theirs)
+    });
     terminations::erase(state, cx, organization, is_theirs);
     messages::erase_address(state, cx, organization, email, &entries);
     Ok(())

@@ -569,6 +569,10 @@ pub const BACKUP_SECRETS_BYTES_MAX: usize = 1_024;
 pub const BACKUP_KEEP_DAYS_MAX: u16 = 3_650;
 /// How many messages that a restore has set aside are queued by one command.
 pub const SET_ASIDE_SENT_MAX: usize = 2_000;
+/// The changes that a restore has lost and that are listed. Any further ones are still repeated or counted.
+pub const LOST_CHANGES_MAX: usize = 100_000;
+/// How long they stay listed after the restore.
+pub const LOST_CHANGE_KEPT_MS: u64 = 90 * DAY_MS;
 /// A restored order by transfer keeps its places for at least this long, so that its statement can be imported again.
 pub const RESTORED_TRANSFER_KEPT_MS: u64 = 7 * DAY_MS;
 /// How long a card payment that was under way in a backup keeps its places, unless sales are opened before.

@@ -79,13 +79,13 @@ impl Letter {
     }
 }
 
-/// Notes a message that is queued with this id, if it is one that goes by post.
-pub(super) fn add(state: &mut State, cx: &mut Context, id: MessageId, kind: &MessageKind, has_email: bool) {
-    let Some(addressee) = state.addressee(kind).filter(|_| state.follows(rules_version::LETTERS)) else { return };
+/// Notes a message that is queued with this id, if it is one that goes by post. Returns whether it is.
+pub(super) fn add(state: &mut State, cx: &mut Context, id: MessageId, kind: &MessageKind, has_email: bool) -> bool {
+    let Some(addressee) = state.addressee(kind).filter(|_| state.follows(rules_version::LETTERS)) else { return false };
     let (organization, right) = (addressee.organization, right_of(kind));
     // A subscriber's seats wait until they are told, so their letter waits for an address.
     if addressee.details.profile.postal_address.is_empty() && right.is_none() {
-        return;
+        return false;
     }
     let outdated = right.into_iter().flat_map(|right| state.unposted_letters_about(right));
     for id in outdated.map(|letter| letter.id).collect::<Vec<_>>() {
@@ -94,6 +94,7 @@ pub(super) fn add(state: &mut State, cx: &mut Context, id: MessageId, kind: &Mes
     let letter =
         Letter { id, organization, kind: kind.clone(), has_email, created_at_ms: cx.now_ms, posted_at_ms: None };
     state.messages.letters.insert(&mut cx.journal, id, Arc::new(letter));
+    true
 }
 
 /// Runs when the mail server has taken an e-mail.

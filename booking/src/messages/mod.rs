@@ -129,10 +129,10 @@ pub(crate) fn enqueue(state: &mut State, cx: &mut Context, to: &str, kind: Messa
         enqueue_to(state, cx, &to, kind.clone());
     }
     let to = to.trim_ascii();
-    letters::add(state, cx, next_id(cx), &kind, !to.is_empty());
+    let has_letter = letters::add(state, cx, next_id(cx), &kind, !to.is_empty());
     if !to.is_empty() {
         enqueue_to(state, cx, to, kind);
-    } else if state.letter(next_id(cx)).is_some() {
+    } else if has_letter {
         cx.messages_created += 1;
     }
 }

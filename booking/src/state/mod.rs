@@ -24,7 +24,7 @@ use crate::integrations::change_feed::{self, ChangeFeed};
 use crate::integrations::webhooks::Webhooks;
 use crate::messages::{self, contacts, mailings, sale_alerts};
 use crate::operations::archive;
-use crate::operations::backups::{Backups, restore};
+use crate::operations::backups::{Backups, lost_changes, restore};
 use crate::operations::certificates::Certificates;
 use crate::rules_version::{self, FIRST_RULES_VERSION};
 use crate::selling::exchanges::exchange_order;
@@ -98,6 +98,17 @@ pub(crate) struct Context {
     pub(crate) resale_moves: Vec<PlaceMove>,
     /// The lost sales that want a place which this proposal has vacated.
     pub(crate) lost_sales_to_block: BTreeSet<OrderId>,
+    /// When a change that is being repeated after a restore was first made.
+    pub(crate) original_ms: Option<u64>,
+    /// The id for a customer whom a restore has lost, and who is about to be created again. Their links depend on it.
+    pub(crate) lost_customer: Option<CustomerId>,
+}
+
+impl Context {
+    /// When the command was given, which is earlier than now if it is repeated after a restore.
+    pub(crate) fn decided_ms(&self) -> u64 {
+        self.original_ms.unwrap_or(self.now_ms)
+    }
 }
 
 /// All records, grouped by the module that owns them. Each module keeps its tables private and offers functions to
@@ -198,6 +209,8 @@ impl State {
             to_allocate: BTreeMap::new(),
             resale_moves: Vec::new(),
             lost_sales_to_block: BTreeSet::new(),
+            original_ms: None,
+            lost_customer: None,
         };
         self.idempotency_records.evict(&mut cx.journal, stamp_ms);
         self.purge(&mut cx);
@@ -213,7 +226,7 @@ impl State {
             .map_err(|rejection| self.archive.reader.rejection().unwrap_or(rejection));
         let reply = self.for_rules_in_force(reply);
         self.run_consequences(&mut cx, request);
-        while lost_sales::catching_up::follow_changes(self, &mut cx) {
+        while lost_sales::catching_up::follow_changes(self, &mut cx) || lost_changes::follow_orders(self, &mut cx) {
             self.run_consequences(&mut cx, request);
         }
         if let Err(Rejection::Archived(_)) = reply {

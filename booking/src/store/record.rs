@@ -321,4 +321,5 @@ records! {
     Call(showtime: ShowtimeId, party: crate::selling::calls::Party) => calls: crate::selling::calls::Call,
     Termination(id: crate::ids::TerminationId) => terminations: crate::finance::terminations::Termination,
     Letter(id: MessageId) => messages: messages::letters::Letter,
+    LostChange(id: crate::ids::LostChangeId) => backups: backups::lost_changes::LostChange,
 }

@@ -35,6 +35,7 @@ pub(crate) fn run(state: &mut State, cx: &mut Context) -> Ticked {
             memberships::notices::tick(state, cx);
             calls::tick(state, cx);
             crate::finance::terminations::tick(state, cx);
+            crate::operations::backups::lost_changes::tick(state, cx);
             blocks::release::tick(state, cx);
         }
         example::removal::tick(state, cx);

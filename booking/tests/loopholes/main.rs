@@ -174,3 +174,21 @@ fn every_command_of_a_customer_is_a_move_or_excused() {
     let all: BTreeSet<_> = Command::NAMES.iter().copied().collect();
     assert_eq!(known.symmetric_difference(&all).collect::<Vec<_>>(), [&""; 0]);
 }
+
+/// Nobody at the house knows what a customer has done, so nobody could enter it again.
+#[test]
+fn a_restore_never_only_lists_what_a_customer_has_done() {
+    const STAFF_BRANCHES: [&str; 3] =
+        ["if c.organization.is_some()", "if c.is_by_staff_only()", "if c.is_invitation(state)"];
+    let rows = Command::NAMES.iter().zip(Command::LOSSES);
+    for (name, cell) in
+        rows.filter(|(name, _)| !moves::NOT_BY_CUSTOMERS.split_whitespace().any(|other| other == **name))
+    {
+        let has_staff_branch = STAFF_BRANCHES.iter().any(|branch| cell.starts_with(branch));
+        let of_customers = if has_staff_branch { cell.split_once("else").unwrap().1 } else { cell };
+        let is_kept = ["Harmless", "Sale", "Repeated", "Offered"].iter().any(|loss| of_customers.contains(loss));
+        assert!(is_kept && !of_customers.contains("Listed"), "{name}: {cell}");
+        let must_be_repeated = ["AnswerRight", "ActivateMembership"].contains(name);
+        assert!(!must_be_repeated || (cell.contains("Repeated") && !cell.contains("Harmless")), "{name}: {cell}");
+    }
+}

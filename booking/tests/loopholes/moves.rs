@@ -130,4 +130,5 @@ pub(crate) const NOT_BY_CUSTOMERS: &str = "\
     ArchiveRecords ArchiveOrders RecallOrders WriteOffChargeback UndoMerge RepeatLost GiveUpSegment \
     EditCustomerAndBookings ReportExport CreatePackage UpdatePackage DeletePackage SetSeasonTicket \
     ChangeRenewal ImportSubscribers MoveRights SetExtra SetFund CollectExtras SetScheme GrantMembership \
-    ChangeMembership ImportMembers SetRung SetPickup ReplaceLinks SetUtcOffset PostLetters";
+    ChangeMembership ImportMembers SetRung SetPickup ReplaceLinks SetUtcOffset PostLetters \
+    AddLostChange DecideLostChange";

@@ -291,7 +291,9 @@ pub(crate) struct Fixture {
 pub(crate) struct Entry {
     pub(crate) index: u64,
     pub(crate) before: State,
-    pub(crate) command: Command,
+    pub(crate) request: Request,
+    pub(crate) reply: booking::Reply,
+    pub(crate) after: State,
 }
 
 impl Fixture {
@@ -339,8 +341,9 @@ impl Fixture {
         }
         let before = self.log.is_some().then(|| self.state.clone());
         let applied = self.state.apply(at, &proposal);
-        if let Some((log, before)) = self.log.as_mut().zip(before).filter(|_| applied.reply.is_ok()) {
-            log.push(Entry { index: self.index, before, command: proposal.request.command }.into());
+        if let (Some(log), Some(before), Ok(reply)) = (&mut self.log, before, &applied.reply) {
+            let (request, reply, after) = (proposal.request, reply.clone(), self.state.clone());
+            log.push(Entry { index: self.index, before, request, reply, after }.into());
         }
         applied
     }

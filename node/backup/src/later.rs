@@ -2,11 +2,10 @@
 
 use std::path::Path;
 
-use booking::command::{ChangeLostSalesSearch, SearchChange};
 use booking::ids::OrderId;
-use booking::operations::backups::lost_commands::LostCommands;
+use booking::operations::backups::lost_changes::collecting::LostLog;
 use booking::selling::orders::Order;
-use booking::{Command, Payload as _, State};
+use booking::{Command, State};
 use raft::DetachedState;
 
 use crate::names::Snapshot;
@@ -41,7 +40,7 @@ impl Known {
 /// The end of a history, and its commands since what is known.
 pub struct Later {
     pub state: DetachedState,
-    pub lost: LostCommands,
+    pub lost: LostLog,
 }
 
 /// `Ok(None)` if the result says that the backup is damaged.
@@ -57,7 +56,7 @@ pub async fn read(
     scratch: &Path,
     progress: OnProgress<'_>,
 ) -> Result<Later, Error> {
-    let mut lost = LostCommands { history: history.id.as_str().into(), ..LostCommands::default() };
+    let mut lost = LostLog::new(&history.id);
     let first = history.snapshots.iter().rposition(|snapshot| known.includes(snapshot)).unwrap_or(0);
     let mut reached: Option<DetachedState> = None;
     for snapshot in history.snapshots.iter().skip(first) {
@@ -114,14 +113,9 @@ pub struct LaterOrder<'a> {
 }
 
 impl Later {
-    /// The commands that bring this to the restored cluster. Erasures come first: a lost sale is already erased.
+    /// The commands that bring this to the restored cluster.
     pub fn commands(&self, restored: &State) -> Vec<Command> {
-        let LostCommands { history, repeats, counts, has_gap } = self.lost.clone();
-        let read = SearchChange::HistoryCounted { history, index: self.state.index(), counts, has_gap };
-        let sales =
-            restored.lost_sales_in(self.state.state()).into_iter().map(|sale| Command::AddLostSale(sale.into()));
-        let repeats = repeats.into_iter().map(|lost| Command::RepeatLost(lost.into()));
-        repeats.chain(sales).chain([ChangeLostSalesSearch(read).into_command()]).collect()
+        self.lost.commands(restored, self.state.state(), self.state.index())
     }
 
     /// Oldest first in each organization.

@@ -41,7 +41,7 @@ pub use key::RecoveryKey;
 pub use prune::prune;
 pub use repository::{ClusterSecrets, FormerSecret, Repository};
 pub use shipper::{Intervals, Keys, Progress, Shipper, ShipperStatus};
-pub use store::Store;
+pub use store::{Store, shares_file_system};
 pub use verify::{Depth, Period, Report, verify};
 
 /// Receives a line about the progress of long work.

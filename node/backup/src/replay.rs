@@ -1,6 +1,6 @@
 //! Applies the repository's log to a state. Applying blocks, so this must not run on a node's own threads.
 
-use booking::operations::backups::lost_commands::LostCommands;
+use booking::operations::backups::lost_changes::collecting::LostLog;
 use booking::{Applied, State};
 use client::timestamp;
 use futures_util::future::join_all;
@@ -62,7 +62,7 @@ impl Replay<'_> {
         &self,
         state: &mut DetachedState,
         until: Until,
-        mut lost: Option<&mut LostCommands>,
+        mut lost: Option<&mut LostLog>,
         mut observe: impl FnMut(&State, &Applied),
     ) -> Result<Stop, Error> {
         // After cluster time was set back, entries with a later time can come before the wanted moment.
@@ -97,7 +97,7 @@ fn apply(
     state: &mut DetachedState,
     until: Until,
     earlier: u64,
-    mut lost: Option<&mut LostCommands>,
+    mut lost: Option<&mut LostLog>,
     observe: &mut impl FnMut(&State, &Applied),
 ) -> Result<Option<Stop>, Error> {
     let applied = state.index();

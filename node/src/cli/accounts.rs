@@ -153,7 +153,13 @@ pub(super) async fn mails(args: &MailsArgs, globals: &Globals) -> anyhow::Result
             "push" => "a browser (notification)".to_owned(),
             _ => to,
         };
-        format!("{at}  {to}  {state}{why}\n{subject}\n\n{body}\n")
+        let is_outdated = subject.is_empty() && body.is_empty();
+        let content = if is_outdated {
+            "(out of date, so it will not be sent)".to_owned()
+        } else {
+            format!("{subject}\n\n{body}")
+        };
+        format!("{at}  {to}  {state}{why}\n{content}\n")
     };
     let all: Vec<String> = mails.iter().map(format_message).collect();
     output.result(&Value::Array(mails), || all.join("\n"));

@@ -9,10 +9,11 @@ pub(crate) struct Alerts {
     pub(crate) to: Vec<String>,
     /// How long a condition must last, or be over, before it is reported.
     pub(crate) delay_s: u64,
+    pub(crate) accept_single_node: bool,
 }
 
 impl Default for Alerts {
     fn default() -> Self {
-        Self { to: Vec::new(), delay_s: 120 }
+        Self { to: Vec::new(), delay_s: 120, accept_single_node: false }
     }
 }

@@ -26,9 +26,16 @@ impl Backups {
     }
 
     pub(crate) fn follow_leader(&self, leader: BackupProgress) {
-        let BackupProgress { behind_ms, snapshot_at_ms, shipped, error, is_unusable, .. } = leader;
+        let BackupProgress { behind_ms, snapshot_at_ms, shipped, error, is_unusable, is_on_data_disk, .. } = leader;
         let behind = Duration::from_millis(behind_ms);
-        self.status.follow_leader(backup::Progress { behind, snapshot_at_ms, shipped, error, is_unusable });
+        self.status.follow_leader(backup::Progress {
+            behind,
+            snapshot_at_ms,
+            shipped,
+            error,
+            is_unusable,
+            is_on_data_disk,
+        });
     }
 
     /// The target, and the given recovery key or a new one.
@@ -70,6 +77,7 @@ impl BackupService for Backups {
             shipped: progress.shipped,
             error: progress.error,
             is_unusable: progress.is_unusable,
+            is_on_data_disk: progress.is_on_data_disk,
         })
     }
 
@@ -82,13 +90,14 @@ impl BackupService for Backups {
         target: BackupTarget,
         keys: BackupKeys,
     ) -> BoxFuture<'static, Result<PreparedBackup, BackupTargetError>> {
-        let opened = self.open(&target, &keys);
+        let (opened, data_dir) = (self.open(&target, &keys), self.data_dir.clone());
         Box::pin(async move {
             let (store, key) = opened?;
             let repository = Box::pin(Repository::create(store, key.clone())).await.map_err(target_error)?;
             Ok(PreparedBackup {
                 recovery_key: key.to_string(),
                 keeps_deleted_objects: repository.keeps_deleted_objects(),
+                is_on_data_disk: backup::shares_file_system(&target, &data_dir).await,
             })
         })
     }

@@ -331,6 +331,7 @@ fn api_config(config: &Config, secrets: &Secrets) -> api::Config {
     api.sends_email = config.mail.has_server();
     api.mail = crate::mail::service(&config.mail);
     api.alert_addresses.clone_from(&config.alerts.to);
+    api.accepts_single_node = config.alerts.accept_single_node;
     api.sms_countries.clone_from(&config.sms.countries);
     api.sends_sms = !config.sms.url.is_empty();
     api.sms_without_links_to.clone_from(&config.sms.without_links_to);

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use anyhow::ensure;
+use anyhow::{anyhow, ensure};
 use base64::Engine as _;
-use client::{RestClient, RestError, text};
+use client::{RestClient, RestError, items, text};
 use serde_json::{Value, json};
 
 use super::addresses::{self, PeerAddress};
@@ -71,7 +71,9 @@ pub(super) async fn wait_for_newest_rules(rest: &mut RestClient) -> anyhow::Resu
 
 /// Changes only what the options ask for, and finishes an interrupted founding.
 pub(super) async fn revisit(machine: &mut Machine, args: &SetupArgs, prompt: Prompt) -> anyhow::Result<Wanted> {
-    check_address_is_unchanged(machine, args)?;
+    if is_new_address(machine, args)? {
+        Box::pin(change_address(machine, args, prompt)).await?;
+    }
     let mut plan = machine.plan();
     if questions::is_web_given(args) {
         plan.settings.set_web(&questions::web(args, &machine.config, prompt)?);
@@ -112,16 +114,46 @@ fn has_no_organization(error: &RestError) -> bool {
     error.code() == Some("not-found")
 }
 
-pub(super) fn check_address_is_unchanged(machine: &Machine, args: &SetupArgs) -> anyhow::Result<()> {
-    let Some(typed) = &args.address else { return Ok(()) };
-    let (config, current) = (&machine.config, machine.config.peer_address());
-    let (host, port) = addresses::split(typed, config.peers.listen.port())?;
-    ensure!(
-        format!("{host}:{port}").eq_ignore_ascii_case(&current),
-        "the cluster knows this node as {current}, and that cannot be changed. Remove the node from the cluster, stop \
-         it, move {} away and let it join again. If it is the only node and has nothing worth keeping, found the \
-         cluster again instead",
-        config.node.data_dir.display()
-    );
-    Ok(())
+pub(super) fn is_new_address(machine: &Machine, args: &SetupArgs) -> anyhow::Result<bool> {
+    let Some(typed) = &args.address else { return Ok(false) };
+    let (host, port) = addresses::split(typed, machine.config.peers.listen.port())?;
+    Ok(!format!("{host}:{port}").eq_ignore_ascii_case(&machine.config.peer_address()))
+}
+
+pub(super) fn refuse_new_address(machine: &Machine) -> anyhow::Error {
+    anyhow!(
+        "the other nodes know this one as {}, and that cannot be changed. Remove it from the cluster, stop it, move {} \
+         away and let it join again",
+        machine.config.peer_address(),
+        machine.config.node.data_dir.display()
+    )
+}
+
+/// The addresses of the cluster's nodes. Empty if this machine's node does not answer.
+async fn member_addresses(machine: &Machine) -> Vec<String> {
+    let status = async { local_key::connect(machine).await.ok()?.get("/api/v1/cluster").await.ok() };
+    items(&status.await.unwrap_or_default(), "nodes").iter().map(|node| text(node, "address")).collect()
+}
+
+/// Moves the only node of a cluster, which records its new address when it starts. It may be unable to run at the old
+/// one, and can then say only afterwards whether it is alone.
+async fn change_address(machine: &mut Machine, args: &SetupArgs, prompt: Prompt) -> anyhow::Result<()> {
+    let refusal = refuse_new_address(machine);
+    if member_addresses(machine).await.len() > 1 {
+        return Err(refusal);
+    }
+    let (former, mut plan) = (machine.plan(), machine.plan());
+    plan.settings.set_address(&questions::address(args, &machine.config, None, prompt)?)?;
+    machine.apply(plan, prompt).await?;
+    let mut wait = Wait::up_to(RULES_WAIT);
+    loop {
+        let members = member_addresses(machine).await;
+        if members == [machine.config.peer_address()] {
+            return local_key::replace_all(machine).await.map(drop);
+        } else if members.len() > 1 {
+            machine.apply(former, Prompt::new(true)).await?;
+            return Err(refusal);
+        }
+        ensure!(wait.pause("for the node").await, "the node has not recorded its new address; see its log");
+    }
 }

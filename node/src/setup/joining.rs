@@ -10,7 +10,7 @@ use tokio::net::TcpStream;
 
 use super::addresses::{self, PeerAddress};
 use super::admission::{JoinRequest, Overview, SharedSettings};
-use super::founding::check_address_is_unchanged;
+use super::founding::{is_new_address, refuse_new_address};
 use super::machine::{Machine, Plan};
 use super::prompt::{Prompt, say};
 use super::service::{LONG_WAIT, Wait};
@@ -81,7 +81,9 @@ pub(super) async fn join(
              the node, move that folder away and run this command again",
             machine.config.node.data_dir.display()
         );
-        check_address_is_unchanged(machine, args)?;
+        if is_new_address(machine, args)? {
+            return Err(refuse_new_address(machine));
+        }
         machine.plan()
     } else {
         let address = questions::address(args, &machine.config, Some(&sponsor.address), prompt)?;

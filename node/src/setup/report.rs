@@ -101,7 +101,9 @@ fn describe_nodes(status: &Value, join_line: &str) -> [String; 2] {
         );
     }
     let advice = match nodes.iter().filter(|node| text(node, "role") != "learner").count() {
-        1 => "With one node, sales stop when this machine fails. Run this as root on two more machines",
+        1 => {
+            "With one node, sales stop when this machine fails. To prevent that, run this as root on two more machines"
+        }
         2 => "Run this as root on a third machine",
         4 => "Four nodes survive the loss of one, as three do. Remove one, or run this as root on a fifth machine",
         _ => "To add or replace a machine, run this there as root",

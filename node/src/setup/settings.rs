@@ -14,7 +14,7 @@ use crate::config::{self, Config};
 const HEADER: &str = "# Written by `usher setup`, which keeps the settings that you add here.\n\
     # /usr/share/doc/usher/config.toml explains every setting.\n\n";
 /// The sections and keys that describe one machine. A joining machine gets all others.
-const MACHINE_SETTINGS: [&str; 11] = [
+const MACHINE_SETTINGS: [&str; 12] = [
     "node",
     "peers",
     "memory",
@@ -25,6 +25,7 @@ const MACHINE_SETTINGS: [&str; 11] = [
     "cluster.secret_file",
     "cluster.former_secrets",
     "log.requests_file",
+    "alerts.accept_single_node",
     "tickets.fonts_dir",
 ];
 /// Shared, unless the joining machine has its own.

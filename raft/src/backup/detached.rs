@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use booking::command::{ENTRY_WEIGHT_MAX, RecallOrders};
 use booking::operations::archive::ArchiveSegment;
-use booking::operations::backups::lost_commands::LostCommands;
+use booking::operations::backups::lost_changes::collecting::{LostLog, Noted};
 use booking::{Applied, Command, Position, Proposal, Rejection, Request, State};
 use storage::{Disk, Entry, Files};
 
@@ -58,7 +58,7 @@ impl DetachedState {
     pub fn apply(
         &mut self,
         entry: &Entry,
-        mut lost: Option<&mut LostCommands>,
+        mut lost: Option<&mut LostLog>,
         mut observe: impl FnMut(&State, &Applied),
     ) -> io::Result<()> {
         let id = from_storage(entry.id);
@@ -74,14 +74,13 @@ impl DetachedState {
                     if let Command::RaiseRulesVersion(needed) = request.command {
                         check_rules(needed)?;
                     }
-                    let classified = lost.is_some().then(|| request.command.classify(&self.0.state));
-                    let applied =
-                        self.0.state.apply(Position { index: id.index, offset }, &Proposal { at_ms, request });
-                    if let (Some(lost), Some(classified)) = (&mut lost, classified)
-                        && applied.reply.is_ok()
+                    let noted = lost.is_some().then(|| Noted::new(&request, &self.0.state));
+                    let (at, proposal) = (Position { index: id.index, offset }, Proposal { at_ms, request });
+                    let applied = self.0.state.apply(at, &proposal);
+                    if let (Some(lost), Some(noted), Ok(reply)) = (&mut lost, noted, &applied.reply)
                         && !applied.replayed
                     {
-                        lost.add(id.index, classified);
+                        lost.add(noted, at, &proposal.request.command, reply, &self.0.state);
                     }
                     observe(&self.0.state, &applied);
                 }

@@ -40,6 +40,7 @@ pub(crate) fn start(node: &Arc<Node>, raft: &Raft) {
     tasks.spawn(track_leadership(Arc::clone(node), raft.clone()));
     tasks.spawn(track_own_majority(Arc::clone(node)));
     tasks.spawn(tick(Arc::clone(node)));
+    tasks.spawn(Arc::clone(node).update_own_addresses());
     tasks.spawn(rules::raise(Arc::clone(node)));
     tasks.spawn(timekeeper::run(Arc::clone(node)));
     tasks.spawn(files::run_file_sync(Arc::clone(node)));

@@ -77,6 +77,23 @@ impl Node {
         }
     }
 
+    /// Records the addresses that the only member has been started with, so that nodes which join later can reach it.
+    /// In a larger cluster, two nodes could end up with one address.
+    pub(crate) async fn update_own_addresses(self: Arc<Self>) {
+        let (me, mut leadership) = (self.own_ids().node_id, self.leadership.subscribe());
+        while leadership.wait_for(|now| now.leader == Some(me)).await.is_ok() {
+            let Some(known) = self.peer(me).filter(|_| self.members().len() == 1) else { return };
+            let (address, public_url) = (self.options.advertise.clone(), self.options.public_url.clone());
+            let own = Peer { address, public_url, disk_id: known.disk_id };
+            if own == known {
+                return;
+            }
+            let changed = self.change_members(ChangeMembers::SetNodes(BTreeMap::from([(me, own)])), me).await;
+            tracing::info!(former = known.address, ?changed, "recording this node's new addresses");
+            tokio::time::sleep(VIEW_UPDATE_TIMEOUT).await;
+        }
+    }
+
     pub(crate) fn is_leader(&self) -> bool {
         self.leadership.borrow().leader == Some(self.own_ids().node_id)
     }

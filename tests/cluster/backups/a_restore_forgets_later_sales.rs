@@ -171,3 +171,58 @@ async fn from_a_backup_file() {
     assert_eq!(cluster.call_as_staff(Call::get(&refunded_path)).await.expect(200)["state"], "refunded");
     assert_eq!(provider.compare(&cluster).await["differences"], json!([]));
 }
+
+async fn conditions(cluster: &mut Cluster) -> Vec<String> {
+    let health = cluster.call_as_staff(Call::get("/api/v1/cluster/health")).await.expect(200);
+    health["conditions"].as_array().unwrap().iter().map(|condition| text(condition, "kind")).collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn of_one_machine_without_repeating_a_mistaken_erasure() {
+    let (target, mut provider) = (BackupTarget::folder(), Provider::prepare());
+    let mut cluster =
+        Cluster::start(provider.configure(Setup::nodes(1).with("alerts", "accept_single_node", true))).await;
+    provider.start(&[cluster.node(1).http]).await;
+    let (stage, config) = (open_house(&mut cluster).await, cluster.node(1).config.to_str().unwrap().to_owned());
+    let key_file = target.set_up(&mut cluster).await;
+    let found = conditions(&mut cluster).await;
+    assert!(found.contains(&"backup_on_data_disk".into()) && !found.contains(&"single_node".into()), "{found:?}");
+    let kept = buy(&mut cluster, &stage, 0, "Ada").await.order;
+    backups::wait_until_shipped(&mut cluster).await;
+    let moment = text(&cluster.cli_ok(1, &target.command("list", &["--recovery-key-file", &key_file])).await[0], "to");
+    let mut post = async |path: &str, body: Value| cluster.call_as_staff(Call::post(path, &body)).await;
+    post("/api/v1/customers", json!({ "name": "Grace", "emails": ["grace@example.org"] })).await.expect(201);
+    let erasures = format!("/api/v1/organizations/{}/erasures", text(&kept, "organization"));
+    post(&erasures, json!({ "email": "buyer@example.org" })).await.expect(200);
+    let fund = post("/api/v1/funds", json!({ "name": "Roof" })).await.expect(201);
+    let donation = json!({ "holds": [], "buyer": { "name": "Edith", "email": "edith@example.org" },
+        "donations": [{ "fund": fund["id"], "amount": 2_500 }],
+        "payment": { "method": "box_office", "kind": "cash" } });
+    post("/api/v1/orders", donation).await.expect(201);
+    backups::wait_until_shipped(&mut cluster).await;
+    backups::destroy(&mut cluster);
+
+    let options = ["--recovery-key-file", &key_file, "--config", &config, "--to", &moment, "--no-repeat"];
+    let restored = cluster.cli_ok(1, &target.command("restore", &options)).await;
+    assert!(restored["later_changes"].as_array().unwrap().iter().all(|line| line["repeated"] == 0), "{restored}");
+    cluster.restart(1).await;
+    let [sale] = &backups::lost_sales(&mut cluster).await[..] else { panic!("one sale was lost") };
+    assert_eq!(json!([sale["lines"][0]["name"], sale["blocked"], sale["places_text"]]), json!(["Roof", true, null]));
+    assert_eq!(backups::status(&mut cluster).await["lost_sales_unblocked"], 0, "a donation has no seats");
+    let search = cluster.call_as_staff(Call::get("/api/v1/lost-sales-search")).await.expect(200);
+    assert!(!search["checklist"].as_array().unwrap().contains(&json!("memberships")), "{search}");
+
+    let listed = cluster.call_as_staff(Call::get("/api/v1/lost-changes?sort=oldest")).await.expect(200);
+    let (created, erased) = (&listed["items"][0], &listed["items"][1]);
+    assert_eq!(json!([created["action"], created["people"][0]["name"]]), json!(["customer_created", "Grace"]));
+    assert!(erased["can_repeat"] == true && !listed.to_string().contains("Ada"), "{listed}");
+    let order = Call::get(&format!("/api/v1/orders/{}", text(&kept, "id")));
+    assert_eq!(cluster.call_as_staff(order.clone()).await.expect(200)["buyer"]["name"], "Ada");
+    for (change, decision) in [(created, "done"), (erased, "repeat")] {
+        let path = format!("/api/v1/lost-changes/{}/decision", text(change, "id"));
+        assert_eq!(cluster.call_as_staff(Call::post(&path, &json!({ "decision": decision }))).await.status, 204);
+    }
+    assert_eq!(cluster.call_as_staff(order).await.expect(200)["buyer"]["name"], "");
+    let search = cluster.call_as_staff(Call::get("/api/v1/lost-sales-search")).await.expect(200);
+    assert_eq!(json!([search["changes"]["done"], search["changes"]["repeated"]]), json!([1, 1]));
+}

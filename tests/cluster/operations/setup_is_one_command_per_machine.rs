@@ -76,7 +76,6 @@ async fn the_first_machine_asks_and_its_answers_can_be_corrected() {
     let organizations = node.call(&Call::get("/api/v1/organizations").bearer(&machines::key(node))).await.unwrap();
     assert_eq!(organizations.expect(200)["items"][0]["name"], "City Theatre");
     assert_eq!(run(node, &["setup", "--json"], "").await.json()["invitation"], Value::Null);
-    run(node, &["setup", "--address", "127.0.0.9"], "").await.refuses("cannot be changed");
 
     let keys = run(node, &["key", "list", "--json"], "").await.json();
     assert_eq!(keys.as_array().unwrap().len(), 1, "{keys}");
@@ -124,10 +123,16 @@ async fn machines_join_with_one_line_and_a_dead_one_is_replaced() {
     let more =
         format!("former_secrets = [{{ file = '{former}', until = 2099-01-01 }}]\n[mail]\npassword_file = '{password}'");
     machines::reinstall(first, &more);
-    let founded = set_up(first, &FOUND).await.json();
+    set_up(first, &FOUND).await.json();
+    // The only node can move, also if it no longer runs at its old address.
+    first.kill();
+    first.peer.set_port(free_port());
+    let founded = set_up(first, &["--json"]).await.json();
+    assert_eq!([&founded["nodes"][0]["address"], &founded["join"]["address"]], [&json!(first.peer); 2]);
 
     make_mistakes_in_joining(first, second, &founded).await;
     join(second, &founded).await.says("either machine");
+    run(first, &["setup", "--address", "127.0.0.9"], "").await.refuses("cannot be changed");
     write_private_file(&file(third, "cluster.secret"), "the-secret-of-another-cluster");
     join(third, &founded).await.says("is kept as").says("To add or replace a machine");
     assert!(files(third).values().any(|kept| kept == b"the-secret-of-another-cluster"));

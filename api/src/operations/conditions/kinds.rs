@@ -132,6 +132,10 @@ conditions! {
         "No continuous backup is set up"
         "If all machines were lost, everything since your last backup file would be lost with them."
         "Set one up under Settings › Backup, or with `usher backup setup`."
+    BackupOnDataDisk "backup_on_data_disk" WARNING Backup UsherBackupOnDataDisk
+        "The backup is on the same disk as the data"
+        "If that disk fails, your data and its backup are lost together."
+        "Set the backup up in a bucket or on another machine's disk, under Settings › Backup."
     TwoNodes "two_nodes" WARNING Nodes UsherTooFewNodes
         "The cluster has only two nodes"
         "Sales stop when either machine fails."
@@ -169,5 +173,6 @@ conditions! {
     SingleNode "single_node" WARNING Other UsherTooFewNodes
         "The cluster has only one node"
         "Sales stop when this machine fails, and no other is left to tell you."
-        "Add two more machines: `usher setup` prints the line to run there."
+        "Add two more machines: `usher setup` prints the line to run there. If one machine is your choice, set \
+         accept_single_node = true in [alerts]."
 }

@@ -84,6 +84,7 @@ pub struct Observation {
     pub certificate_failure: Option<(String, Option<String>)>,
     pub https_expires_at_ms: Option<u64>,
     pub has_mail_server: bool,
+    pub accepts_single_node: bool,
 }
 
 /// Only a node that is `up` gets visitors.
@@ -200,6 +201,10 @@ impl Observation {
                     && self.leader_facts().is_some()
                     && self.backup.can_judge(*kind, self.backup_progress())
             }
+            Kind::BackupOnDataDisk => {
+                let is_on = matches!(self.backup, BackupFacts::On { .. });
+                self.has_majority() && (!is_on || self.backup_progress().is_some_and(|progress| progress.has_snapshot))
+            }
             Kind::SingleNode
             | Kind::SalesClosed
             | Kind::ClusterReplaced
@@ -246,7 +251,11 @@ impl Observation {
             );
         }
         let voters: Vec<&str> = self.voters().map(|node| &*node.url).collect();
-        add(Kind::SingleNode, (voters.len() == 1).then(|| voters.concat()));
+        let only_node = (voters.len() == 1).then(|| voters.concat());
+        // With several nodes, the others survive that disk.
+        let shares_disk = self.backup_progress().is_some_and(|progress| progress.is_on_data_disk);
+        add(Kind::BackupOnDataDisk, only_node.clone().filter(|_| shares_disk));
+        add(Kind::SingleNode, only_node.filter(|_| !self.accepts_single_node));
         add(Kind::TwoNodes, (voters.len() == 2).then(|| voters.join(" and ")));
         let (refused, failing) = (self.refused_organizations, self.failing_payment_tasks);
         add(Kind::PaymentsRefused, (refused > 0).then(|| format!("organisations that are affected: {refused}")));

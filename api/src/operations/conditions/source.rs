@@ -125,5 +125,6 @@ pub(crate) async fn observe(app: &App) -> Observation {
         certificate_failure: is_failing.then_some((reason, https.remedy)),
         https_expires_at_ms: app.http.acme_certificate.validity().map(|valid| valid.expires_at_s.saturating_mul(1_000)),
         has_mail_server: app.config.sends(&state, Channel::Email),
+        accepts_single_node: app.config.accepts_single_node,
     }
 }

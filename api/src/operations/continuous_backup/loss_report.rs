@@ -1,6 +1,6 @@
 //! The report of what a restore has lost besides sales.
 
-use booking::operations::backups::lost_commands::{LossReport, LossTopic};
+use booking::operations::backups::lost_changes::{LossReport, LossTopic};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -51,7 +51,7 @@ struct LineJson {
     description: &'static str,
     /// How many the restored cluster has repeated by itself.
     repeated: u32,
-    /// How many staff have to enter again.
+    /// How many it has not. `/api/v1/lost-changes` names them.
     missing: u32,
 }
 

@@ -3,6 +3,7 @@
 
 pub(crate) mod after_restore;
 pub(crate) mod loss_report;
+pub(crate) mod lost_changes;
 pub(crate) mod secrets;
 pub(crate) mod settings;
 pub(crate) mod snapshot;
@@ -35,12 +36,15 @@ pub struct BackupProgress {
     pub error: Option<String>,
     /// Whether `error` means that what has been shipped cannot be restored.
     pub is_unusable: bool,
+    /// Whether the backup's folder is on the file system of the leader's data.
+    pub is_on_data_disk: bool,
 }
 
 pub struct PreparedBackup {
     /// A new one if none was given.
     pub recovery_key: String,
     pub keeps_deleted_objects: bool,
+    pub is_on_data_disk: bool,
 }
 
 /// Why a place cannot hold the backup.

@@ -105,6 +105,8 @@ struct SetUpJson {
     recovery_key: String,
     /// Whether the bucket keeps what is deleted as old versions, so that it needs a lifecycle rule that expires them.
     keeps_deleted_objects: bool,
+    /// Whether the folder is on the same file system as the data of this node, so that both can be lost at once.
+    on_data_disk: bool,
 }
 
 fn access_key_id(target: &BackupTarget) -> Option<&str> {
@@ -160,12 +162,17 @@ pub(crate) async fn try_target(AxumState(app): AxumState<App>, request: WriteReq
 pub(crate) async fn replace(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let (service, mut settings, mut keys) = read_settings(&app, &request).await?;
     let keep_days = settings.keep_days;
-    let PreparedBackup { recovery_key, keeps_deleted_objects } =
+    let PreparedBackup { recovery_key, keeps_deleted_objects, is_on_data_disk: on_data_disk } =
         service.prepare(settings.target.clone(), keys.clone()).await?;
     keys.recovery_key.clone_from(&recovery_key);
     settings.secrets = secrets::seal(&app.tokens, &keys)?;
-    let json =
-        SetUpJson { target: BackupTargetJson::new(&settings.target), keep_days, recovery_key, keeps_deleted_objects };
+    let json = SetUpJson {
+        target: BackupTargetJson::new(&settings.target),
+        keep_days,
+        recovery_key,
+        keeps_deleted_objects,
+        on_data_disk,
+    };
     let result = secret_request(&app, &request, ChangeBackup(BackupChange::Set(settings)))?.propose(&app, None).await?;
     result.accepted()?;
     Ok(ApiResponse::ok(&json)?.with_result(&result))

@@ -100,6 +100,8 @@ pub(crate) struct StatusJson {
     history: Option<String>,
     /// The last log index that has been shipped.
     shipped_index: Option<u64>,
+    /// Whether the folder is on the same file system as the data of the leader, so that both can be lost at once.
+    on_data_disk: bool,
     /// Why shipping or pruning fails now.
     error: Option<String>,
     /// The cluster's latest check of its own backup.
@@ -161,6 +163,7 @@ pub(crate) async fn current(app: &App) -> StatusJson {
         keep_days: backup.as_ref().map(|backup| backup.settings.keep_days),
         behind_seconds: progress.as_ref().filter(|now| !now.is_unusable).map(|now| now.behind_ms.div_ceil(1_000)),
         snapshot_at: progress.as_ref().and_then(|progress| progress.snapshot_at_ms).map(Time),
+        on_data_disk: progress.as_ref().is_some_and(|progress| progress.is_on_data_disk),
         error: progress.and_then(|progress| progress.error),
         verification: verification
             .map(|last| VerificationJson { at: Time(last.at_ms), problem: last.problem.as_deref().map(str::to_owned) }),

@@ -139,7 +139,7 @@ pub(crate) struct TermsBody {
 #[utoipa::path(put, path = "/api/v1/packages/{package}/renewal", tag = "Packages",
     summary = "Open a renewal, or change its deadlines",
     description = "The first time, every subscriber is invited by e-mail or by letter, which cannot be undone. An \
-        earlier deadline invites them again. The package must not be a draft; its `on_sale_from` keeps new subscribers out.", request_body = TermsBody,
+        earlier deadline invites them again, and a later one has its own reminder. It also ends a pause after a restore. The package must not be a draft; its `on_sale_from` keeps new subscribers out.", request_body = TermsBody,
     responses((status = 200, description = "The renewal", body = RenewalJson)))]
 pub(crate) async fn set_terms(
     AxumState(app): AxumState<App>,

@@ -98,6 +98,8 @@ pub(crate) struct RenewalJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     single_tickets_from: Option<Time>,
     continuing: bool,
+    /// After a restore, nobody lapses or is invoiced, and the swap round does not end, until the deadlines are set again.
+    paused: bool,
     /// For every state of a right.
     #[schema(value_type = BTreeMap<String, CountJson>)]
     counts: BTreeMap<StateJson, CountJson>,
@@ -125,7 +127,7 @@ impl RenewalJson {
     pub(super) fn is_running(&self) -> bool {
         let undecided = [StateJson::Open, StateJson::Moving, StateJson::Ordered, StateJson::Impossible];
         let has_any = |state: &StateJson| self.counts.get(state).is_some_and(|count| count.rights > 0);
-        undecided.iter().any(has_any) || self.uninvoiced + self.unsold > 0
+        undecided.iter().any(has_any) || self.paused || self.uninvoiced + self.unsold > 0
     }
 }
 
@@ -188,6 +190,7 @@ pub(crate) fn view(state: &State, package: &Package, sends_email: bool, now_ms: 
         new_subscribers_from: package.details.on_sale_from_ms.map(Time),
         single_tickets_from: on_sale.included().map(|(_, date)| date.details.on_sale_from_ms).min().flatten().map(Time),
         continuing: package.details.is_continuing,
+        paused: renewal.is_some_and(|renewal| renewal.is_paused.is_some()),
         counts,
         letters: count(&needs_letter),
         untold: count(&|right| right.is_untold() && needs_letter(right)),

@@ -8,8 +8,8 @@ use crate::command::{Command, NewGift};
 use crate::finance::lost_sales::LostSale;
 use crate::finance::lost_sales::search::Source;
 use crate::finance::merchants::Sealed;
-use crate::ids::{OrderId, OrganizationId};
-use crate::operations::backups::lost_commands::LossTopic;
+use crate::ids::{LostChangeId, OrderId, OrganizationId};
+use crate::operations::backups::lost_changes::{LossTopic, LostChange};
 use crate::operations::backups::succession::{Successor, Takeover};
 use crate::operations::backups::{BackupSettings, Verification};
 use crate::rules_version;
@@ -103,7 +103,7 @@ pub enum SearchChange {
         index: u64,
     },
     OtherClusterSeen,
-    /// As `HistoryRead`, with the lost commands since the last reading that are only counted.
+    /// As `HistoryRead`, with the lost commands since the last reading that are not repeated.
     HistoryCounted {
         history: Box<str>,
         index: u64,
@@ -131,4 +131,28 @@ pub struct RepeatLost {
     /// `None` if it is a further step of a command that has been counted.
     pub topic: Option<LossTopic>,
     pub command: Command,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AddLostChange {
+    pub history: Box<str>,
+    /// The log index, and a number that sorts the changes of that entry.
+    pub position: (u64, u32),
+    /// It is repeated at once if it is `Waiting`.
+    pub change: LostChange,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DecideLostChange {
+    pub id: LostChangeId,
+    pub decision: LostChangeDecision,
+}
+
+/// Append-only.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LostChangeDecision {
+    /// Ticks it off.
+    Done,
+    Reopen,
+    Repeat,
 }

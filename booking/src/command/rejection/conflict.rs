@@ -315,4 +315,6 @@ reasons! {
     SharedAddress => "several customers share this e-mail address: choose one of them",
     TerminationNeedsStaff => "this notice cannot be carried out automatically: staff have to deal with it",
     TooManyTerminations => "too many notices have been sent: write to the organization instead",
+    LostChangeNotRepeatable => "this cannot be done with the lost change as it stands now",
+    RolloverAwaitsLostSales => "a restore has lost sales of this package: restore or refund them first",
 }

@@ -72,6 +72,7 @@ pub enum Resource {
     Scheme,
     Membership,
     Termination,
+    LostChange,
 }
 
 /// Why a rule rejected a command. Append-only.

@@ -15,9 +15,10 @@ use crate::finance::merchants::disputes::{self, Dispute};
 use crate::finance::refunds::charges::Returned;
 use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{self, Fees, NewRefund, Refund, RefundCause, Selection};
-use crate::ids::OrderId;
+use crate::ids::{OrderId, time_of};
 use crate::selling::orders::lines::OrderLine;
 use crate::selling::orders::{Order, Ticket};
+use crate::selling::packages::renewal::recovering;
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
 
@@ -71,7 +72,12 @@ pub(crate) fn book(state: &mut State, cx: &mut Context, id: OrderId, promised: P
             }
             Step::InvoicePayment(None) => drop(super::change(state, cx, id, |sale| sale.invoice_payments.take())),
             Step::Refund(refund, tickets, gift) => {
+                let refunded_at_ms = time_of(refund.id.0);
                 refunds::void_and_pay_back(state, cx, Actor::Node, &order, &tickets, *refund, gift);
+                // A restored order has come with its right as the old cluster had it.
+                if gift.is_none() && !order.was_restored() {
+                    recovering::follow_refund(state, cx, &order, refunded_at_ms);
+                }
             }
             Step::Donation(refund, tickets, line) => {
                 refunds::void_and_donate(state, cx, Actor::Node, id, &tickets, *refund, line.clone());

@@ -16,7 +16,7 @@ const BLOCK_REASON: &str = "Changed after the backup: see Lost sales";
 
 /// A gift voucher's change is listed under the voucher's id. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum LostChange {
+pub enum SaleChange {
     TransferPaid,
     GiftBlocked,
     GiftReplaced,
@@ -26,7 +26,7 @@ pub enum LostChange {
 /// Blocks the gift voucher, or keeps the order's places for long enough to import its statement again.
 pub(super) fn prevent_harm(state: &mut State, cx: &mut Context, sale: &LostSale) {
     let (Some(change), gift) = (sale.change, GiftId(sale.id.0)) else { return };
-    if change != LostChange::TransferPaid {
+    if change != SaleChange::TransferPaid {
         if state.gift(gift).is_some_and(|gift| gift.state() == GiftState::Active) {
             gift_changes::add_step(state, cx, gift, Actor::Node, GiftAction::Blocked, BLOCK_REASON);
         }
@@ -51,14 +51,14 @@ pub(crate) fn settle(state: &mut State, cx: &mut Context, id: OrderId) {
 }
 
 /// Whether the cluster has the order or gift voucher, in a state that the change can still be made to.
-pub(super) fn is_missing(state: &State, sale: &LostSale, change: LostChange) -> bool {
-    if change == LostChange::TransferPaid {
+pub(super) fn is_missing(state: &State, sale: &LostSale, change: SaleChange) -> bool {
+    if change == SaleChange::TransferPaid {
         return state.order(sale.id).is_some_and(|order| order.transfer().is_some() && !order.was_paid());
     }
     let gift = state.gift(GiftId(sale.id.0)).filter(|gift| gift.organization == sale.organization);
     gift.is_some_and(|gift| match gift.state() {
         GiftState::Active => true,
-        GiftState::Blocked => change != LostChange::GiftBlocked,
+        GiftState::Blocked => change != SaleChange::GiftBlocked,
         GiftState::Voided | GiftState::Replaced => false,
     })
 }

@@ -19,14 +19,14 @@ use crate::finance::payments::remote::{GiftPurchase, Remainder, RemotePayment};
 use crate::finance::refunds::charges::OrderCharge;
 use crate::finance::refunds::lines::LineRefund;
 use crate::finance::refunds::{Refund, RefundCause};
-use crate::ids::{GiftId, OrderId, RefundId, TicketId};
+use crate::ids::{CustomerId, GiftId, OrderId, RefundId, TicketId};
 use crate::selling::exchanges::Exchange;
 use crate::selling::orders::lines::{self, OrderLine, Product};
 use crate::selling::orders::{BookingReference, NO_SERIAL, Order, OrderPart, Payment, Ticket};
 use crate::selling::packages::SeasonSeat;
 use crate::state::State;
 use crate::store::shared::Shared;
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 /// Everything about an order besides its payment. It has no code that could be spent.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -44,6 +44,8 @@ pub struct OrderContents {
     pub adds_to: Added<OrderId, 11>,
     /// Of the buyer.
     pub is_by_name: Added<(), 12>,
+    /// The subscriber of a renewal, who need not have typed their own address.
+    pub customer: Added<CustomerId, 12>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -130,6 +132,7 @@ impl OrderContents {
         let exchange = order.exchange_order.as_ref().and_then(|paid| {
             Some(ExchangeContents::new(state.order(paid.order)?, &paid.exchange, &paid.retyped).into())
         });
+        let is_renewal = order.season_seats().iter().any(|seat| seat.right.is_some());
         Self {
             parts: order.parts.iter().map(|part| OrderPart { from_block: None, ..part.clone() }).collect(),
             gifts: order.gifts().iter().filter_map(|tender| Some((tender.gift?, tender.amount))).collect(),
@@ -140,6 +143,7 @@ impl OrderContents {
             lines: lines::stored(order.stored_lines().iter().map(without_secrets).collect()),
             adds_to: order.adds_to,
             is_by_name: order.buyer.is_by_name,
+            customer: Added(order.customer.filter(|_| is_renewal && state.follows(rules_version::NAMED_LOSSES))),
         }
     }
 

@@ -33,6 +33,7 @@ use crate::selling::orders::{
     self, Order, OrderPart, OrderState, OrderStep, Payment, Ticket, TicketPlace, add_step, change, tickets,
 };
 use crate::selling::packages::SeasonSeat;
+use crate::selling::packages::renewal::restoring;
 use crate::selling::promo_codes::redemption;
 use crate::state::{Context, State};
 use crate::store::shared::Shared;
@@ -73,6 +74,7 @@ pub(crate) fn decide(state: &mut State, cx: &mut Context, actor: Actor, c: &Deci
             places::unblock(state, cx, &sale);
         }
     }
+    let season_seats = sale.season_seats().to_vec();
     sale.is_dismissed = c.decision == Decision::Dismiss;
     match c.decision {
         Decision::Restore => restore(state, cx, actor, &mut sale, &c.gift),
@@ -90,6 +92,9 @@ pub(crate) fn decide(state: &mut State, cx: &mut Context, actor: Actor, c: &Deci
         c.order,
         if c.decision == Decision::Restore { Promised::Book } else { Promised::Wait },
     );
+    if c.decision != Decision::Reopen {
+        restoring::follow_lost_sale(state, cx, &season_seats);
+    }
     if let Some(id) = exchanged {
         catching_up::book(state, cx, id, Promised::Wait);
     }
@@ -300,6 +305,8 @@ fn prices_for(state: &State, lost: &LostOrder, nth: usize, part: &OrderPart) -> 
 pub(super) fn insert(state: &mut State, cx: &mut Context, actor: Actor, mut order: Order) -> Arc<Order> {
     (order.version, *order.updated_at_ms) = (cx.at.index, None);
     order.account = order.account.filter(|id| state.user(*id).is_some());
+    // The owner of the provider's account could have named any customer.
+    order.customer.take_if(|id| state.customer_record(*id).is_some_and(|one| one.organization != order.organization));
     order.history.iter_mut().for_each(|(at_ms, ..)| *at_ms = cx.now_ms.min(*at_ms));
     add_step(&mut order, cx.now_ms, actor, OrderStep::Restored);
     // The cluster may have the order as one whose payment never came.
@@ -364,6 +371,11 @@ fn restore_desk_gift(state: &mut State, cx: &mut Context, actor: Actor, sold: &O
 }
 
 impl LostOrder {
+    /// Whether nothing says what was bought.
+    pub fn is_unknown(&self) -> bool {
+        self.priced_parts().next().is_none() && self.gift_sold().is_none() && self.order.lines.is_none()
+    }
+
     /// The gift vouchers that paid, online or at the desk.
     pub fn gifts_spent(&self) -> impl Iterator<Item = &Tender> {
         let tenders = if let Payment::Desk(paid) = &self.order.payment { &paid.tenders } else { self.order.gifts() };
@@ -420,7 +432,7 @@ impl State {
             Some(Obstacle::Exchange)
         } else if let Some(obstacle) = exchanges::obstacle(self, lost) {
             Some(obstacle)
-        } else if lost.priced_parts().next().is_none() && lost.gift_sold().is_none() && order.lines.is_none() {
+        } else if lost.is_unknown() {
             Some(Obstacle::ContentsUnknown)
         } else if order.adds_to.is_some_and(|id| !self.order(id).is_some_and(can_be_added_to)) {
             Some(Obstacle::OrderMissing)

@@ -30,17 +30,19 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogue::prices::Prices;
-use crate::command::{NewGift, text};
+use crate::command::{Actor, NewGift, text};
 use crate::finance::books::tenders::DeskPayment;
 use crate::finance::merchants::disputes::Dispute;
 use crate::ids::{GiftId, OrderId, OrganizationId, RefundId, ShowtimeId};
-use crate::selling::orders::{Order, OrderPart, TicketPlace, editing};
+use crate::operations::backups::lost_changes;
+use crate::selling::orders::{Order, OrderPart, OrderStep, TicketPlace, editing};
+use crate::selling::packages::SeasonSeat;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
 use crate::{Added, rules_version};
 
-pub use changes::LostChange;
+pub use changes::SaleChange;
 use contents::{ExchangeContents, RefundContents};
 pub use deciding::Obstacle;
 pub(crate) use places::block_vacated;
@@ -53,7 +55,7 @@ pub struct LostSale {
     /// `None` if the cluster has the order, and lacks only refunds or a change.
     pub order: Option<Box<LostOrder>>,
     pub refunds: Vec<LostRefund>,
-    pub change: Option<LostChange>,
+    pub change: Option<SaleChange>,
     /// Whether staff have dealt with it outside Usher. It is kept so that it is not found again.
     pub is_dismissed: bool,
     /// About the payment that has this id.
@@ -88,6 +90,10 @@ impl LostSale {
 
     pub fn disputes(&self) -> &[Dispute] {
         self.disputes.as_deref().unwrap_or_default()
+    }
+
+    pub fn season_seats(&self) -> &[SeasonSeat] {
+        self.order.as_ref().map_or(&[], |lost| lost.order.season_seats())
     }
 
     pub fn exchange(&self) -> Option<&ExchangeContents> {
@@ -267,6 +273,7 @@ pub(crate) fn block_freed_places(state: &mut State, cx: &mut Context) {
 /// Ends the search and empties the list. What a copy finds are the real cluster's orders, which it must not refund.
 pub(crate) fn forget_all(state: &mut State, cx: &mut Context) {
     state.lost_sales.search.remove(&mut cx.journal, ());
+    lost_changes::forget_all(state, cx);
     for sale in state.lost_sales().cloned().collect::<Vec<_>>() {
         places::unblock(state, cx, &sale);
         state.lost_sales.sales.remove(&mut cx.journal, sale.id);
@@ -274,10 +281,13 @@ pub(crate) fn forget_all(state: &mut State, cx: &mut Context) {
 }
 
 pub(crate) fn erase(state: &mut State, cx: &mut Context, organization: OrganizationId, email: &str) {
+    let step = (cx.now_ms, Actor::Node, OrderStep::BuyerErased);
+    let step = state.follows(rules_version::NAMED_LOSSES).then_some(step);
     state.lost_sales.sales.edit_all(&mut cx.journal, |sale| {
         let Some(lost) = sale.order.as_mut().filter(|_| sale.organization == organization) else { return };
         if text::is_same_address(&lost.order.buyer.email, email) {
             editing::anonymize(&mut lost.order);
+            lost.order.history = lost.order.history.iter().chain(&step).cloned().collect();
         }
         let issued = lost.exchange.iter_mut().flat_map(|exchange| &mut exchange.issued);
         let holders = lost.order.tickets.iter_mut().chain(issued).filter_map(|ticket| ticket.holder.as_mut());

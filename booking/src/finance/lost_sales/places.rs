@@ -220,10 +220,9 @@ fn take_from_block(state: &mut State, cx: &mut Context, showtime: ShowtimeId, se
 impl State {
     /// Whether a lost sale has places that cannot be blocked, and so are on sale unless staff block them.
     pub fn has_unknown_places(&self, sale: &LostSale) -> bool {
-        let is_unknown = |lost: &LostOrder| lost.priced_parts().next().is_none() && lost.gift_sold().is_none();
         let has_other_plan =
             |claim: &Claim<'_>| self.showtime(claim.part.showtime).is_some() && claim.inventory(self).is_none();
-        sale.order.as_deref().is_some_and(is_unknown) || sale.claims().iter().any(has_other_plan)
+        sale.order.as_deref().is_some_and(LostOrder::is_unknown) || sale.claims().iter().any(has_other_plan)
     }
 
     pub fn are_lost_places_blocked(&self, sale: &LostSale) -> bool {

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{ChangeLostSalesSearch, SearchChange};
 use crate::finance::merchants::AccountId;
-use crate::operations::backups::lost_commands::LossReport;
+use crate::operations::backups::lost_changes::LossReport;
+use crate::selling::packages::renewal::restoring;
 use crate::state::{Context, State};
 use crate::{Added, limits};
 
@@ -53,6 +54,7 @@ pub(crate) fn begin(state: &mut State, cx: &mut Context, since_ms: u64, requeste
     let since_ms = state.lost_sales_search().filter(is_unfinished).map_or(since_ms, |old| old.since_ms.min(since_ms));
     let search = LostSalesSearch { since_ms, requested_at_ms, ..LostSalesSearch::default() };
     state.lost_sales.search.insert(&mut cx.journal, (), Arc::new(search));
+    restoring::pause_all(state, cx);
 }
 
 pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeLostSalesSearch) -> Result<(), Rejection> {

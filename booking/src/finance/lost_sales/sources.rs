@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use itertools::Itertools;
 
 use super::contents::{ExchangeContents, OrderContents, RefundContents};
-use super::{LostChange, LostOrder, LostRefund, LostSale, RefundPaid};
+use super::{LostOrder, LostRefund, LostSale, RefundPaid, SaleChange};
 use crate::Added;
 use crate::command::{Actor, AddLostSale, NewGift};
 use crate::finance::books::ledger::PostingKind;
@@ -15,13 +15,15 @@ use crate::finance::gift_vouchers::gift_changes::GiftState;
 use crate::finance::money::Money;
 use crate::finance::payments::{OnlinePayment, PaymentReference};
 use crate::finance::refunds::{Refund, RefundState};
-use crate::ids::{OrderId, OrganizationId, PaymentId, RefundId};
+use crate::ids::{OrderId, OrganizationId, PaymentId, RefundId, RightId};
 use crate::selling::exchanges::Exchange;
 use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::lines::{self, OrderLine};
 use crate::selling::orders::{
     Buyer, Order, OrderPart, OrderState, OrderStep, Payment, TicketPlace, TicketState, placing,
 };
+use crate::selling::packages::renewal::RightState;
+use crate::selling::packages::{SeasonSeat, SeasonTicketState};
 use crate::state::State;
 use crate::store::table::Stored;
 
@@ -59,7 +61,7 @@ impl LostOrder {
         let mut order =
             paid_order(OrderDraft { id, organization, buyer, total, parts: contents.parts }, at_ms, payment);
         (*order.payee, order.season_seats) = (payee, contents.season_seats);
-        (order.lines, order.adds_to) = (contents.lines, contents.adds_to);
+        (order.lines, order.adds_to, *order.customer) = (contents.lines, contents.adds_to, *contents.customer);
         Self { places: reference.places, exchange: contents.exchange, ..Self::new(order) }
     }
 
@@ -138,12 +140,31 @@ fn lost_disputes(later: &State, organization: OrganizationId, id: OrderId) -> Lo
     LostSale { disputes, ..LostSale::empty(organization, id) }
 }
 
+/// An order as it was sold, with what `later` knows of its buyer.
+fn sold_order(later: &State, order: &Order) -> Order {
+    let mut sold = order.as_sold();
+    let mut season_tickets = order.season_seats().iter().filter_map(|seat| later.season_ticket(seat.id));
+    if !season_tickets.all(|one| one.state == SeasonTicketState::Ended) {
+        return sold;
+    }
+    // The same step stands for the erasure of a ticket's holder, which ends nothing.
+    let erased = order.history.iter().find(|(.., step)| *step == OrderStep::BuyerErased && order.customer.is_none());
+    sold.history = sold.history.iter().chain(erased).cloned().collect();
+    // A renewal that was undone must not decide its right again.
+    let is_own =
+        |id: &RightId| later.seat_right(*id).is_none_or(|right| right.state == RightState::Cancelled(order.id));
+    if let Some(seats) = sold.season_seats.as_mut() {
+        *seats = seats.iter().map(|seat| SeasonSeat { right: seat.right.filter(is_own), ..seat.clone() }).collect();
+    }
+    sold
+}
+
 fn lost_order(state: &State, later: &State, order: &Order) -> LostSale {
     let is_lost = !state.order(order.id).is_some_and(|known| known.was_paid());
     LostSale {
-        order: is_lost.then(|| LostOrder::from_log(later, order.as_sold(), None).into()),
+        order: is_lost.then(|| LostOrder::from_log(later, sold_order(later, order), None).into()),
         refunds: order.refunds.iter().map(|refund| lost_refund(later, order, refund)).collect(),
-        change: (order.was_paid() && order.transfer().is_some()).then_some(LostChange::TransferPaid),
+        change: (order.was_paid() && order.transfer().is_some()).then_some(SaleChange::TransferPaid),
         invoice_payments: Added(Some(later.invoice_payments_at_desk(order.id))),
         ..lost_disputes(later, order.organization, order.id)
     }
@@ -189,9 +210,9 @@ fn lost_gift(state: &State, later: &State, gift: &Gift) -> LostSale {
     let is_new = gift.steps().last().is_some_and(|step| known.is_none_or(|known| !known.steps().contains(step)));
     let change = match gift.state() {
         GiftState::Active => None,
-        GiftState::Blocked => Some(LostChange::GiftBlocked),
-        GiftState::Replaced => Some(LostChange::GiftReplaced),
-        GiftState::Voided => Some(LostChange::GiftVoided),
+        GiftState::Blocked => Some(SaleChange::GiftBlocked),
+        GiftState::Replaced => Some(SaleChange::GiftReplaced),
+        GiftState::Voided => Some(SaleChange::GiftVoided),
     };
     let order = (known.is_none() && gift.state() != GiftState::Voided).then(|| desk_gift(later, gift)).flatten();
     LostSale { order, change: change.filter(|_| is_new), ..LostSale::empty(gift.organization, OrderId(gift.id.0)) }

@@ -42,7 +42,7 @@ pub(crate) fn refund(
 ) -> Result<Arc<Order>, Rejection> {
     let order = refund_less(state, cx, actor, c, &[])?;
     if c.organization.is_some() && c.gift.is_none() && c.donate_to.is_none() {
-        recovering::follow_refund(state, cx, &order);
+        recovering::follow_refund(state, cx, &order, cx.now_ms);
     }
     Ok(order)
 }

@@ -95,6 +95,7 @@ owner!(Terminations { all: Termination });
 pub(crate) struct TerminationIndex {
     by_organization: ChunkMap<(OrganizationId, TerminationId), ()>,
     by_expiry: ChunkMap<(u64, TerminationId), ()>,
+    open: ChunkMap<(OrganizationId, TerminationId), ()>,
 }
 
 impl Index<Termination> for TerminationIndex {
@@ -107,8 +108,9 @@ impl Index<Termination> for TerminationIndex {
 
     fn set(&mut self, &(organization, id, until_ms): &Self::Entry, is_present: bool) {
         self.by_organization.set((organization, id), (), is_present);
-        if let Some(until_ms) = until_ms {
-            self.by_expiry.set((until_ms, id), (), is_present);
+        match until_ms {
+            Some(until_ms) => self.by_expiry.set((until_ms, id), (), is_present),
+            None => self.open.set((organization, id), (), is_present),
         }
     }
 }
@@ -233,6 +235,15 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
 impl State {
     pub fn termination(&self, id: TerminationId) -> Option<&Arc<Termination>> {
         self.terminations.all.get(&id)
+    }
+
+    pub(crate) fn open_cancellations_of_subscriptions(
+        &self,
+        organization: OrganizationId,
+    ) -> impl Iterator<Item = &Arc<Termination>> {
+        let range = (organization, TerminationId(0))..=(organization, TerminationId(u128::MAX));
+        let open = self.terminations.all.index().open.range(range).filter_map(|((_, id), ())| self.termination(*id));
+        open.filter(|one| one.declaration.contract == Contract::Subscription && one.declaration.cancels_at.is_some())
     }
 
     /// Oldest first.

@@ -65,18 +65,31 @@ pub(super) fn send(
     if state.accounts.links.contains(&id) {
         return Err(Conflict::LinkIdTaken.into());
     }
-    let email: Box<str> = email.trim_ascii().into();
-    let link = Link {
-        id,
-        email: email.clone(),
-        purpose,
-        sent_at_ms: cx.now_ms,
-        ends_at_ms: cx.now_ms + ttl_ms,
-        as_operator: Added(None),
-    };
-    state.accounts.links.insert(&mut cx.journal, id, Arc::new(link));
-    messages::enqueue(state, cx, &email, message);
+    insert(state, cx, (id, purpose), email, ttl_ms);
+    messages::enqueue(state, cx, email.trim_ascii(), message);
     Ok(())
+}
+
+fn insert(state: &mut State, cx: &mut Context, (id, purpose): (LinkId, LinkPurpose), email: &str, ttl_ms: u64) {
+    let (email, sent_at_ms, ends_at_ms) = (email.trim_ascii().into(), cx.now_ms, cx.now_ms + ttl_ms);
+    let link = Link { id, email, purpose, sent_at_ms, ends_at_ms, as_operator: Added(None) };
+    state.accounts.links.insert(&mut cx.journal, id, Arc::new(link));
+}
+
+/// Lets `follow` use a link that a restore has lost, without sending it again.
+pub(crate) fn with_link<T>(
+    state: &mut State,
+    cx: &mut Context,
+    c: &AskLink,
+    follow: impl FnOnce(&mut State, &mut Context) -> T,
+) -> T {
+    if state.link(c.id).is_some() {
+        return follow(state, cx);
+    }
+    insert(state, cx, (c.id, c.user.map_or(LinkPurpose::Account, LinkPurpose::Address)), &c.email, limits::LINK_MS);
+    let result = follow(state, cx);
+    remove(state, cx, c.id);
+    result
 }
 
 pub(crate) fn revoke(state: &mut State, cx: &mut Context, c: &RevokeInvitation) -> Result<(), Rejection> {

@@ -73,8 +73,11 @@ pub(crate) fn add(state: &mut State, cx: &mut Context, c: &AddPasskey) -> Result
         sign_count: c.sign_count,
     };
     let email = user.email.clone();
-    let updated_factor = second_factor::check(state, c.user, c.proof)?;
-    second_factor::consume(state, cx, c.user, updated_factor);
+    // One that is repeated after a restore has had its proof checked.
+    if cx.original_ms.is_none() {
+        let updated_factor = second_factor::check(state, c.user, c.proof)?;
+        second_factor::consume(state, cx, c.user, updated_factor);
+    }
     users::change(state, cx, c.user, |user| user.passkeys.push(passkey));
     messages::enqueue(state, cx, &email, MessageKind::PasskeyAdded);
     Ok(c.user)

@@ -11,6 +11,7 @@ use crate::identity::accounts::{LinkPurpose, User, known_devices, links, session
 use crate::ids::{LinkId, MessageId, OrganizationId, UserId};
 use crate::limits;
 use crate::messages::{self, MessageKind, sale_alerts};
+use crate::operations::backups::lost_changes;
 use crate::selling::orders::editing;
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
@@ -174,6 +175,7 @@ pub(crate) fn delete(
         messages::remove(state, cx, id);
     }
     sale_alerts::remove_for_address(state, cx, &user.email, None);
+    lost_changes::erase(state, cx, |_, person| person.contact.as_ref().is_some_and(|one| user.has_email(&one.email)));
     state.accounts.users.remove(&mut cx.journal, c.user);
     cx.changes.push(Change::UserChanged(c.user));
     Ok(None)

@@ -22,14 +22,14 @@ use crate::time::Span;
 
 /// An audit entry that is written if its command succeeds.
 pub(crate) struct Draft {
-    pub(super) logs: SmallVec<[AuditLog; 2]>,
+    pub(crate) logs: SmallVec<[AuditLog; 2]>,
     /// Overrides the request's actor.
-    pub(super) actor: Option<Actor>,
-    pub(super) action: Action,
-    pub(super) object: Box<str>,
-    pub(super) name: Box<str>,
-    pub(super) count: u32,
-    pub(super) changes: Vec<FieldChange>,
+    pub(crate) actor: Option<Actor>,
+    pub(crate) action: Action,
+    pub(crate) object: Box<str>,
+    pub(crate) name: Box<str>,
+    pub(crate) count: u32,
+    pub(crate) changes: Vec<FieldChange>,
 }
 
 pub(crate) fn entry(log: impl Into<AuditLog>, action: Action, object: impl ToString + Copy) -> Draft {

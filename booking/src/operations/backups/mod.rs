@@ -1,8 +1,8 @@
 //! The settings of the cluster's continuous backup, with its keys sealed under the cluster secret, and the result of
-//! its last verification. The `backup` crate does the shipping. `restore`, `succession`, `lost_commands` and
+//! its last verification. The `backup` crate does the shipping. `restore`, `succession`, `lost_changes` and
 //! `finance::lost_sales` have the rules for a cluster that was restored.
 
-pub mod lost_commands;
+pub mod lost_changes;
 pub mod restore;
 pub mod succession;
 
@@ -100,9 +100,15 @@ pub(crate) struct Backups {
     backup: Table<Backup>,
     restore: Table<restore::Restore>,
     succession: Table<succession::Succession>,
+    lost_changes: lost_changes::LostChanges,
 }
 
-owner!(Backups { backup: Backup, restore: restore::Restore, succession: succession::Succession });
+owner!(Backups {
+    backup: Backup,
+    restore: restore::Restore,
+    succession: succession::Succession,
+    lost_changes: lost_changes::LostChange
+});
 
 pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeBackup) -> Result<(), Rejection> {
     let table = &mut state.backups.backup;

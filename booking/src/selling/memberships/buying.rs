@@ -18,9 +18,9 @@ use crate::ids::{CustomerId, MembershipId, OrganizationId, SchemeId};
 use crate::selling::holds::Hold;
 use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::lines::{OrderLine, Product};
-use crate::selling::orders::{Buyer, Order, OrderPart, OrderState, placing};
+use crate::selling::orders::{Buyer, Order, OrderPart, OrderState, OrderStep, placing};
 use crate::state::{Context, State};
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct SoldMembership {
@@ -131,6 +131,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order, f
         if customer.is_some() && new.customer.is_some() && new.customer == former {
             new.customer = customer;
         }
+        let is_restored = order.was_restored() && state.follows(rules_version::NAMED_LOSSES);
         let is_paid = order.state != OrderState::Pending;
         match (new.state, order.left_of_line(nth) > 0) {
             (MembershipState::Pending, false) => {
@@ -139,8 +140,13 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order, f
             }
             (MembershipState::Pending, true) if is_paid => match new.customer {
                 Some(customer) => {
-                    new.start(state, customer, cx.now_ms);
+                    // A restored membership keeps its period.
+                    let paid = order.history.iter().find(|(.., step)| is_restored && *step == OrderStep::Paid);
+                    new.start(state, customer, paid.map_or(cx.now_ms, |(at_ms, ..)| *at_ms));
                     notices::notify(state, cx, &new, &order.buyer.email, MemberNews::Card);
+                }
+                None if !sold.is_gift && is_restored && order.is_buyer_erased() => {
+                    new.state = MembershipState::Ended(cx.now_ms)
                 }
                 None => new.state = MembershipState::Gift,
             },
@@ -164,7 +170,7 @@ pub(crate) fn activate(state: &mut State, cx: &mut Context, c: &ActivateMembersh
     placing::check_remote(&c.member, &crate::command::PayRest::Nothing)?;
     linking::check_room(state, membership.organization, &c.member)?;
     let customer = linking::link(state, cx, membership.organization, &c.member, EnteredBy::Guest);
-    membership.start(state, customer.ok_or(Violation::MemberWithoutContact)?, cx.now_ms);
+    membership.start(state, customer.ok_or(Violation::MemberWithoutContact)?, cx.decided_ms());
     membership.language.clone_from(&c.member.language);
     notices::notify(state, cx, &membership, &c.member.email, MemberNews::Card);
     membership.store(state, cx);
@@ -183,8 +189,7 @@ impl State {
     }
 
     pub fn gift_message(&self, membership: &Membership) -> Option<&str> {
-        let MembershipOrigin::Order(id) = membership.origin else { return None };
-        let (_, sold) = self.order(id)?.memberships().find(|(_, sold)| sold.id == membership.id)?;
+        let (_, sold) = self.order(membership.order()?)?.memberships().find(|(_, sold)| sold.id == membership.id)?;
         sold.message.as_deref()
     }
 }

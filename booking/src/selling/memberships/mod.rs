@@ -156,6 +156,10 @@ impl Membership {
         matches!(self.state, MembershipState::Ended(_) | MembershipState::Refunded(_))
     }
 
+    pub(crate) const fn order(&self) -> Option<OrderId> {
+        if let MembershipOrigin::Order(id) = self.origin { Some(id) } else { None }
+    }
+
     fn reminder_ms(&self) -> u64 {
         self.ends_at_ms - limits::MEMBERSHIP_REMINDER_MS.min(self.ends_at_ms.saturating_sub(self.starts_at_ms) / 4)
     }

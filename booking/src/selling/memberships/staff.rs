@@ -84,7 +84,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMembership) 
         }
         (MembershipChange::GiveTo(customer), Gift) => {
             linking::check_named(state, Some(c.organization), Some(customer))?;
-            membership.start(state, customer, cx.now_ms);
+            membership.start(state, customer, cx.decided_ms());
             notices::notify(state, cx, &membership, "", MemberNews::Card);
         }
         (MembershipChange::GiveTo(customer), Active) if membership.customer.is_some() => {

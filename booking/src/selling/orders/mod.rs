@@ -370,6 +370,10 @@ impl Order {
         self.history.iter().any(|(.., step)| *step == OrderStep::Restored)
     }
 
+    pub(crate) fn is_buyer_erased(&self) -> bool {
+        self.customer.is_none() && self.history.iter().any(|(.., step)| *step == OrderStep::BuyerErased)
+    }
+
     /// Whether staff made the refund instead of restoring the order.
     pub fn is_refund_of_lost_sale(&self, refund: &Refund) -> bool {
         self.history.iter().any(|(at_ms, _, step)| *step == OrderStep::Restored && *at_ms == refund.requested_at_ms)

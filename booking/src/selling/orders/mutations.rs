@@ -24,7 +24,9 @@ pub(crate) fn insert(state: &mut State, cx: &mut Context, mut order: Order) -> A
     if order.customer.is_none_or(|id| state.customer_record(id).is_none()) {
         let by_staff = order.payment.is_at_desk() || matches!(order.payment, Payment::Imported(_));
         let by = if by_staff { EnteredBy::Staff } else { EnteredBy::Guest };
+        cx.lost_customer = order.customer.filter(|_| state.follows(rules_version::NAMED_LOSSES));
         *order.customer = linking::link(state, cx, order.organization, &order.buyer, by);
+        cx.lost_customer = None;
     }
     if order.link.is_none() && order.exchange_order.is_none() && state.follows(rules_version::ONE_LINK) {
         *order.link = Some(OrderLink::FIRST);

@@ -53,7 +53,7 @@ impl Order {
     }
 
     /// What a season ticket was sold for, in minor units.
-    pub(crate) fn price_of(&self, id: SeasonTicketId) -> i64 {
+    pub fn price_of(&self, id: SeasonTicketId) -> i64 {
         let shares = self.first_parts().iter().flat_map(|part| part.places.shares());
         shares.filter(|(_, share, _)| share.season_ticket == id).map(|(.., line)| line.unit_total()).sum()
     }

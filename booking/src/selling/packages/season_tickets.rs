@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::PackageDates;
-use super::renewal::{keeping, rights};
+use super::renewal::{SeatRight, keeping, rights};
 use crate::catalogue::plans::{Plan, attribute};
 use crate::command::rejection::{Conflict, Rejection, Resource};
 use crate::command::{ReplaceCard, SetSeasonTicket};
@@ -94,6 +94,7 @@ pub(crate) struct SeasonTicketIndex {
     by_package: ChunkMap<(PackageId, SeasonTicketId), ()>,
     by_organization: ChunkMap<(OrganizationId, SeasonTicketId), ()>,
     by_customer: ChunkMap<(CustomerId, SeasonTicketId), ()>,
+    by_right: ChunkMap<(RightId, SeasonTicketId), ()>,
     /// Those for a seat that have not ended, by the key of that seat.
     claims: ChunkMap<(PackageId, u128, SeasonTicketId), ()>,
 }
@@ -103,23 +104,24 @@ pub(super) fn seat_key(venue: VenueId, place: &str) -> u128 {
 }
 
 impl Index<SeasonTicket> for SeasonTicketIndex {
-    type Entry = (SeasonTicketId, PackageId, OrganizationId, Option<CustomerId>, Option<u128>);
+    type Entry = Arc<SeasonTicket>;
 
-    fn entry(id: SeasonTicketId, record: &Arc<SeasonTicket>) -> Self::Entry {
-        let seat = &record.seat;
-        let claim =
-            (!seat.is_area && record.state != SeasonTicketState::Ended).then(|| seat_key(seat.venue, &seat.place));
-        (id, seat.package, record.organization, record.customer, claim)
+    fn entry(_: SeasonTicketId, record: &Arc<SeasonTicket>) -> Self::Entry {
+        record.clone()
     }
 
-    fn set(&mut self, &(id, package, organization, customer, claim): &Self::Entry, present: bool) {
+    fn set(&mut self, record: &Self::Entry, present: bool) {
+        let seat @ &SeasonSeat { id, package, .. } = &record.seat;
         self.by_package.set((package, id), (), present);
-        self.by_organization.set((organization, id), (), present);
-        if let Some(customer) = customer {
+        self.by_organization.set((record.organization, id), (), present);
+        if let Some(customer) = record.customer {
             self.by_customer.set((customer, id), (), present);
         }
-        if let Some(key) = claim {
-            self.claims.set((package, key, id), (), present);
+        if let Some(right) = seat.right {
+            self.by_right.set((right, id), (), present);
+        }
+        if !seat.is_area && record.state != SeasonTicketState::Ended {
+            self.claims.set((package, seat_key(seat.venue, &seat.place), id), (), present);
         }
     }
 }
@@ -159,7 +161,12 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
     for seat in order.season_seats() {
         let old = state.season_ticket(seat.id).cloned();
         let was = old.as_ref().map(|old| old.state);
-        let is_erased = order.customer.is_none() && old.as_ref().is_some_and(|old| old.customer.is_some());
+        let is_erased =
+            if was.is_none_or(|was| was == SeasonTicketState::Pending) && state.follows(rules_version::NAMED_LOSSES) {
+                order.is_buyer_erased()
+            } else {
+                order.customer.is_none() && old.as_ref().is_some_and(|old| old.customer.is_some())
+            };
         let is_given_up = !running.contains(&seat.id) && was_given_up(state, order, seat.id);
         let now = if order.state == OrderState::Pending {
             SeasonTicketState::Pending
@@ -173,7 +180,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
             let price =
                 old.as_ref().and_then(|old| *old.price).or_else(|| is_priced.then(|| season_price(state, order, seat)));
             let record = SeasonTicket {
-                seat: seat.clone(),
+                seat: old.as_ref().map_or(seat, |old| &old.seat).clone(),
                 organization: order.organization,
                 order: order.id,
                 customer: *order.customer,
@@ -214,6 +221,13 @@ pub(super) fn find(
 pub(super) fn set_state(state: &mut State, cx: &mut Context, id: SeasonTicketId, new: SeasonTicketState) {
     state.packages.season_tickets.update(&mut cx.journal, id, |record| record.state = new);
     rights::follow_party(state, cx, id);
+}
+
+/// Makes a season ticket the renewal of a right that was made after it.
+pub(super) fn link(state: &mut State, cx: &mut Context, id: SeasonTicketId, right: &SeatRight) {
+    state.packages.season_tickets.update(&mut cx.journal, id, |record| {
+        (record.seat.right, record.since_ms) = (Some(right.id), right.since_ms);
+    });
 }
 
 pub(crate) fn note_presale(state: &mut State, cx: &mut Context, id: SeasonTicketId, bought: (OrderId, ShowtimeId)) {
@@ -312,6 +326,13 @@ impl State {
         let index = &self.packages.season_tickets.index().by_customer;
         let records = self.records_of_customer(id).into_iter();
         records.flat_map(move |record| self.season_tickets_under(index, record.id, SeasonTicketId(0)))
+    }
+
+    /// One of the season tickets that renew a right. After a cancellation, there may be those of several orders.
+    pub(super) fn season_ticket_of_right(&self, right: RightId) -> Option<&Arc<SeasonTicket>> {
+        let keys = (right, SeasonTicketId(0))..=(right, SeasonTicketId(u128::MAX));
+        let ids = self.packages.season_tickets.index().by_right.range(keys);
+        ids.filter_map(|((_, id), ())| self.season_ticket(*id)).min_by_key(|one| one.state == SeasonTicketState::Ended)
     }
 
     /// Whether a season ticket or a right in the package claims a seat.

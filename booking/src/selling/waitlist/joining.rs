@@ -83,7 +83,8 @@ pub(crate) fn join(state: &mut State, cx: &mut Context, c: &JoinWaitlist) -> Res
     if full || state.waitlists.len() >= limits::ENTRIES_MAX {
         return Err(Conflict::WaitlistFull.into());
     }
-    if allocation::has_seats_for(state, &showtime, &preferences, cx.now_ms) {
+    // After a restore, seats seem free until the sales that were lost have been listed.
+    if cx.original_ms.is_none() && allocation::has_seats_for(state, &showtime, &preferences, cx.now_ms) {
         return Err(Rejection::SeatsFree);
     }
     ensure_list(state, cx, &showtime);

@@ -1,28 +1,33 @@
 //! Exchanges, erasures and other changes from after the backup. `laws::restore` has their combinations.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use booking::catalogue::ShowtimeState;
 use booking::command::LostSaleDecision::Restore;
 use booking::command::rejection::Conflict;
 use booking::command::{
-    ChangeCustomer, CreateCustomer, CustomerChange, EraseBuyer, LinksOf, MarkRestored, OpenSales, RefundShowtime,
-    ReplaceLinks, RevokeApiKey,
+    AskLink, ChangeCustomer, CreateCustomer, CustomerChange, DecideLostChange, EraseBuyer, EraseCustomer, FollowLink,
+    LinksOf, LostChangeDecision, MarkRestored, OpenSales, RefundShowtime, ReplaceLinks, RevokeApiKey, SetResale,
 };
 use booking::customers::CustomerDetails;
 use booking::customers::consent::{Channel, ConsentAnswer, Source};
 use booking::finance::books::tenders::Method::{Cash, Invoice};
 use booking::finance::lost_sales::Obstacle;
 use booking::finance::lost_sales::sources::CapturedPayment;
-use booking::ids::OrderId;
-use booking::limits::{DAY_MS, PAYMENT_TIME_MS};
-use booking::operations::backups::lost_commands::{LossCount, LossTopic};
+use booking::identity::audit::Action;
+use booking::ids::{LinkId, OrderId, UserId};
+use booking::limits::{DAY_MS, LOST_CHANGE_KEPT_MS, PAYMENT_TIME_MS};
+use booking::operations::backups::lost_changes::{LossCount, LossTopic, LostChange, LostChangeState};
 use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
-use booking::{Command, Payload};
+use booking::{Added, Command, Payload, Rejection};
+use itertools::Itertools as _;
 
 use super::exchanges::{FRIDAY, self_service};
-use super::{BoxOffice, SHOW, TICKET_PRICE, all_by, paying};
+use super::lost_sales::lost_log;
+use super::{BoxOffice, CLERK, SHOW, TICKET_PRICE, all_by, paying};
 use crate::fixture::{EXCHANGE_RULE, KEY, SHOP};
+use crate::waitlist;
 
 const ADA: &str = "ada@example.org";
 
@@ -46,6 +51,21 @@ impl BoxOffice {
     fn losses(&self) -> BTreeMap<LossTopic, (u32, u32)> {
         let counts = &self.fixture.state.lost_sales_search().unwrap().report.as_ref().unwrap().counts;
         counts.iter().map(|(topic, LossCount { repeated, missing })| (*topic, (*repeated, *missing))).collect()
+    }
+
+    pub(super) fn lost_changes(&self) -> Vec<Arc<LostChange>> {
+        self.fixture.state.lost_changes().cloned().collect()
+    }
+
+    /// The action, the names and the state of each lost change.
+    pub(super) fn listed(&self) -> Vec<(Action, String, LostChangeState)> {
+        let names =
+            |change: &LostChange| change.people.iter().flat_map(|one| &one.contact).map(|one| &one.name).join(", ");
+        self.fixture.state.lost_changes().map(|change| (change.action, names(change), change.state)).collect()
+    }
+
+    pub(super) fn decide_change(&mut self, nth: usize, decision: LostChangeDecision) -> Result<(), Rejection> {
+        self.apply(DecideLostChange { id: self.lost_changes()[nth].id, decision }.into_command()).map(drop)
     }
 
     fn consent(&self, is_granted: bool) -> Command {
@@ -106,7 +126,7 @@ fn a_seat_that_becomes_free_is_blocked_for_the_lost_sale_that_wants_it() {
 }
 
 #[test]
-fn an_erasure_and_a_revoked_key_are_repeated_once_and_the_rest_is_counted() {
+fn an_erasure_and_a_revoked_key_are_repeated_once_and_the_rest_is_listed() {
     let mut old = BoxOffice::new();
     let order = old.sell(1, all_by(Cash)).unwrap();
     let new = old.losing(|old| {
@@ -119,6 +139,128 @@ fn an_erasure_and_a_revoked_key_are_repeated_once_and_the_rest_is_counted() {
     assert!(state.api_key(KEY).is_none());
     let expected = [(LossTopic::Erasures, (1, 0)), (LossTopic::Access, (1, 0)), (LossTopic::Performances, (0, 1))];
     assert_eq!(new.losses(), expected.into());
+    let (open, repeated) = (LostChangeState::Open, LostChangeState::Repeated);
+    let listed = [(Action::ShowtimeChanged, open), (Action::BuyerErased, repeated), (Action::KeyRevoked, repeated)];
+    assert_eq!(new.listed(), listed.map(|(action, state)| (action, String::new(), state)));
+    let repriced = &new.lost_changes()[0];
+    assert_eq!((repriced.actor, &*repriced.object, repriced.organization), (CLERK, &*SHOW.to_string(), Some(SHOP)));
+    assert!(!repriced.changes.is_empty(), "staff see the new values");
+}
+
+fn create(office: &mut BoxOffice, name: &str) {
+    let emails = [format!("{name}@example.org").into()].into();
+    let details = CustomerDetails { name: name.into(), emails, ..CustomerDetails::default() };
+    office.apply(CreateCustomer { organization: SHOP, details }.into_command()).unwrap();
+}
+
+#[test]
+fn a_change_is_named_until_its_person_is_erased_and_is_ticked_off_and_removed() {
+    let mut new = BoxOffice::new().losing(|old| {
+        for name in ["ben", "cem", "dana"] {
+            create(old, name);
+        }
+        let id = old.fixture.state.customer_by_email(SHOP, "ben@example.org").unwrap().id;
+        old.apply(EraseCustomer { organization: SHOP, id }.into_command()).unwrap();
+    });
+    let names = |office: &BoxOffice| office.listed().into_iter().map(|(_, names, _)| names).collect_vec();
+    assert_eq!(names(&new), ["", "cem", "dana"]);
+    new.apply(EraseBuyer { organization: SHOP, email: "cem@example.org".into(), after: OrderId(0) }.into_command())
+        .unwrap();
+    let stored = format!("{:?}", new.lost_changes());
+    assert!(stored.contains("dana@") && !stored.contains("ben@") && !stored.contains("cem@"), "{stored}");
+
+    for (decision, state) in
+        [(LostChangeDecision::Done, LostChangeState::Done), (LostChangeDecision::Reopen, LostChangeState::Open)]
+    {
+        new.decide_change(2, decision).unwrap();
+        assert_eq!(new.listed()[2], (Action::CustomerCreated, "dana".into(), state));
+    }
+    assert_eq!(new.decide_change(2, LostChangeDecision::Repeat), Err(Conflict::LostChangeNotRepeatable.into()));
+    new.advance(LOST_CHANGE_KEPT_MS);
+    assert_eq!(new.listed(), []);
+}
+
+#[test]
+fn without_repeating_an_erasure_is_offered_and_names_nobody() {
+    let mut old = BoxOffice::new();
+    let order = old.sell(1, all_by(Cash)).unwrap();
+    let mut new = old.successor();
+    old.fixture.log = Some(Vec::new());
+    old.apply(EraseCustomer { organization: SHOP, id: order.customer.unwrap() }.into_command()).unwrap();
+    let mut log = lost_log(old.fixture.log.as_ref().unwrap());
+    log.repeat_nothing();
+    new.read_lost_log(&log, &old);
+    assert_eq!(new.listed(), [(Action::CustomerErased, String::new(), LostChangeState::Open)]);
+    assert_eq!((&*new.latest(order.id).buyer.email, new.losses()[&LossTopic::Erasures]), (ADA, (0, 1)));
+    new.decide_change(0, LostChangeDecision::Repeat).unwrap();
+    assert_eq!((&*new.latest(order.id).buyer.email, new.losses()[&LossTopic::Erasures]), ("", (1, 0)));
+}
+
+#[test]
+fn a_consent_is_offered_unless_it_was_withdrawn_and_lifts_no_later_refusal() {
+    let mut old = BoxOffice::new();
+    let ada = old.sell(1, all_by(Cash)).unwrap().customer.unwrap();
+    let withdrawn = old.clone().losing(|old| {
+        for is_granted in [true, false] {
+            old.apply(old.consent(is_granted)).unwrap();
+        }
+    });
+    assert_eq!(withdrawn.listed(), [(Action::ConsentRefused, "Ada".into(), LostChangeState::Repeated)]);
+
+    let mut new = old.losing(|old| drop(old.apply(old.consent(true)).unwrap()));
+    let mut refused = new.clone();
+    refused.advance(1_000);
+    refused.apply(refused.consent(false)).unwrap();
+    assert_eq!(refused.decide_change(0, LostChangeDecision::Repeat), Err(Conflict::ConsentRequestOutdated.into()));
+    new.decide_change(0, LostChangeDecision::Repeat).unwrap();
+    assert!(new.fixture.state.may_market(ada, Channel::Email));
+}
+
+#[test]
+fn a_new_account_is_offered_to_operators_without_another_e_mail() {
+    let (link, user) = (LinkId(7), UserId(8));
+    let mut new = BoxOffice::new().losing(|old| {
+        old.fixture.must(AskLink { id: link, email: ADA.into(), user: None }.into_command());
+        old.fixture
+            .must(FollowLink { link, user, name: Some("Ada".into()), password: Some("hash".into()) }.into_command());
+    });
+    assert_eq!(new.listed(), [(Action::AccountCreated, "Ada".into(), LostChangeState::Open)]);
+    assert_eq!((new.lost_changes()[0].organization, new.fixture.state.user(user)), (None, None));
+    new.decide_change(0, LostChangeDecision::Repeat).unwrap();
+    assert_eq!(&*new.fixture.state.user(user).unwrap().email, ADA);
+    assert_eq!(new.fixture.state.messages_before(None).count(), 0);
+}
+
+#[test]
+fn people_keep_their_places_on_a_waitlist() {
+    let (fixture, showtime) = waitlist::sold_out();
+    let mut new = BoxOffice { fixture, ..BoxOffice::new() }.losing(|old| {
+        for number in [2, 1] {
+            waitlist::join(&mut old.fixture, number, showtime, waitlist::preferences(1));
+        }
+    });
+    waitlist::refund_seats(&mut new.fixture, &[3]);
+    waitlist::advance(&mut new.fixture, 1_000);
+    assert_eq!([2, 1].map(|number| waitlist::offered(&new.fixture, number)), [vec![3], vec![]]);
+}
+
+#[test]
+fn a_return_that_still_stood_is_repeated_also_for_a_lost_order() {
+    let mut old = BoxOffice::new();
+    let mut order = None;
+    let mut new = old.losing(|old| {
+        let sold = order.insert(old.sell(2, all_by(Cash)).unwrap());
+        for (nth, is_returned) in [(0, true), (1, true), (1, false)] {
+            let ticket = sold.tickets[nth].id;
+            old.apply(
+                SetResale { organization: Some(SHOP), ticket, is_returned, more_tickets: Added(None) }.into_command(),
+            )
+            .unwrap();
+        }
+    });
+    assert_eq!(new.listed(), [(Action::TicketReturned, "Ada".into(), LostChangeState::Waiting)]);
+    new.decide_lost(order.unwrap().id, Restore).unwrap();
+    assert_eq!((new.first_seats(), new.listed()[0].2), ([Free, Sold, Free], LostChangeState::Repeated));
 }
 
 #[test]

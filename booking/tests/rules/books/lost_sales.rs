@@ -4,9 +4,7 @@ use std::sync::Arc;
 
 use booking::command::LostSaleDecision::{self, Dismiss, Refund, Reopen, Restore};
 use booking::command::rejection::Conflict;
-use booking::command::{
-    AddLostSale, ChangeLostSalesSearch, DecideLostSale, EraseBuyer, GiftChange, NewGift, Pay, PayRest, SearchChange,
-};
+use booking::command::{AddLostSale, DecideLostSale, EraseBuyer, GiftChange, NewGift, Pay, PayRest};
 use booking::finance::books::tenders::Method::{Cash, Online};
 use booking::finance::lost_sales::sources::CapturedPayment;
 use booking::finance::lost_sales::{LostOrder, LostRefund, LostSale, Obstacle, RefundPaid};
@@ -14,14 +12,22 @@ use booking::finance::refunds::RefundState;
 use booking::ids::{GiftId, OrderId, RefundId, TaskId};
 use booking::limits::DAY_MS;
 use booking::messages::MessageKind;
-use booking::operations::backups::lost_commands::LostCommands;
+use booking::operations::backups::lost_changes::collecting::{LostLog, Noted};
 use booking::selling::inventory::PlaceState::{self, Blocked, Free, Held, Sold};
 use booking::selling::orders::{Order, OrderState};
-use booking::{Added, Command, Payload, Rejection};
+use booking::{Added, Command, Position, Rejection};
 
 use super::transfers::bank_credit;
 use super::{BoxOffice, SHOW, TICKET_PRICE, all_by};
 use crate::fixture::{Entry, SHOP};
+
+pub(super) fn lost_log(entries: &[Arc<Entry>]) -> LostLog {
+    let mut lost = LostLog::default();
+    for Entry { index, before, request, reply, after } in entries.iter().map(|entry| &**entry) {
+        lost.add(Noted::new(request, before), Position { index: *index, offset: 0 }, &request.command, reply, after);
+    }
+    lost
+}
 
 impl BoxOffice {
     /// A restored copy, whose ids differ from those that this office goes on to use.
@@ -38,19 +44,16 @@ impl BoxOffice {
         }
     }
 
-    /// Like `read_log_of`, with the commands that are repeated or counted.
+    /// Like `read_log_of`, with the other changes.
     pub(super) fn read_log(&mut self, entries: &[Arc<Entry>], old: &Self) {
-        let mut lost = LostCommands::default();
-        for entry in entries {
-            lost.add(entry.index, entry.command.classify(&entry.before));
+        self.read_lost_log(&lost_log(entries), old);
+    }
+
+    pub(super) fn read_lost_log(&mut self, lost: &LostLog, old: &Self) {
+        self.fixture.now_ms = self.fixture.now_ms.max(old.fixture.now_ms);
+        for command in lost.commands(&self.fixture.state, &old.fixture.state, old.fixture.index) {
+            self.apply(command).unwrap();
         }
-        let LostCommands { history, repeats, counts, has_gap } = lost;
-        for repeat in repeats {
-            self.apply(repeat.into_command()).unwrap();
-        }
-        self.read_log_of(old);
-        let counted = SearchChange::HistoryCounted { history, index: old.fixture.index, counts, has_gap };
-        self.apply(ChangeLostSalesSearch(counted).into_command()).unwrap();
     }
 
     pub(super) fn decide_lost(&mut self, order: OrderId, decision: LostSaleDecision) -> Result<(), Rejection> {

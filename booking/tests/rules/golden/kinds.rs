@@ -12,7 +12,7 @@ use booking::identity::audit::Action;
 use booking::integrations::change_feed::Object;
 use booking::messages::MessageKind;
 use booking::operations::archive::{ArchiveKey, ArchivedOrder};
-use booking::operations::backups::lost_commands::LossTopic;
+use booking::operations::backups::lost_changes::LossTopic;
 use booking::selling::orders::OrderStep;
 use booking::selling::orders::lines::Product;
 use booking::selling::packages::renewal::{Origin, RightState};

@@ -49,7 +49,7 @@ async fn record(shipper: &Shipper, change: SearchChange) -> Result<(), Error> {
 /// Returns whether any history had grown.
 async fn read_histories(shipper: &Shipper, settings: &BackupSettings, search: &LostSalesSearch) -> Result<bool, Error> {
     let cluster = &shipper.cluster;
-    if !cluster.state().follows(rules_version::LOST_CHANGES) {
+    if !cluster.state().follows(rules_version::NAMED_LOSSES) {
         return Err(Error::Unavailable("it is read once all nodes have been upgraded".to_owned()));
     }
     let (repository, own) = (shipper.open(settings).await?, names::cluster(cluster.status().cluster_id));

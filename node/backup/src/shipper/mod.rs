@@ -167,6 +167,8 @@ impl Shipper {
     async fn ship(&self, settings: &BackupSettings) -> Infallible {
         loop {
             if let Some((repository, position)) = self.status.record(Job::Log, Box::pin(self.connect(settings)).await) {
+                let is_on_data_disk = crate::shares_file_system(&settings.target, &self.scratch).await;
+                self.status.lock().is_on_data_disk = is_on_data_disk;
                 return Box::pin(session::run(self, &repository, position, settings.keep_days)).await;
             }
             tokio::time::sleep(self.intervals.ship).await;

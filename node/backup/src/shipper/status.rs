@@ -21,6 +21,7 @@ pub struct Progress {
     pub error: Option<String>,
     /// Whether `error` means that what has been shipped cannot be restored.
     pub is_unusable: bool,
+    pub is_on_data_disk: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,6 +36,7 @@ pub(super) enum Job {
 pub(super) struct Tracked {
     is_shipping: bool,
     pub(super) saved_until: Option<Instant>,
+    pub(super) is_on_data_disk: bool,
     pub(super) snapshot_at_ms: Option<u64>,
     pub(super) shipped: Option<(String, u64)>,
     /// An operator has asked for a snapshot of this cluster time or later.
@@ -62,6 +64,7 @@ impl ShipperStatus {
             shipped: tracked.shipped.clone(),
             error: (!errors.is_empty()).then(|| errors.join("; ")),
             is_unusable: tracked.damage.is_some(),
+            is_on_data_disk: tracked.is_on_data_disk,
         })
     }
 

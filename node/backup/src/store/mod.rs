@@ -4,6 +4,8 @@ mod bucket;
 mod folder;
 mod retries;
 
+use std::os::unix::fs::MetadataExt as _;
+use std::path::Path;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
@@ -31,6 +33,15 @@ pub struct Store {
 enum Backend {
     Folder(folder::Folder),
     Bucket(Box<bucket::Bucket>),
+}
+
+/// Whether the target is a folder on the same file system as `data`. False if that cannot be found out.
+pub async fn shares_file_system(target: &BackupTarget, data: &Path) -> bool {
+    let BackupTarget::Folder(folder) = target else { return false };
+    let (folder, data, device) =
+        (Path::new(&**folder).to_owned(), data.to_owned(), |path| std::fs::metadata(path).ok());
+    let compare = crate::blocking::run(move || Some(device(folder)?.dev() == device(data)?.dev()));
+    matches!(tokio::time::timeout(SHORT_TIMEOUT, compare).await, Ok(Ok(Some(true))))
 }
 
 /// The names that a listing returns: those in `folder` that sort after `after` and before `before`.

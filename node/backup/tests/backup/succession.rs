@@ -3,7 +3,7 @@
 use booking::command::rejection::Conflict;
 use booking::command::{ChangeSuccession, EraseBuyer, SetRetention, SuccessionChange};
 use booking::ids::OrderId;
-use booking::operations::backups::lost_commands::{LossCount, LossTopic};
+use booking::operations::backups::lost_changes::{LossCount, LossTopic};
 use booking::{Payload, Rejection, Request};
 
 use crate::fixture::{self, SHOP};

@@ -28,6 +28,7 @@ const FAILING_MAX: Duration = Duration::from_secs(15);
 const VERSIONED_BUCKET: &str = "\n\nWARNING: this bucket keeps old versions, so what Usher deletes stays there and is \
     billed, including personal data that you have erased. Add a lifecycle rule that expires old versions, but never \
     current ones.";
+const ON_DATA_DISK: &str = "WARNING: the backup is on the same disk as the data, so one failure can lose both. Choose a bucket or another disk.";
 
 /// The subcommands of `usher backup`.
 #[derive(Debug, Subcommand)]
@@ -129,7 +130,8 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             });
             let saved = rest.put(SETTINGS, &body).await?;
             let is_versioned = saved.get("keeps_deleted_objects") == Some(&Value::Bool(true));
-            let warning = if is_versioned { VERSIONED_BUCKET } else { "" };
+            let on_data_disk = disk_warning(&saved).map(|warning| format!("\n\n{warning}")).unwrap_or_default();
+            let warning = if is_versioned { VERSIONED_BUCKET } else { &on_data_disk };
             output.result(&saved, || {
                 format!(
                     "The cluster now backs itself up to {}, and keeps {} days. The recovery key is\n\n    {}\n\nKeep \
@@ -183,6 +185,10 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
     Ok(())
 }
 
+fn disk_warning(backup: &Value) -> Option<String> {
+    (backup.get("on_data_disk") == Some(&Value::Bool(true))).then(|| ON_DATA_DISK.to_owned())
+}
+
 fn unblocked_warning(status: &Value) -> Option<String> {
     let count = status.get("lost_sales_unblocked")?.as_u64().filter(|count| *count > 0)?;
     Some(format!(
@@ -234,6 +240,7 @@ fn describe(status: &Value) -> String {
     lines.extend(
         field("/target/location").map(|at| format!("target: {at}, keeping {} days", text(status, "keep_days"))),
     );
+    lines.extend(disk_warning(status));
     lines.extend(field("/snapshot_at").map(|at| format!("newest snapshot: {at}")));
     lines.extend(field("/verification/at").map(|at| match field("/verification/problem") {
         Some(problem) => format!("verified: {at}, with a PROBLEM: {problem}"),

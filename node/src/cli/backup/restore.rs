@@ -1,6 +1,5 @@
 //! `usher backup restore` and `usher backup secret`.
 
-use std::collections::BTreeMap;
 use std::fs::OpenOptions;
 use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt as _;
@@ -12,7 +11,7 @@ use backup::later::{self, Known, Later, LaterOrder};
 use backup::restore::{self, Rebuilt, WaitingMessages};
 use backup::{ClusterSecrets, History, OnProgress, Repository};
 use booking::command::{ChangeLostSalesSearch, MarkRestored, SearchChange};
-use booking::operations::backups::lost_commands::{LossCount, LossTopic};
+use booking::operations::backups::lost_changes::LossCount;
 use booking::{Payload as _, State};
 use clap::Args;
 use client::{NegativeResult, Output, table, text, timestamp};
@@ -26,13 +25,9 @@ use crate::cli::{offline, read_config};
 use crate::config::{Config, read_secrets};
 
 pub(crate) const BEFORE_OPENING_SALES: &str = "Sales are closed after the restore. Next:
-  1. Open Lost sales in the staff pages (/admin/lost-sales). It lists what was sold or exchanged after the backup, with
-     the seats blocked where they are known. Restore or refund each sale there, now or later.
-  2. Go through the rest of that page. Without the old cluster's later log, nobody knows who has been erased, has
-     refused marketing or has lost their access since, so do those again.
-  3. Ask the desk about its last sales, exchanges and refunds, and block the seats of those that are not listed.
-     Then import the bank statements since the backup again.
-  4. Open sales on the page Today, or with: usher backup open-sales
+  1. Go through the page Lost sales (/admin/lost-sales). It lists what has happened since the backup, blocks the seats
+     of those sales, and says what only your colleagues can know.
+  2. Open sales on the page Today, or with: usher backup open-sales
      That stops the old cluster, should it come back. For a trial or a copy, add --copy.";
 
 /// What both ways to restore the continuous backup take.
@@ -41,7 +36,8 @@ pub(crate) struct RestoreOptions {
     /// Restore although the backup lacks files of the archive.
     #[arg(long)]
     incomplete: bool,
-    /// With --to: do not repeat the later erasures, refusals and revocations, because they are what you want to undo.
+    /// With --to: repeat no later change, such as an erasure, because that is what you want to undo. Staff can still
+    /// repeat each of them under Lost sales.
     #[arg(long, requires = "to")]
     no_repeat: bool,
 }
@@ -151,21 +147,13 @@ impl Restoration {
         later.orders(self.state.state()).iter().map(|order| order_json(later.state.state(), order)).collect()
     }
 
-    /// For each topic, how many commands will be repeated and how many only counted.
     fn later_changes(&self) -> Vec<Value> {
-        let mut counts = BTreeMap::<LossTopic, LossCount>::new();
-        for lost in self.later.iter().map(|later| &later.lost) {
-            lost.repeats
-                .iter()
-                .filter_map(|one| one.topic)
-                .for_each(|topic| counts.entry(topic).or_default().repeated += 1);
-            lost.counts.iter().for_each(|(topic, count)| counts.entry(*topic).or_default().missing += count);
-        }
+        let counts = self.later.iter().flat_map(|later| later.lost.counts(self.state.state(), later.state.state()));
         let line = |(topic, LossCount { repeated, missing })| {
             let (topic, description) = api::describe_loss(topic);
             json!({ "topic": topic, "description": description, "repeated": repeated, "missing": missing })
         };
-        counts.into_iter().map(line).collect()
+        counts.map(line).collect()
     }
 
     /// The warnings, and what would be lost.
@@ -265,7 +253,7 @@ fn caveats(orders: &[Value], changes: &[Value], warnings: &[String]) -> Vec<Stri
     }
     if !changes.is_empty() {
         lines.push(
-            "\nOther later changes. Usher repeats some by itself, and staff enter the missing ones again:".to_owned(),
+            "\nOther later changes. Usher repeats some by itself, and Lost sales lists all of them by name:".to_owned(),
         );
         lines.push(list(changes, &["description", "repeated", "missing"]));
     }

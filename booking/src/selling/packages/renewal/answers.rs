@@ -69,7 +69,7 @@ impl State {
             end: !matches!(right.state, Ordered(_) | Kept(_) | Ended | Lapsed | Cancelled(_)),
             undo: matches!(right.state, Moving(_))
                 || (matches!(right.state, Paused | Ended) && has_seats && is_in_time && has_claim),
-            bring_back: is_staff && has_seats && matches!(right.state, Paused | Ended | Lapsed | Cancelled(_)),
+            bring_back: is_staff && has_seats && right.state.is_given_up(),
         }
     }
 }
@@ -99,7 +99,7 @@ fn undo(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: Renewa
 
 pub(crate) fn answer(state: &mut State, cx: &mut Context, actor: Actor, c: &AnswerRight) -> Result<(), Rejection> {
     let mut right = rights::find(state, c.right, c.organization)?;
-    let can = state.choices(&right, c.organization.is_some(), cx.now_ms);
+    let can = state.choices(&right, c.organization.is_some(), cx.decided_ms());
     // Whoever answers knows of the offer.
     right.mark_told(state, cx.now_ms, Telling::Other);
     match (&c.answer, state.renewal(right.package).and_then(|renewal| renewal.terms)) {

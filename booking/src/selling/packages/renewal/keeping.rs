@@ -6,7 +6,7 @@ use std::sync::Arc;
 use itertools::Itertools as _;
 
 use super::seating::{Seating, seats_and_areas};
-use super::{News, RightState, SeatRight, recovering, rights};
+use super::{News, RightState, SeatRight, recovering, restoring, rights};
 use crate::catalogue::ShowtimeState;
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, DeskPaymentInput, HoldRight, IssueInvoice, Pay, PlaceOrder, TenderInput};
@@ -65,7 +65,7 @@ fn prepare(
     for date in &seating.seats.dates {
         // A date that was postponed at the rollover may lack substitutes.
         let places = seating
-            .blocked_on(right, date, &party)
+            .places_of_party(right, date, &party)
             .map_or_else(|| holding::places_on(&seating.seats, date, &party), Ok)?;
         let from_block = from_block(state, right, date, &places);
         let one = holding::price_date(date, &seating.prices, &party, &seats, places)?;
@@ -73,12 +73,6 @@ fn prepare(
         evenings.push(PricedDate { from_block, ..one });
     }
     Ok((seats, evenings))
-}
-
-/// Whether an order that a restore has lost renews it, and staff have not dealt with that yet.
-pub(super) fn is_kept_by_lost_sale(state: &State, right: &SeatRight) -> bool {
-    let orders = state.open_lost_sales().filter_map(|sale| sale.order.as_ref());
-    orders.flat_map(|lost| lost.order.season_seats()).any(|seat| seat.right == Some(right.id))
 }
 
 /// Whether one of a hold's dates has been cancelled since it was placed.
@@ -91,7 +85,7 @@ fn is_outdated(state: &State, hold: &Hold) -> bool {
 fn hold_seats(state: &mut State, cx: &mut Context, right: &SeatRight, id: HoldId) -> Result<Arc<Hold>, Rejection> {
     if !matches!(right.state, RightState::Open | RightState::Moving(_)) {
         return Err(Conflict::RightNotOpen.into());
-    } else if is_kept_by_lost_sale(state, right) {
+    } else if restoring::is_kept_by_lost_sale(state, right) {
         return Err(Conflict::RightInLostSale.into());
     }
     holding::expire_due(state, cx, right.package);
@@ -168,7 +162,23 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
     let ids: Vec<_> = order.season_seats().iter().filter(is_new).filter_map(|seat| seat.right).dedup().collect();
     for id in ids {
         let Some(mut right) = state.seat_right(id).map(|right| SeatRight::clone(right)) else { continue };
+        let own = || order.season_seats().iter().filter(|seat| seat.right == Some(id));
+        let follows_order = state.follows(rules_version::NAMED_LOSSES);
+        // A restored order has not taken its places from the right's blocks, and cannot give them back there.
+        let is_restored = follows_order && order.was_restored();
         match order.state {
+            OrderState::Cancelled | OrderState::Failed
+                if is_restored && right.state == RightState::Ordered(order.id) =>
+            {
+                restoring::place_again(state, cx, right);
+            }
+            OrderState::Pending
+                if is_restored && !matches!(right.state, RightState::Ordered(_) | RightState::Kept(_)) =>
+            {
+                right.release(state, cx);
+                right.take_seats(own());
+                right.enter(state, cx, RightState::Ordered(order.id));
+            }
             OrderState::Cancelled | OrderState::Failed => {
                 let terms = state.renewal(right.package).and_then(|renewal| renewal.terms);
                 if let Some(terms) = terms.filter(|_| right.state == RightState::Ordered(order.id)) {
@@ -184,8 +194,10 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order) {
             }
             // A late payment, or a sale that is restored, also keeps a right that has lapsed meanwhile.
             OrderState::Paid | OrderState::PartlyRefunded if !matches!(right.state, RightState::Kept(_)) => {
-                let own = order.season_seats().iter().filter(|seat| seat.right == Some(id));
-                right.quoted = own.map(|seat| order.price_of(seat.id)).sum();
+                if follows_order {
+                    right.take_seats(own());
+                }
+                right.quoted = own().map(|seat| order.price_of(seat.id)).sum();
                 *right.missing_dates = recovering::dates_without(state, &right, order);
                 right.enter(state, cx, RightState::Kept(order.id));
                 recovering::block_missing_dates(state, cx, &[id]);

@@ -9,6 +9,7 @@
 //! - `answers`, `keeping`: what subscribers decide, and the order that follows
 //! - `telling`: whether a subscriber knows of their offer
 //! - `recovering`: seats that a renewal would otherwise lose
+//! - `restoring`: what a restore from a backup leaves in doubt
 //! - `offers`: what a right costs and brings
 //! - `wishes`, `swaps`, `moving`: asking for other seats, working the swap round out, and changing seats
 //! - `waitlist`: who gets the seats that are left
@@ -20,6 +21,7 @@ pub(crate) mod keeping;
 pub(crate) mod moving;
 mod offers;
 pub(crate) mod recovering;
+pub(crate) mod restoring;
 pub(crate) mod rights;
 pub(crate) mod rollover;
 mod seating;
@@ -50,7 +52,7 @@ use crate::selling::holds;
 use crate::state::{Context, Position, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
-use crate::{Proposal, Reply, Request, limits};
+use crate::{Added, Proposal, Reply, Request, limits, rules_version};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct RenewalTerms {
@@ -91,6 +93,8 @@ pub struct Renewal {
     pub work: Option<Work>,
     /// Whether the end of the swap round has been dealt with.
     pub has_closed_swaps: bool,
+    /// After a restore, no deadline takes effect until staff have saved the terms again.
+    pub is_paused: Added<(), 12>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -121,8 +125,8 @@ impl Index<Renewal> for RenewalIndex {
     type Entry = Option<(u64, PackageId)>;
 
     fn entry(id: PackageId, renewal: &Arc<Renewal>) -> Self::Entry {
-        let swaps_end = renewal.terms.filter(|_| !renewal.has_closed_swaps).map(|terms| terms.swaps_until_ms);
-        Some((renewal.work.map(|_| 0).or(swaps_end)?, id))
+        let swaps_end = renewal.terms.filter(|_| !renewal.has_closed_swaps && renewal.is_running());
+        Some((renewal.work.map(|_| 0).or(swaps_end.map(|terms| terms.swaps_until_ms))?, id))
     }
 
     fn set(&mut self, entry: &Self::Entry, present: bool) {
@@ -134,9 +138,14 @@ impl Index<Renewal> for RenewalIndex {
 
 impl Renewal {
     fn of(state: &State, package: &Package) -> Self {
-        let (organization, (follows, terms, work, has_closed_swaps)) = (package.organization, Default::default());
-        let new = Self { package: package.id, organization, follows, terms, work, has_closed_swaps };
+        let (organization, (follows, terms, work, has_closed_swaps, is_paused)) =
+            (package.organization, Default::default());
+        let new = Self { package: package.id, organization, follows, terms, work, has_closed_swaps, is_paused };
         state.renewal(package.id).map_or(new, |known| Self::clone(known))
+    }
+
+    pub(crate) fn is_running(&self) -> bool {
+        self.terms.is_some() && self.is_paused.is_none()
     }
 
     /// A review can always start again, but other work must not be cut short.
@@ -181,6 +190,15 @@ fn check_terms(old: &Renewal, dates: &PackageDates<'_>, terms: RenewalTerms) -> 
     }
 }
 
+/// Those who were reminded of a deadline that is now later get a reminder of the new one.
+fn remind_again(state: &mut State, cx: &mut Context, package: PackageId, old: RenewalTerms, new: RenewalTerms) {
+    let reminded = state.rights_in(package).filter(|right| right.is_reminded && right.state == RightState::Open);
+    let later: Vec<_> = reminded.filter(|right| right.deadline_ms(old) < new.answer_by_ms).map(|one| one.id).collect();
+    for id in later {
+        state.renewals.rights.update(&mut cx.journal, id, |right| right.is_reminded = false);
+    }
+}
+
 pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeRenewal) -> Result<(), Rejection> {
     let package = super::find(state, c.package, c.organization)?;
     let (mut renewal, dates) = (Renewal::of(state, &package), PackageDates::new(state, &package, cx.now_ms));
@@ -190,13 +208,18 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeRenewal) -> 
             let old = super::find(state, from, c.organization)?;
             if old.details.showtimes.iter().any(|date| package.details.showtimes.contains(date)) {
                 return Err(Violation::RolloverSharesDate.into());
+            } else if restoring::has_lost_sales(state, c.package) {
+                return Err(Conflict::RolloverAwaitsLostSales.into());
             }
             seating::Seating::new(state, &package, cx.now_ms)?;
             (renewal.follows, renewal.work) = (Some(from), Some(Work::RollOver(SeasonTicketId(0))));
         }
         RenewalChange::Terms(terms) => {
             check_terms(&renewal, &dates, terms)?;
-            (renewal.terms, renewal.work) = (Some(terms), Some(Work::Review(FIRST)));
+            if let Some(old) = renewal.terms.filter(|_| state.follows(rules_version::RENEWED_ONCE)) {
+                remind_again(state, cx, c.package, old, terms);
+            }
+            (renewal.terms, renewal.work, *renewal.is_paused) = (Some(terms), Some(Work::Review(FIRST)), None);
             renewal.has_closed_swaps = terms.swaps_until_ms <= cx.now_ms;
         }
         RenewalChange::CloseSwaps => {

@@ -52,7 +52,7 @@ impl<'a> Offers<'a> {
         let Self(seating) = self;
         let party = seating.party(&seating.members(right).ok()?).ok().filter(|party| !party.is_empty())?;
         let elsewhere = |date: &Date<'_>| {
-            let places = seating.blocked_on(right, date, &party)?;
+            let places = seating.places_of_party(right, date, &party)?;
             let own = party.iter().map(|one| seating.seats.counterpart(date, one.place));
             (!places.iter().copied().map(Some).eq(own)).then_some((date.showtime.id, places))
         };

@@ -77,9 +77,9 @@ fn rights_of<'s>(state: &'s State, order: &'s Order) -> impl Iterator<Item = &'s
 }
 
 /// Runs when staff have refunded tickets. Taking back a renewal that they have just sold is no cancellation.
-pub(crate) fn follow_refund(state: &mut State, cx: &mut Context, order: &Order) {
+pub(crate) fn follow_refund(state: &mut State, cx: &mut Context, order: &Order, refunded_at_ms: u64) {
     let is_by_staff = order.history.first().is_some_and(|(_, actor, _)| !matches!(actor, Actor::Node | Actor::Buyer));
-    if !is_by_staff || !order.payment.is_at_desk() || order.placed_at_ms + limits::RENEWAL_UNDO_MS <= cx.now_ms {
+    if !is_by_staff || !order.payment.is_at_desk() || order.placed_at_ms + limits::RENEWAL_UNDO_MS <= refunded_at_ms {
         return;
     }
     let undone = rights_of(state, order).filter(|right| right.state == RightState::Cancelled(order.id));

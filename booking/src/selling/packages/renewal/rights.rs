@@ -1,5 +1,6 @@
 //! A party's right to its seats in a package, until it has become an order or was given up.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -9,7 +10,7 @@ use super::{FIRST, Rank, RenewalTerms, ToldState, Wish, answers, seating, waitli
 use crate::catalogue::blocks;
 use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource};
-use crate::finance::terminations::{Contract, Declaration, Termination, TerminationState};
+use crate::finance::terminations::Termination;
 use crate::ids::{
     BlockId, CustomerId, HoldId, MessageId, OrderId, OrganizationId, PackageId, RightId, SeasonTicketId, ShowtimeId,
     VenueId,
@@ -73,6 +74,10 @@ impl RightState {
     /// Whether its places are kept from other sales.
     pub const fn is_undecided(&self) -> bool {
         matches!(self, Self::Placing | Self::Draft | Self::Open | Self::Moving(_) | Self::Ordered(_))
+    }
+
+    pub(crate) const fn is_given_up(&self) -> bool {
+        matches!(self, Self::Paused | Self::Ended | Self::Lapsed | Self::Cancelled(_))
     }
 
     const fn claims_seats(&self) -> bool {
@@ -296,18 +301,23 @@ impl SeatRight {
             Some(meant) => Some(meant) == order,
             None => customer.is_some_and(|customer| customer.details.has_email(&notice.declaration.sender.email)),
         };
-        state.terminations_of(self.organization).any(|notice| {
-            let Declaration { contract, cancels_at, .. } = notice.declaration;
-            notice.state == TerminationState::Open
-                && contract == Contract::Subscription
-                && cancels_at.is_some()
-                && is_theirs(notice)
-        })
+        state.open_cancellations_of_subscriptions(self.organization).any(|notice| is_theirs(notice))
     }
 
     /// Whether it should have been renewed on invoice, but could not be ordered.
     pub fn is_overdue(&self) -> bool {
         self.state == RightState::Open && self.due_ms.is_none() && !self.is_untold()
+    }
+
+    /// Takes the seats of the season tickets that renew it. They differ if a restore has lost a move.
+    pub(super) fn take_seats<'a>(&mut self, sold: impl Iterator<Item = &'a SeasonSeat>) {
+        let seats: Box<[_]> =
+            sold.map(|seat| SeasonSeat { id: SeasonTicketId(0), right: None, ..seat.clone() }).collect();
+        let labels = |seats: &[SeasonSeat]| seats.iter().map(|seat| seat.label.clone()).collect::<BTreeSet<_>>();
+        if seats.len() != self.seats.len() || labels(&seats) != labels(&self.seats) {
+            self.former = self.seats.iter().map(|seat| seat.label.clone()).collect();
+        }
+        self.seats = seats;
     }
 
     pub(super) fn block_id(&self, showtime: ShowtimeId) -> BlockId {
@@ -330,9 +340,10 @@ impl SeatRight {
         if news != News::Invited || terms.answer_by_ms < cx.now_ms + limits::DAY_MS {
             self.offered_until_ms = cx.now_ms + terms.offer_ms;
         }
-        (self.is_reminded, self.quoted) = (false, seating::price_of(state, &self, cx.now_ms));
+        let (price, season_price) = seating::prices_of(state, &self, cx.now_ms).unzip();
+        (self.is_reminded, self.quoted) = (false, price.unwrap_or(0));
         if state.follows(rules_version::TOLD_SUBSCRIBERS) {
-            *self.season_price = seating::season_price_of(state, &self, cx.now_ms);
+            *self.season_price = season_price;
             if self.agreed.is_none() {
                 self.note_agreed_price(state);
             }
@@ -476,7 +487,8 @@ impl State {
     /// Whether the subscriber may see it. Until then, the package itself may be a secret.
     pub fn is_invited(&self, right: &SeatRight) -> bool {
         self.renewal(right.package).is_some_and(|renewal| renewal.terms.is_some())
-            && !matches!(right.state, RightState::Placing | RightState::Draft | RightState::Impossible(_))
+            && (right.told.is_some()
+                || !matches!(right.state, RightState::Placing | RightState::Draft | RightState::Impossible(_)))
     }
 
     /// The rights whose id is in a range, in the order of their ids.

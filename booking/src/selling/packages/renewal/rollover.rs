@@ -8,12 +8,12 @@ use itertools::Itertools as _;
 use super::rights::Origin;
 use super::seating::{Seated, Seating, best_seats};
 use super::{Obstacle, Rank, Renewal, RightState, SeatRight};
-use crate::Added;
 use crate::ids::{RightId, SeasonTicketId};
 use crate::selling::orders::TicketPlace;
-use crate::selling::packages::{SeasonTicket, SeasonTicketState};
+use crate::selling::packages::{SeasonSeat, SeasonTicket, SeasonTicketState, season_tickets};
 use crate::state::{Context, State};
 use crate::store::digest;
+use crate::{Added, rules_version};
 
 /// Blocks the right's own places where they are free, and leaves anything else to `settle`.
 pub(super) fn secure(state: &mut State, cx: &mut Context, mut right: SeatRight, seated: Option<Seated>) {
@@ -25,13 +25,48 @@ pub(super) fn secure(state: &mut State, cx: &mut Context, mut right: SeatRight, 
     right.enter(state, cx, new);
 }
 
-fn add(state: &mut State, cx: &mut Context, right: SeatRight) {
-    let is_known = state.seat_right(right.id).is_some_and(|known| !matches!(known.state, RightState::Impossible(_)));
-    if !is_known {
-        let seating = Seating::of(state, &right, cx.now_ms).ok();
-        let seated = seating.and_then(|seating| seating.seat_partly(&seating.members(&right).ok()?).ok());
-        secure(state, cx, right, seated);
+/// The season tickets of the new package that a party has already: from a renewal that was restored, or from a purchase
+/// that takes the place of one. Fewer and other seats than the party's own are an addition, such as one for a friend.
+fn already_bought(state: &State, right: &SeatRight) -> Option<Vec<Arc<SeasonTicket>>> {
+    let is_own = |new: &SeasonSeat| right.seats.iter().any(|old| (old.venue, &old.place) == (new.venue, &new.place));
+    let bought = right.customer.into_iter().flat_map(|id| state.season_tickets_of_customer(id));
+    let bought = bought.filter(|one| one.seat.package == right.package && one.seat.right.is_none());
+    let mut parties = bought.filter(|one| one.state == SeasonTicketState::Active).map(|one| state.party_of(one));
+    let party = match state.season_ticket_of_right(right.id) {
+        Some(renewed) => state.party_of(renewed),
+        None => parties.find(|party| party.len() >= right.seats.len() || party.iter().any(|one| is_own(&one.seat)))?,
+    };
+    Some(party.into_iter().cloned().collect())
+}
+
+/// Stores a right as one that these season tickets have renewed.
+fn keep(state: &mut State, cx: &mut Context, mut right: SeatRight, party: &[Arc<SeasonTicket>]) {
+    let Some(order) = party.first().map(|first| first.order) else { return };
+    let has = |wanted| party.iter().any(|one| one.state == wanted);
+    let new = match (has(SeasonTicketState::Pending), has(SeasonTicketState::Active)) {
+        (true, _) => RightState::Ordered(order),
+        (false, true) => RightState::Kept(order),
+        (false, false) => RightState::Cancelled(order),
+    };
+    let price = |one: &Arc<SeasonTicket>| Some(state.order_in_memory(order)?.price_of(one.seat.id));
+    right.quoted = party.iter().filter_map(|one| price(one).or(*one.price)).sum();
+    right.take_seats(party.iter().map(|one| &one.seat));
+    for one in party {
+        season_tickets::link(state, cx, one.seat.id, &right);
     }
+    right.enter(state, cx, new);
+}
+
+fn add(state: &mut State, cx: &mut Context, right: SeatRight) {
+    if state.seat_right(right.id).is_some_and(|known| !matches!(known.state, RightState::Impossible(_))) {
+        return;
+    }
+    if let Some(party) = already_bought(state, &right).filter(|_| state.follows(rules_version::RENEWED_ONCE)) {
+        return keep(state, cx, right, &party);
+    }
+    let seating = Seating::of(state, &right, cx.now_ms).ok();
+    let seated = seating.and_then(|seating| seating.seat_partly(&seating.members(&right).ok()?).ok());
+    secure(state, cx, right, seated);
 }
 
 /// Rolls over the party that begins with the season ticket `from` or the next. Returns where to go on.

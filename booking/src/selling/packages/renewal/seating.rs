@@ -221,7 +221,7 @@ impl<'a> Seating<'a> {
     }
 
     /// The places that a right has on a date, in the order of its party. `None` unless everybody has one.
-    pub(super) fn blocked_on(
+    pub(super) fn places_of_party(
         &self,
         right: &SeatRight,
         date: &Date<'_>,
@@ -319,15 +319,11 @@ impl SeatRight {
     }
 }
 
-/// What keeping a right costs now, in minor units; 0 if it cannot be kept.
-pub(super) fn price_of(state: &State, right: &SeatRight, now_ms: u64) -> i64 {
-    let seating = Seating::of(state, right, now_ms).ok();
-    seating.and_then(|seating| seating.price(&seating.members(right).ok()?).ok()).unwrap_or(0)
-}
-
-/// The same for all dates of the season, even those that are over or cancelled.
-pub(super) fn season_price_of(state: &State, right: &SeatRight, now_ms: u64) -> Option<i64> {
+/// What keeping a right costs now, and for all dates of the season, even those that are over or cancelled. Both are in
+/// minor units. `None` if it cannot be kept.
+pub(super) fn prices_of(state: &State, right: &SeatRight, now_ms: u64) -> Option<(i64, i64)> {
     let seating = Seating::of(state, right, now_ms).ok()?;
-    let party = seating.party(&seating.members(right).ok()?).ok()?;
-    Some(party.iter().map(|one| one.price.cost_on(&seating.dates, |_| true)).sum())
+    let members = seating.members(right).ok()?;
+    let whole = seating.party(&members).ok()?.iter().map(|one| one.price.cost_on(&seating.dates, |_| true)).sum();
+    Some((seating.price(&members).ok()?, whole))
 }

@@ -1,9 +1,12 @@
 //! The work on rights that is done in batches, and what happens at their deadlines. A batch is bounded by the number of
 //! dates that it touches, so that other sales go on between two of them.
 
-use super::{FIRST, News, Renewal, RenewalTerms, RightState, SeatRight, Work, keeping, rollover, seating, waitlist};
+use super::{
+    FIRST, News, Renewal, RenewalTerms, RightState, SeatRight, Work, keeping, restoring, rollover, seating, waitlist,
+};
 use crate::command::Actor;
 use crate::ids::PackageId;
+use crate::operations::backups::lost_changes::{self, Parent};
 use crate::selling::packages::holding;
 use crate::state::{Context, State};
 use crate::{limits, rules_version};
@@ -56,8 +59,14 @@ fn step(state: &mut State, cx: &mut Context, renewal: &Renewal, work: Work) -> (
         }
         Work::Review(from) => {
             let next = state.rights_in_from(renewal.package, from).next().map(|one| SeatRight::clone(one));
+            let parent = Parent::Renewal(renewal.package);
             match next {
                 Some(right) => (Some(Work::Review(rollover::after(right.rank()))), review(state, cx, renewal, right)),
+                // Lost answers and swaps can be repeated once everybody has their offer, and need a review themselves.
+                None if renewal.is_running() && lost_changes::repeat_next(state, cx, parent) => {
+                    let is_last = lost_changes::next_waiting(state, parent).is_none();
+                    (Some(if is_last { Work::Review(FIRST) } else { work }), HEAVY)
+                }
                 None => (renewal.has_closed_swaps.then_some(Work::Offer(FIRST)), 1),
             }
         }
@@ -98,7 +107,7 @@ fn work_on(state: &mut State, cx: &mut Context, mut renewal: Renewal) {
 /// Returns how heavy it was.
 fn fall_due(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: RenewalTerms) -> usize {
     holding::expire_due(state, cx, right.package);
-    if keeping::is_kept_by_lost_sale(state, &right) || right.has_open_cancellation(state) {
+    if restoring::is_in_doubt(state, &right) || right.has_open_cancellation(state) {
         right.due_ms = Some(cx.now_ms + limits::DAY_MS);
         right.enter(state, cx, RightState::Open);
         return HEAVY;
@@ -128,7 +137,7 @@ fn fall_due(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: Re
         return 1;
     }
     let weight = if right.continues(state) { HEAVY } else { 2 };
-    if right.continues(state) && seating::price_of(state, &right, cx.now_ms) > right.quoted {
+    if right.continues(state) && seating::prices_of(state, &right, cx.now_ms).unwrap_or_default().0 > right.quoted {
         right.offer(state, cx, News::Offered);
     } else if right.continues(state) {
         // It stays open if it cannot be ordered, and staff see that it is overdue.

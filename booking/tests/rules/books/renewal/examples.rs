@@ -4,7 +4,7 @@ use booking::catalogue::ShowtimeState;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
     Access, CancelSubscription, ChangeCustomer, CreateCustomer, CustomerChange, DeletePackage, EraseCustomer,
-    LostSaleDecision, MoveRights, Overrides, RenewalChange, Reseat, SetSeasonTicket, UpdatePackage,
+    MoveRights, Overrides, RenewalChange, Reseat, SetSeasonTicket, UpdatePackage,
 };
 use booking::customers::importing::RowOutcome;
 use booking::finance::terminations::{Contract, Ending};
@@ -432,27 +432,4 @@ fn a_right_follows_what_happens_to_last_seasons_order_and_customer() {
     theatre.wait_days(ANSWER_MS);
     theatre.wait(SHOW_START_MS + SEASON_MS + RIGHT_KEPT_MS + 15 * DAY_MS - theatre.now_ms());
     assert_eq!(theatre.rights().len(), 0, "rights do not stay for ever");
-}
-
-#[test]
-fn a_restore_repeats_lost_answers_and_invoices_nobody_twice() {
-    let mut old = in_renewal(true);
-    let (ada, ben) = (old.right("ada").id, old.right("ben").id);
-    let post = old.post.clone();
-    let office = old.office.losing(|office| {
-        let mut later = Theatre { office: office.clone(), season: 1, post: post.clone() };
-        later.answer(ben, Answer::End).unwrap();
-        later.wait_days(ANSWER_MS);
-        *office = later.office;
-    });
-    let (mut new, RightState::Kept(order)) = (Theatre { office, season: 1, post }, old.right("ada").state.clone())
-    else {
-        panic!()
-    };
-    new.wait_days(2 * DAY_MS);
-    new.office.decide_lost(order, LostSaleDecision::Restore).unwrap();
-    new.wait_days(2 * DAY_MS);
-    let states = [ada, ben].map(|id| new.state().seat_right(id).unwrap().state.clone());
-    assert_eq!(states, [RightState::Kept(order), RightState::Ended]);
-    assert_eq!((new.on_each_date(11), new.state().season_tickets_in(package(1)).count()), ([Sold; 3], 2));
 }

@@ -3,12 +3,14 @@
 //! - `examples`: single cases
 //! - `telling`: nobody lapses or is invoiced untold; letters
 //! - `recovering`: dates that are called off, undoing at the desk, late transfers
+//! - `restores`: law 9 for renewals, swaps, households and gift memberships
 //! - `random`: subscribers, staff and time act over three seasons
 //! - `swaps`: the swap round against a search of all possible results
 
 mod examples;
 mod random;
 mod recovering;
+mod restores;
 mod swaps;
 mod telling;
 

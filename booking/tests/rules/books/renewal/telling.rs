@@ -42,6 +42,10 @@ impl Theatre {
         }
     }
 
+    pub(super) fn forget_reach(&mut self, id: RightId) {
+        self.post.reached.remove(&id);
+    }
+
     fn deliver(&mut self, kind: &MessageKind, days: u64) {
         if let MessageKind::SeatRight(about) = kind
             && about.news.has_offer()
