@@ -2654,6 +2654,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/lost-changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the changes that a restore has lost
+         * @description They come from the old cluster's log, and are kept for 90 days. Those of keys and accounts need the scope `audit`, and those of the cluster an operator.
+         */
+        get: operations["get_lost-changes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/lost-changes/{change}/decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Decide about a lost change
+         * @description `done` ticks it off, and `reopen` undoes that. `repeat` makes the change again, and fails as that change would.
+         */
+        post: operations["post_lost-changes_change_decision"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/lost-sales": {
         parameters: {
             query?: never;
@@ -4329,7 +4369,7 @@ export interface paths {
         get: operations["get_packages_package_renewal"];
         /**
          * Open a renewal, or change its deadlines
-         * @description The first time, every subscriber is invited by e-mail or by letter, which cannot be undone. An earlier deadline invites them again. The package must not be a draft; its `on_sale_from` keeps new subscribers out.
+         * @description The first time, every subscriber is invited by e-mail or by letter, which cannot be undone. An earlier deadline invites them again, and a later one has its own reminder. It also ends a pause after a restore. The package must not be a draft; its `on_sale_from` keeps new subscribers out.
          */
         put: operations["put_packages_package_renewal"];
         post?: never;
@@ -7816,6 +7856,8 @@ export interface components {
             keep_days: number;
             /** @description Whether the bucket keeps what is deleted as old versions, so that it needs a lifecycle rule that expires them. */
             keeps_deleted_objects: boolean;
+            /** @description Whether the folder is on the same file system as the data of this node, so that both can be lost at once. */
+            on_data_disk: boolean;
             /** @description Keep it away from the cluster's machines. Nothing can be restored without it. */
             recovery_key: string;
             target: components["schemas"]["BackupTarget"];
@@ -7852,6 +7894,8 @@ export interface components {
             lost_sales: number;
             /** @description Those of them whose places Usher cannot block, because it does not know them or their seating plan. */
             lost_sales_unblocked: number;
+            /** @description Whether the folder is on the same file system as the data of the leader, so that both can be lost at once. */
+            on_data_disk: boolean;
             replaced?: components["schemas"]["Successor"] | null;
             restore?: components["schemas"]["LastRestore"] | null;
             /**
@@ -8876,7 +8920,7 @@ export interface components {
          * @description The kind of a health condition. Nodes send it to each other, and skip the kinds that they do not know.
          * @enum {string}
          */
-        ConditionKind: "no_majority" | "node_damaged" | "node_down" | "node_not_ready" | "cluster_replaced" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "archive_lost" | "backup_unusable" | "backup_behind" | "backup_damaged" | "lost_sales" | "backup_off" | "two_nodes" | "node_drained" | "archive_incomplete" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused" | "single_node";
+        ConditionKind: "no_majority" | "node_damaged" | "node_down" | "node_not_ready" | "cluster_replaced" | "sales_closed" | "cluster_time_wrong" | "payments_refused" | "payments_failing" | "mail_paused" | "disk_nearly_full" | "archive_lost" | "backup_unusable" | "backup_behind" | "backup_damaged" | "lost_sales" | "backup_off" | "backup_on_data_disk" | "two_nodes" | "node_drained" | "archive_incomplete" | "disk_low" | "certificate_failing" | "certificate_expires" | "clock_wrong" | "sms_paused" | "single_node";
         Confirmation: {
             /** @description For the header `X-Confirmation`. Valid in this session for five minutes. */
             token: string;
@@ -9230,7 +9274,7 @@ export interface components {
              * @description What was done
              * @enum {string}
              */
-            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed";
+            action: "organization_created" | "key_created" | "key_revoked" | "venue_created" | "venue_changed" | "venue_deleted" | "plan_imported" | "event_created" | "event_changed" | "event_deleted" | "showtimes_created" | "showtime_changed" | "showtime_cancelled" | "places_blocked" | "places_unblocked" | "image_added" | "vouchers_created" | "voucher_changed" | "voucher_deleted" | "order_sold" | "order_given" | "order_changed" | "order_cancelled" | "order_refunded" | "showtime_refunded" | "ticket_transferred" | "task_retried" | "task_resolved" | "ticket_key_changed" | "member_invited" | "invitation_revoked" | "member_joined" | "member_changed" | "member_removed" | "ownership_transferred" | "signed_in" | "signed_out" | "password_set" | "account_changed" | "account_deleted" | "second_factor_set" | "second_factor_removed" | "operator_added" | "operator_removed" | "signing_key_added" | "client_created" | "client_changed" | "client_deleted" | "program_allowed" | "program_ended" | "token_reused" | "password_guessed" | "code_guessed" | "node_added" | "node_removed" | "node_promoted" | "leader_moved" | "backup_taken" | "organization_changed" | "tickets_moved" | "tickets_sent" | "letter_retried" | "passkey_added" | "passkey_removed" | "node_drained" | "node_resumed" | "order_placed" | "hold_extended" | "hold_released" | "waitlist_changed" | "seats_offered" | "waitlist_entry_removed" | "template_used" | "template_reset" | "quiet_hours_changed" | "waitlist_invited" | "message_sent" | "message_stopped" | "messages_changed" | "buyer_erased" | "retention_changed" | "orders_imported" | "imported_tickets_sent" | "showtime_deleted" | "plan_deleted" | "example_made" | "example_removed" | "hold_overridden" | "seats_reserved" | "refund_paid_out" | "invoice_paid" | "tickets_reissued" | "till_opened" | "cash_moved" | "till_closed" | "gift_sold" | "invoice_issued" | "invoice_settings_changed" | "report_schedule_changed" | "bank_account_changed" | "bank_statement_imported" | "bank_credit_decided" | "gift_shop_changed" | "payment_keys_saved" | "payment_mode_changed" | "queue_changed" | "webhook_created" | "webhook_changed" | "webhook_deleted" | "sites_changed" | "wallet_saved" | "wallet_removed" | "gift_blocked" | "gift_unblocked" | "gift_replaced" | "gift_voided" | "other_register_on" | "other_register_off" | "posting_reversed" | "payment_method_changed" | "accounting_settings_changed" | "month_closed" | "bank_credit_corrected" | "bank_columns_changed" | "operator_invited" | "time_set_forward" | "time_set_back" | "backup_set_up" | "backup_turned_off" | "backup_restored" | "sales_opened" | "set_aside_sent" | "join_token_used" | "mail_server_set" | "mail_server_turned_off" | "hold_changed" | "cluster_replaced" | "lost_sale_restored" | "lost_sale_refunded" | "lost_sale_dismissed" | "lost_sale_reopened" | "promoter_link_created" | "promoter_link_revoked" | "showtime_change_undone" | "showtime_change_completed" | "customer_created" | "customer_changed" | "customers_merged" | "customers_unmerged" | "customer_erased" | "customers_imported" | "customer_settings_changed" | "tickets_exchanged" | "ticket_returned" | "ticket_taken_back" | "choice_offered" | "archive_given_up" | "customers_exported" | "organization_exported" | "package_created" | "package_changed" | "package_deleted" | "season_ticket_ended" | "season_ticket_reinstated" | "card_replaced" | "transfer_undone" | "renewal_changed" | "subscribers_imported" | "right_answered" | "subscription_cancelled" | "rights_moved" | "package_waitlist_joined" | "extra_saved" | "fund_saved" | "membership_scheme_saved" | "membership_granted" | "membership_changed" | "membership_ended" | "members_imported" | "links_replaced" | "termination_changed" | "tickets_scanned" | "extras_collected" | "waitlist_joined" | "waitlist_entry_changed" | "alert_requested" | "consent_given" | "consent_refused" | "template_saved" | "image_changed" | "membership_activated" | "party_rung" | "pickup_changed" | "termination_declared" | "letters_posted" | "right_brought_back" | "account_created" | "rolled_over" | "swap_round_ended";
             /** @description ID of a user, API key or client; or `node`. */
             actor: string;
             /** @description The actor's current name; null if the actor no longer exists. */
@@ -11022,7 +11066,7 @@ export interface components {
             description: string;
             /**
              * Format: int32
-             * @description How many staff have to enter again.
+             * @description How many it has not. `/api/v1/lost-changes` names them.
              */
             missing: number;
             /**
@@ -11039,6 +11083,58 @@ export interface components {
             /** @description True until this node has seen that the continuous backup lacks it too. It cannot be given up before. */
             may_be_in_backup: boolean;
         };
+        /** @description A change from after the backup. The fields from `at` to `changes` are those of the audit log. */
+        LostChange: {
+            action: string;
+            /** @description It can also be `buyer`. */
+            actor: string;
+            actor_name?: string | null;
+            at: components["schemas"]["Time"];
+            can_repeat: boolean;
+            changes?: components["schemas"]["AuditChange"][];
+            /** Format: int32 */
+            count: number;
+            id: string;
+            name: string;
+            object: string;
+            object_name?: string | null;
+            /** @description What it belongs to, if that exists now. */
+            order?: string | null;
+            package?: string | null;
+            /** @description For whom it was made. */
+            people: components["schemas"]["LostChangePerson"][];
+            performance?: components["schemas"]["AuditPerformance"] | null;
+            state: components["schemas"]["LostChangeState"];
+            waits_for?: components["schemas"]["LostChangeWait"] | null;
+        };
+        LostChangeBody: {
+            decision: components["schemas"]["LostChangeDecision"];
+        };
+        /** @description How many of the lost changes that the caller may see are in each list. */
+        LostChangeCounts: {
+            done: number;
+            open: number;
+            repeated: number;
+        };
+        /** @enum {string} */
+        LostChangeDecision: "done" | "reopen" | "repeat";
+        LostChangePerson: {
+            /** @description Null unless the customer exists now. */
+            customer?: string | null;
+            email?: string | null;
+            /** @description Null if they have been erased. */
+            name?: string | null;
+        };
+        /**
+         * @description `waiting` is repeated by Usher later, `done` has been ticked off, and `repeated` needs nothing from staff.
+         * @enum {string}
+         */
+        LostChangeState: "open" | "waiting" | "done" | "repeated";
+        /**
+         * @description `sale` means until its order is restored and paid, and `renewal` until that is opened or its deadline confirmed.
+         * @enum {string}
+         */
+        LostChangeWait: "sale" | "renewal";
         LostExchange: {
             /** @description Negative if money went back. */
             difference: components["schemas"]["Money"];
@@ -11051,6 +11147,12 @@ export interface components {
             amount: components["schemas"]["Money"];
             /** @description Empty if the voucher is lost too. */
             code: string;
+        };
+        LostLine: {
+            name: string;
+            /** Format: int32 */
+            quantity: number;
+            total: components["schemas"]["Money"];
         };
         /** @description An order, or refunds of one, from after the backup. */
         LostSale: {
@@ -11074,6 +11176,8 @@ export interface components {
             keeps_codes: boolean;
             /** @description `tickets`, `gift_voucher`, or what an existing order or voucher lacks: `refund`, `invoice_payment`, `transfer_paid`, `gift_voucher_blocked`, `gift_voucher_replaced` or `gift_voucher_voided`. */
             kind: string;
+            /** @description What was bought besides single tickets: subscriptions, extras, donations and memberships. */
+            lines: components["schemas"]["LostLine"][];
             name: string;
             /** @description Why it cannot be restored: `already_booked`, `account_missing`, `contents_unknown`, `showtime_changed`, `gift_voucher_unavailable`, `showtime_cancelled`, `places_taken`, `extras_taken` (raise the stock first), or for an exchange `order_missing`, `earlier_exchange` (decide about those first) or `exchange` (the order has other tickets, so make it again). */
             obstacle?: string | null;
@@ -11097,6 +11201,9 @@ export interface components {
         /** @enum {string} */
         LostSaleDecision: "restore" | "refund" | "dismiss" | "reopen";
         LostSalesSearch: {
+            changes: components["schemas"]["LostChangeCounts"];
+            /** @description What staff have to ask about if that log is missing or incomplete, as far as the organization uses it: `erasures`, `access`, `desk`, `exchanges`, `credit`, `transfers`, `cancellations`, `reservations`, `bank`, `waitlists`, `renewals`, `subscriptions` and `memberships`. More may be added. */
+            checklist: string[];
             dismissed: number;
             /** @description Whether the old cluster's log has been read beyond the backup. Otherwise only the provider has told anything. */
             log_read: boolean;
@@ -12729,6 +12836,10 @@ export interface components {
             items: components["schemas"]["ListedShowtime"][];
             next_cursor?: string | null;
         };
+        Page_LostChange: {
+            items: components["schemas"]["LostChange"][];
+            next_cursor?: string | null;
+        };
         Page_LostSale: {
             items: components["schemas"]["LostSale"][];
             next_cursor?: string | null;
@@ -13780,6 +13891,8 @@ export interface components {
             /** @description The numbers of rights that are `overdue`, that are `uninvoiced`, and that have `unsold` dates. */
             overdue: number;
             package: string;
+            /** @description After a restore, nobody lapses or is invoiced, and the swap round does not end, until the deadlines are set again. */
+            paused: boolean;
             /** @description `waiting` means that the swap round is over, and no sale is open yet. */
             phase: components["schemas"]["RenewalPhase"];
             progress?: components["schemas"]["RenewalProgress"] | null;
@@ -16836,8 +16949,15 @@ export interface components {
             };
             content?: never;
         };
-        /** @description Ended */
+        /** @description Done */
         "204-7": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content?: never;
+        };
+        /** @description Ended */
+        "204-8": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16913,6 +17033,8 @@ export interface components {
         buyer: string;
         /** @description Only those who came to this event */
         came: string;
+        /** @description ID of the change */
+        change: string;
         /** @description With an `updated_at` at or after this time */
         changed_since: components["schemas"]["Time"];
         /** @description ID of the client */
@@ -21341,6 +21463,62 @@ export interface operations {
         requestBody?: never;
         responses: never;
     };
+    "get_lost-changes": {
+        parameters: {
+            query?: {
+                /** @description `oldest` (the default) or `newest` first */
+                sort?: components["parameters"]["sort"];
+                /** @description `open` (the default, with those that wait), `done` or `repeated` */
+                state?: string;
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+                /** @description Maximum number of items */
+                limit?: components["parameters"]["limit"];
+                /** @description `next_cursor` of the previous page */
+                cursor?: components["parameters"]["cursor"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of lost changes */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Page_LostChange"];
+                };
+            };
+        };
+    };
+    "post_lost-changes_change_decision": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
+                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
+            };
+            path: {
+                /** @description ID of the change */
+                change: components["parameters"]["change"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LostChangeBody"];
+            };
+        };
+        responses: {
+            204: components["responses"]["204-7"];
+        };
+    };
     "get_lost-sales": {
         parameters: {
             query?: {
@@ -21441,13 +21619,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Done */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
+            204: components["responses"]["204-7"];
         };
     };
     get_mails: {
@@ -25456,7 +25628,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-7"];
+            204: components["responses"]["204-8"];
         };
     };
     post_sessions_challenge: {
@@ -25563,7 +25735,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-7"];
+            204: components["responses"]["204-8"];
         };
     };
     "get_showtime-changes": {
@@ -28365,7 +28537,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            204: components["responses"]["204-7"];
+            204: components["responses"]["204-8"];
         };
     };
     patch_vouchers_voucher: {
@@ -28974,7 +29146,7 @@ export interface operations {
                 /** @description ID of the webhook */
                 webhook: components["parameters"]["webhook"];
                 /** @description ID of the change */
-                change: string;
+                change: components["parameters"]["change"];
             };
             cookie?: never;
         };

@@ -2,14 +2,11 @@
 <script lang="ts">
   import { date, localZone as zone } from '../../i18n/format';
   import { type Deed, sentence } from '../deeds';
-  import { describe } from './changes';
+  import ChangedFields from './ChangedFields.svelte';
   import { word } from './words';
 
   let { deed, onfilter }: { deed: Deed; onfilter: (only: { actor?: string; object?: string }) => void } = $props();
-  const SHOWN_MAX = 3;
   const venueZone = $derived(deed.performance?.zone ?? zone);
-  const changes = $derived((deed.changes ?? []).map((change) => describe(change, venueZone)));
-  let showsAll = $state(false);
 </script>
 
 <tr data-deed={deed.action}>
@@ -29,19 +26,8 @@
         {deed.object_name}
       </span>{/if}
   </td>
-  <td class="whole changes" class:none={!changes.length}>
-    {#if changes.length}
-      <ul class="plain">
-        {#each showsAll ? changes : changes.slice(0, SHOWN_MAX) as { label, values }, index (index)}
-          <li><span class="dim">{label}:</span> {values ?? word('audit.changed')}</li>
-        {/each}
-      </ul>
-      {#if changes.length > SHOWN_MAX && !showsAll}
-        <button class="button quiet" type="button" onclick={() => (showsAll = true)}>
-          {word('audit.changes.all', { n: changes.length })}
-        </button>
-      {/if}
-    {/if}
+  <td class="whole changes" class:none={!deed.changes?.length}>
+    <ChangedFields changes={deed.changes} zone={venueZone} />
   </td>
   <td class="small dim wide-only">{deed.address}</td>
   <td>

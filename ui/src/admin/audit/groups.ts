@@ -4,7 +4,8 @@ import type { Schemas } from '../../api/client';
 export const GROUPS = ['programme', 'orders', 'money', 'settings', 'access', 'system'] as const;
 type Group = (typeof GROUPS)[number];
 
-const GROUP_OF: Record<Schemas['Deed']['action'], Group> = {
+/** Those without a group occur only among the changes that a restore has lost. */
+export const GROUP_OF: Record<Schemas['Deed']['action'], Group | null> = {
   venue_created: 'programme',
   venue_changed: 'programme',
   venue_deleted: 'programme',
@@ -186,6 +187,24 @@ const GROUP_OF: Record<Schemas['Deed']['action'], Group> = {
   mail_server_turned_off: 'system',
   time_set_forward: 'system',
   time_set_back: 'system',
+  tickets_scanned: null,
+  extras_collected: null,
+  waitlist_joined: null,
+  waitlist_entry_changed: null,
+  alert_requested: null,
+  consent_given: null,
+  consent_refused: null,
+  template_saved: null,
+  image_changed: null,
+  membership_activated: null,
+  party_rung: null,
+  pickup_changed: null,
+  termination_declared: null,
+  letters_posted: null,
+  right_brought_back: null,
+  account_created: null,
+  rolled_over: null,
+  swap_round_ended: null,
 };
 
 /** As the API's filter takes them. */

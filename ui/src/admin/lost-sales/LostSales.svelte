@@ -1,4 +1,5 @@
-<!-- The sales that a restore has lost, to be restored, refunded or dismissed one by one or all at once. -->
+<!-- The sales that a restore has lost, to be restored, refunded or dismissed one by one or all at once,
+  and its other changes. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { say } from '../../i18n/words.svelte';
@@ -6,10 +7,12 @@
   import Head from '../frame/Head.svelte';
   import Loaded from '../kit/Loaded.svelte';
   import { Query } from '../kit/query.svelte';
+  import Changes from './Changes.svelte';
+  import Checklist from './Checklist.svelte';
   import Decide from './Decide.svelte';
   import DecideAll from './DecideAll.svelte';
+  import OnHold from './OnHold.svelte';
   import { exchangedOrders, planOf } from './plan';
-  import Report from './Report.svelte';
   import Row from './Row.svelte';
   import {
     type BulkDecision,
@@ -32,7 +35,9 @@
   let { id }: { id: string } = $props();
   const EVERY_MS = 5_000;
   const PAGE = 50;
-  const isDismissed = $derived(id === 'dismissed');
+  const tabs = may('manage') ? (['open', 'changes', 'dismissed'] as const) : (['open', 'dismissed'] as const);
+  const tab = $derived(tabs.find((one) => one === id) ?? 'open');
+  const isDismissed = $derived(tab === 'dismissed');
   let filter = $state('');
   let shown = $state(PAGE);
   let asks: { sale: Sale; decision: Decision } | undefined = $state.raw();
@@ -41,9 +46,9 @@
   let outcome: { decision: Decision; done: Sale[]; left: number } | undefined = $state.raw();
   let note: HTMLElement | undefined = $state();
   const lost = new Query(
-    () => (isDismissed ? 'dismissed' : 'open'),
+    () => tab,
     // In this order, a search that counts as complete has all its sales in the list.
-    async (state) => ({ search: await readSearch(), sales: await readSales(state) }),
+    async (state) => ({ search: await readSearch(), sales: state === 'changes' ? [] : await readSales(state) }),
     { everyMs: EVERY_MS, isPaused: () => !!asksAll },
   );
   const search = $derived(lost.value?.search);
@@ -76,19 +81,23 @@
 </Head>
 <Loaded of={lost}>
   {#snippet children({ search })}
-    {#if search.since}
-      <Sources {search} reload={lost.reload} />
-      <Report {search} />
-    {/if}
+    {#if may('manage')}<OnHold />{/if}
     <nav class="tabs" aria-label={word('lost')}>
-      <a href="/admin/lost-sales" aria-current={isDismissed ? undefined : 'page'}>
-        {word('lost.tab.open')} <span class="tag">{count(search.open)}</span>
-      </a>
-      <a href="/admin/lost-sales/dismissed" aria-current={isDismissed ? 'page' : undefined}>
-        {word('lost.tab.dismissed')} <span class="tag">{count(search.dismissed)}</span>
-      </a>
+      {#each tabs as name (name)}
+        <a href="/admin/lost-sales{name === 'open' ? '' : `/${name}`}" aria-current={name === tab ? 'page' : undefined}>
+          {word(`lost.tab.${name}`)}
+          <span class="tag">{count(name === 'changes' ? search.changes.open : search[name])}</span>
+        </a>
+      {/each}
     </nav>
-    {#if sales.length}
+    {#if search.since && tab === 'open'}
+      <Sources {search} reload={lost.reload} />
+      <Checklist {search} />
+    {/if}
+    {#if tab === 'changes'}
+      <Changes {search} reload={lost.reload} />
+      {#if search.since}<Checklist {search} />{/if}
+    {:else if sales.length}
       <div class="card">
         <div class="filters">
           <input
@@ -120,7 +129,12 @@
         {/if}
       </div>
     {:else}
-      <div class="card empty"><p>{word(`lost.empty.${isDismissed ? 'dismissed' : progressOf(search)}`)}</p></div>
+      <div class="card empty">
+        <p>{word(`lost.empty.${isDismissed ? 'dismissed' : progressOf(search)}`)}</p>
+        {#if !isDismissed && search.changes.open}<a class="button main" href="/admin/lost-sales/changes">
+            {word('lost.changes.left', { n: search.changes.open })}
+          </a>{/if}
+      </div>
     {/if}
   {/snippet}
 </Loaded>

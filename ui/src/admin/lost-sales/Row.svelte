@@ -48,6 +48,9 @@
   </div>
   <div class="what">
     {#if sale.exchange}<p class="strong">{word('lost.exchange', { n: sale.exchange.old_tickets })}</p>{/if}
+    {#each sale.lines as { name, quantity, total }, index (index)}
+      <p>{quantity > 1 ? `${quantity} × ${name}` : name} <span class="dim"><Exact text={money(total)} /></span></p>
+    {/each}
     {#each sale.showtimes as { title, starts_at: startsAt, zone, places }, index (index)}
       <p>{title}, <Exact text={dateTime(startsAt, zone)} /></p>
       <p class="small"><Exact text={listPlaces(places)} /></p>
@@ -59,7 +62,7 @@
       {#if sale.invoice_paid.amount}<span class="tag warn">{word('lost.invoice.tag')}</span>{/if}
     {:else if sale.kind.startsWith('gift_voucher')}
       <p>{word('lost.gift')} <Exact text={sale.gift_voucher_sold ?? ''} /></p>
-    {:else if sale.kind === 'tickets'}
+    {:else if sale.kind === 'tickets' && (sale.showtimes.length || sale.places_text)}
       <span class="tag" class:warn={!sale.blocked && !isDismissed}>
         {word(sale.blocked ? 'lost.blocked' : 'lost.blocked.not')}
       </span>

@@ -45,7 +45,6 @@
         <li class="strong">{word('lost.sources.none')}</li>
       {/each}
     </ul>
-    <p class="small dim">{word('lost.unknown')}</p>
   </div>
 </section>
 
@@ -53,11 +52,6 @@
   section {
     margin-block-end: var(--gap);
     overflow-wrap: anywhere;
-  }
-  .in {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
-    gap: var(--s2) var(--s5);
   }
   li + li {
     margin-block-start: var(--s1);

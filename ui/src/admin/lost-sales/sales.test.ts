@@ -15,7 +15,7 @@ const sale = (obstacle: string | null = null) =>
 
 test('a search is complete only when it has sources and all have been read', () => {
   const since = '2027-01-01T10:00:00Z';
-  const of = (...sources: Search['sources']) => progressOf({ since, open: 0, dismissed: 0, log_read: false, sources });
+  const of = (...sources: Search['sources']) => progressOf({ since, sources } as Search);
   const read = { kind: 'backup', read_at: since };
   expect(of()).toBe('no_source');
   expect(of(read, { kind: 'provider' })).toBe('reading');

@@ -28,6 +28,12 @@ export function progressOf({ since, sources }: Search): 'unrestored' | 'no_sourc
   return sources.every((source) => source.read_at) ? 'complete' : 'reading';
 }
 
+/** What is lacking of the old log. While it is being read, that is not known yet. */
+export function logGapOf({ log_read: isRead, report, sources }: Search): 'unread' | 'incomplete' | undefined {
+  if (isRead) return report?.incomplete ? 'incomplete' : undefined;
+  return sources.some((one) => one.kind === 'backup' && !one.read_at && !one.problem) ? undefined : 'unread';
+}
+
 /** Whether the entry has tickets or a voucher of its own. The others are about something that the box office has. */
 export const isSale = ({ kind }: Sale): boolean => kind === 'tickets' || kind === 'gift_voucher';
 

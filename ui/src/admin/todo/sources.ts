@@ -28,8 +28,12 @@ const counted = (kind: Chore['kind'], href: string, { items, next_cursor }: Page
   items.length ? [{ kind, href, values: { n: next_cursor ? `${items.length}+` : items.length } }] : [];
 
 async function lostSales(): Promise<Chore[]> {
-  const { open } = await given(client.GET('/api/v1/lost-sales-search'));
-  return open ? [{ kind: 'lost_sales', href: '/admin/lost-sales', values: { n: open } }] : [];
+  const { open, changes } = await given(client.GET('/api/v1/lost-sales-search'));
+  const chore = (kind: Chore['kind'], href: string, n: number): Chore[] => (n ? [{ kind, href, values: { n } }] : []);
+  return [
+    ...chore('lost_sales', '/admin/lost-sales', open),
+    ...chore('lost_changes', '/admin/lost-sales/changes', changes.open),
+  ];
 }
 
 async function selling(): Promise<Chore[]> {
@@ -81,6 +85,7 @@ async function renewals(): Promise<Chore[]> {
       n ? [{ kind, href: `/admin/subscription/${renewal.package}?${query}`, values: { n, name: renewal.name } }] : [];
     const movers = renewal.phase === 'swap_round' && may('manage') ? renewal.counts.moving?.rights : 0;
     return [
+      ...chore('on_hold', Number(renewal.paused && may('manage')), 'view=renewal'),
       ...chore('untold', renewal.untold_overdue, 'view=renewal&list=untold'),
       ...chore('moves', movers ?? 0, 'view=swaps'),
       ...chore('unordered', renewal.overdue, 'view=renewal&list=overdue'),

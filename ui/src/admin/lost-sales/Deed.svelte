@@ -1,0 +1,53 @@
+<!-- A lost change in words: who did what, for whom, and when. -->
+<script lang="ts">
+  import { localZone } from '../../i18n/format';
+  import { sayIf } from '../../i18n/words.svelte';
+  import Exact from '../../parts/Exact.svelte';
+  import ChangedFields from '../audit/ChangedFields.svelte';
+  import { dateTime } from '../books/format';
+  import { sentence } from '../deeds';
+  import type { Change } from './changes';
+  import { word } from 'texts:admin-lost-sales';
+
+  let { change, id }: { change: Change; id?: string } = $props();
+  const { action, name, performance, people } = $derived(change);
+  const isOwn = $derived(change.actor === 'buyer');
+  const text = $derived.by(() => {
+    const who = people[0]?.name || word('lost.changes.customer');
+    // Somebody who made their own account may have been lost with it.
+    const actorName = isOwn ? who : (change.actor_name ?? (change.actor === change.object ? change.object_name : null));
+    // Some of the audit log's sentences say that staff acted for a customer.
+    const deed =
+      (isOwn && sayIf(`lost.own.${action}`, { who })) || sentence({ ...change, actor_name: actorName ?? null });
+    const answer = action === 'right_answered' && sayIf(`lost.answer.${name}`);
+    return answer ? `${deed}: ${answer}` : deed;
+  });
+</script>
+
+<div class="deed">
+  <p {id}>
+    <strong>{text}</strong>
+    {#if performance}<Exact text="({dateTime(performance.starts_at, performance.zone)})" />
+    {:else if change.object_name && /^(ord|tkt)_/.test(change.object)}<Exact text="({change.object_name})" />{/if}
+    {#if isOwn}<span class="tag">{word('lost.changes.own')}</span>{/if}
+  </p>
+  {#each people as person, index (index)}
+    {@const label = person.name === null ? word('lost.changes.erased') : person.name || word('lost.nameless')}
+    <p>
+      {#if person.customer}<a href="/admin/customer/{person.customer}">{label}</a>{:else}{label}{/if}
+      {#if person.email && person.email !== label}<span class="dim"><Exact text={person.email} /></span>{/if}
+    </p>
+  {/each}
+  <ChangedFields changes={change.changes} zone={performance?.zone ?? localZone} />
+  <p class="small dim"><Exact text={dateTime(change.at)} /></p>
+</div>
+
+<style>
+  .deed {
+    overflow-wrap: anywhere;
+  }
+  p {
+    max-inline-size: none;
+    margin: 0;
+  }
+</style>
