@@ -1,5 +1,5 @@
 //! A node is restored to an earlier moment. Staff decide about the sales that this loses, a buyer follows their link,
-//! and the old node comes back. Exchanges and promised refunds are restored too.
+//! and the old node comes back. Exchanges and promised refunds are restored too, and so is a renewal.
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -11,6 +11,7 @@ import { button, clean, clerk, look, nav } from './clerk.mjs';
 import { api, BINARY, PORT, until } from './demo.mjs';
 import { withOwnNode } from './own-node.mjs';
 import { eventWithDates } from './programme.mjs';
+import { theatre } from './renewing.mjs';
 import { newOperator } from './services.mjs';
 import { pay, state, visitor } from './visitor.mjs';
 
@@ -219,7 +220,6 @@ async function exchangeAndRestore(cluster, house) {
   const petra = await buyByCard(await visitor(), house, first, 'Petra Alder');
   const rosa = await sellAtDesk(house, second, 'Rosa Linden');
   for (let n = 0; n < 12; n++) await sellAtDesk(house, first, `Guest${n}`, 4);
-  const key = await api(house, 'POST', '/api/v1/keys', { name: 'Website', scopes: ['read'] });
   return restoreToBefore(cluster, async () => {
     await exchange(house, petra, second, 1);
     await until(
@@ -232,8 +232,6 @@ async function exchangeAndRestore(cluster, house) {
     const payment = { method: 'box_office', tenders: [{ method: 'cash' }] };
     for (const quantity of [2, 3]) await exchange(house, milo, second, quantity, { payment });
     await api(house, 'POST', `/api/v1/orders/${rosa.id}/refunds`, {});
-    await api(house, 'DELETE', `/api/v1/keys/${key.id}`);
-    await api(house, 'POST', '/api/v1/events', { title: 'Macbeth' });
     return { petra, rosa, saul, milo };
   });
 }
@@ -244,8 +242,6 @@ async function recoverExchanges(cluster) {
   const { petra, rosa, saul, milo } = await exchangeAndRestore(cluster, house);
   await page.goto(`${cluster.url}/admin/lost-sales`);
   await page.getByText('7 sales', { exact: true }).waitFor({ timeout: SLOW_MS });
-  await page.locator('[data-report=missing]').getByText('Changes to events and venues').waitFor();
-  await page.locator('[data-report=repeated]').getByText('Keys, sessions, roles and passwords').waitFor();
   await rowOf(page, 'Exchange of 2 tickets').getByText('-€10.00').waitFor();
   await rowOf(page, 'Petra').getByText('has an exchange in this list').waitFor();
   await rowOf(page, 'Saul').getByText('may free them').waitFor();
@@ -271,9 +267,87 @@ async function recoverExchanges(cluster) {
   await clean(page);
 }
 
+/** Edda renews at the desk and Gus leaves. Staff revoke a key, add three events, and record Theo's consent. */
+async function renewAndRestore(cluster, house) {
+  const { call, next, sell, openRenewal } = await theatre(cluster, false, house);
+  for (const [n, name] of ['Edda Campion', 'Gus Lovage', 'Theo Marram'].entries())
+    await sell(buyerNamed(name), `A-${2 * n + 1}`, `A-${2 * n + 2}`);
+  await openRenewal();
+  const { items } = await call('GET', `/seat-rights?package=${next.id}`);
+  const [edda, gus, theo] = items.toSorted((a, b) => a.name.localeCompare(b.name));
+  const key = await call('POST', '/keys', { name: 'Website', scopes: ['read'] });
+  await restoreToBefore(cluster, async () => {
+    const hold = await call('POST', `/seat-rights/${edda.id}/holds`);
+    const payment = { method: 'box_office', tenders: [{ method: 'cash' }] };
+    await call('POST', '/orders', { holds: [hold.id], buyer: buyerNamed(edda.name), payment });
+    await api({ ...cluster, key: `urt_${gus.code}` }, 'POST', `/api/v1/seat-rights/${gus.id}/answer`, {
+      decision: 'end',
+    });
+    await call('DELETE', `/keys/${key.id}`);
+    for (const title of ['Macbeth', 'Othello', 'Pericles']) await call('POST', '/events', { title });
+    await call('POST', `/customers/${theo.customer}/consents`, { channel: 'email', granted: true, wording: 'News?' });
+  });
+  return { call, next, theo };
+}
+
+const changeOf = (page, text) => page.locator('li[data-change]', { hasText: text });
+const counted = (page, name, n) => page.getByRole('link', { name: `${name} (${n})` });
+
+async function workThroughChanges(page) {
+  await changeOf(page, 'Macbeth').getByRole('link', { name: 'Enter again' }).waitFor();
+  await look(page, 'lost-changes');
+  await changeOf(page, 'Macbeth').getByLabel('Done').check();
+  await counted(page, 'Done', 1).click();
+  await counted(page, 'Done', 1).and(page.locator('[aria-current]')).waitFor();
+  await changeOf(page, 'Macbeth').getByLabel('Done').uncheck();
+  await counted(page, 'Done', 0).waitFor();
+  await page.getByRole('link', { name: /^To do \(/ }).click();
+
+  await button(changeOf(page, 'Theo Marram'), 'Repeat…').click();
+  await look(page, 'lost-repeat');
+  await button(page.getByRole('dialog'), 'Repeat').click();
+  await changeOf(page, 'Theo Marram').getByText('Repeated by Usher').waitFor();
+  await confirm(page, button(page, 'Tick off 3 changes…'), 'Tick off 3 changes');
+  await counted(page, 'To do', 0).waitFor();
+  await page.getByRole('link', { name: /^Repeated by Usher/ }).click();
+  await changeOf(page, 'revoked the API key Website').waitFor();
+  await changeOf(page, 'Gus Lovage answered the renewal: not renewing').waitFor();
+  await look(page, 'lost-repeated');
+}
+
+async function recoverRenewal(cluster) {
+  const { house, owner } = await newOperator(cluster);
+  const page = await clerk(cluster, '/healthz', owner);
+  const { call, next, theo } = await renewAndRestore(cluster, house);
+  await page.goto(`${cluster.url}/admin/lost-sales`);
+  await rowOf(page, 'Edda').getByText(next.name).waitFor({ timeout: SLOW_MS });
+  await page.getByText('What to ask your colleagues').click();
+  await page.getByText('Who answered a renewal').waitFor();
+  await look(page, 'lost-renewal');
+  await confirm(page, button(page, /^Restore this order/), 'Restore this order');
+
+  await page.locator('[data-on-hold]').getByRole('link', { name: next.name }).click();
+  await page.getByText('on hold since the restore').waitFor();
+  await look(page, 'lost-on-hold');
+  await nav(page, 'Today');
+  await page.locator('[data-need=lost_changes]').waitFor();
+  await page.locator('[data-need=on_hold]').getByRole('link').click();
+  await button(page, 'Confirm deadlines…').click();
+  await look(page, 'lost-confirm-deadlines');
+  await button(page.getByRole('dialog'), 'Confirm deadlines').click();
+  await page.locator('[data-on-hold]').waitFor({ state: 'detached' });
+
+  await nav(page, 'Today');
+  await page.locator('[data-need=lost_changes]').getByRole('link').click();
+  await workThroughChanges(page);
+  assert.equal((await call('GET', `/customers/${theo.customer}`)).consents[0].state, 'granted');
+  await clean(page);
+}
+
 export const lostSales = () => ({
   'lost sales: staff restore and refund what a backup lacks, and the old node finds itself replaced': () =>
     withNodeAndProvider(PORT + 86, recover),
-  'lost sales: exchanges are restored after their orders, and a report says what else was lost': () =>
-    withNodeAndProvider(PORT + 76, recoverExchanges),
+  'lost sales: exchanges are restored after their orders': () => withNodeAndProvider(PORT + 76, recoverExchanges),
+  'lost sales: a renewal waits for its deadlines, and other changes are ticked off or repeated': () =>
+    withOwnNode({ port: PORT + 50 }, recoverRenewal),
 });

@@ -12,8 +12,8 @@ const button = (page, name) => page.getByRole('button', { name });
 const link = (page, name) => page.getByRole('link', { name });
 
 /** Two seasons of two plays. Rows A and B cost €30 for a season, and rows C and D €20. */
-async function theatre(demo, continuing) {
-  const { key } = await api(demo, 'POST', '/api/v1/organizations', { name: 'Harrowick Stages' });
+export async function theatre(demo, continuing, house = undefined) {
+  const { key } = house ?? (await api(demo, 'POST', '/api/v1/organizations', { name: 'Harrowick Stages' }));
   const call = (method, path, body) => api({ ...demo, key }, method, `/api/v1${path}`, body);
   const address = { address: 'Test 1', city: 'Vienna', country: 'AT', zone: 'Europe/Vienna' };
   const venue = await call('POST', '/venues', { name: 'Corn Hall', ...address });

@@ -1,4 +1,4 @@
-<!-- Opens a renewal, which invites the subscribers, or changes its deadlines. -->
+<!-- Opens a renewal, which invites the subscribers, or changes its deadlines, or confirms them after a restore. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '../../api/client';
@@ -6,6 +6,7 @@
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import { Query } from '../kit/query.svelte';
+  import { logGapOf, readSearch } from '../lost-sales/sales';
   import Refusal from '../Refusal.svelte';
   import { changeSubscription, includedDates, type Subscription } from '../subscriptions/subscription';
   import { momentOf, wallOf } from '../wall';
@@ -44,6 +45,8 @@
     () => given(client.GET('/api/v1/bank-account')),
   );
   const lacksAccount = $derived(account.value && !(account.value.iban && account.value.currency === currency));
+  const search = new Query(() => saved.paused || undefined, readSearch);
+  const isDue = $derived(Date.parse(bodyOf(form, saved, zone).answer_by) <= cluster.now());
 
   const save = () =>
     work.do(async () => {
@@ -75,14 +78,23 @@
 {/snippet}
 
 <Confirm
-  title={word(isOpening ? 'renew.open' : 'renew.deadlines')}
-  does={word(isOpening ? 'renew.open.do' : 'renew.deadlines.do')}
+  title={word(isOpening ? 'renew.open' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines')}
+  does={word(isOpening ? 'renew.open.do' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines.do')}
   ready={!fault}
   busy={work.busy}
   onyes={save}
   {onno}
 >
+  {#if saved.paused}
+    {@const isUnsure = !!search.value && !!logGapOf(search.value)}
+    {#if search.value?.open}<p class="note warn">{word('renew.on_hold.sales', { n: search.value.open })}</p>{/if}
+    <p class="note" class:warn={isUnsure}>
+      {#if isUnsure}<strong>{word('renew.on_hold.unsure')}</strong>{/if}
+      {word('renew.on_hold.later')}
+    </p>
+  {/if}
   {@render moment('answerBy', word(renewal.continuing ? 'renew.form.continuing' : 'renew.form.lapses'))}
+  {#if saved.paused && isDue && !fault}<p class="note warn">{word('renew.on_hold.due')}</p>{/if}
   {#if isSooner}<p class="note warn">{word('renew.form.sooner')}</p>{/if}
   <label class="check"><input type="checkbox" bind:checked={form.hasSwaps} />{word('renew.form.hasSwaps')}</label>
   {#if form.hasSwaps}{@render moment('swapsUntil', word('renew.form.swapsUntil.hint'))}{/if}

@@ -82,15 +82,15 @@
     {#if hasSubscribers}<span class="tag" class:ok={!isPreparing}>{word(`renew.phase.${phase}`)}</span>{/if}
     {#if follows}<a href="/admin/subscription/{follows.id}">{word('renew.follows', { name: follows.name })}</a>{/if}
   {/snippet}
-  {#if may('manage') && hasSubscribers}
+  {#if may('manage') && (hasSubscribers || renewal.paused)}
     <button
       class="button"
-      class:main={isPreparing}
+      class:main={isPreparing || renewal.paused}
       type="button"
       disabled={!!progress}
       onclick={() => (asks = 'deadlines')}
     >
-      {word(isPreparing ? 'renew.open' : 'renew.deadlines')}…
+      {word(isPreparing ? 'renew.open' : renewal.paused ? 'renew.on_hold.confirm' : 'renew.deadlines')}…
     </button>
   {/if}
 </Head>
@@ -99,6 +99,13 @@
     problem={live.problem}
     retry={live.reload}
   />{/if}
+{#if renewal.paused}
+  <p class="note warn" data-on-hold>
+    <strong>{word('renew.on_hold')}</strong>
+    {word('renew.on_hold.more')}
+    {#if may('manage')}<a href="/admin/lost-sales">{word('renew.on_hold.lost')}</a>{/if}
+  </p>
+{/if}
 {#if progress}
   <label class="note row">
     <progress value={progress.done} max={progress.total}></progress>{word(

@@ -13,6 +13,7 @@
 
   function statusOf({ status, until }: Step): string {
     if (status !== 'now' || !until) return word(`renew.step.${status}`);
+    if (renewal.paused) return word('renew.step.on_hold');
     const n = daysLeft(until);
     return n > 0 ? word('renew.step.days', { n }) : word('renew.step.today');
   }
