@@ -74,6 +74,7 @@ async function setUpBackup(page, folder) {
   await backup.getByText('This node can write').waitFor();
   await button(backup, 'Save').click();
   const key = await backup.locator('[data-recovery-key]').textContent();
+  await backup.getByText('on the same disk as Usher’s data').waitFor();
 
   await page.reload();
   await backup.getByText('You have not confirmed').waitFor();

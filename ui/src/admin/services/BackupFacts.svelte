@@ -22,6 +22,7 @@
   </div>
 {/if}
 {#if target}
+  {#if status.on_data_disk}<p class="note warn">{word('services.backup.data_disk')}</p>{/if}
   <dl class="pairs">
     {#if typeof behind === 'number' && status.snapshot_at}
       <dt>{word('services.backup.behind')}</dt>

@@ -41,6 +41,7 @@
     <button class="button" type="button" onclick={print}>{word('services.key.print')}</button>
     <span class="small dim">{word('services.key.with')}</span>
   </p>
+  {#if saved.on_data_disk}<p class="note warn">{word('services.backup.data_disk')}</p>{/if}
   {#if saved.keeps_deleted_objects}<p class="note warn">{word('services.backup.versioned')}</p>{/if}
   <label class="check"><input type="checkbox" required bind:checked={isStored} />{word('services.key.stored')}</label>
   <button class="button" class:main={isStored}>{word('services.key.done')}</button>

@@ -46,7 +46,6 @@
         <LostSalesLink count={lostSales} />
       </li>
       {#if unblocked}<li class="strong">{word('services.restored.unblocked', { n: unblocked })}</li>{/if}
-      <li>{word('services.restored.unknown')}</li>
       <li>{word('services.restored.statements')}</li>
       <li>{word('services.restored.again', { series: restore.invoice_series })}</li>
     </ol>
