@@ -304,6 +304,8 @@ struct SearchJson {
     sources: Vec<SourceJson>,
     /// Whether the old cluster's log has been read beyond the backup. Otherwise only the provider has told anything.
     log_read: bool,
+    /// Whether a part of that log could not be read.
+    log_incomplete: bool,
     /// What else that log has. It counts for all organizations, so with several only operators get it.
     report: Option<ReportJson>,
     changes: CountsJson,
@@ -354,6 +356,7 @@ pub(crate) async fn read_search(AxumState(app): AxumState<App>, request: ReadReq
     let report = state.lost_sales_search().and_then(|search| search.report.as_ref());
     let json = SearchJson {
         log_read: report.is_some(),
+        log_incomplete: report.is_some_and(|report| report.has_gap),
         report: report.filter(|_| is_operator || state.organizations().nth(1).is_none()).map(ReportJson::new),
         since: state.lost_sales_search().map(|search| Time(search.since_ms)),
         open: own().count() - dismissed,

@@ -83,8 +83,8 @@ fn is_private(app: &App, route: &Route, parts: &Parts) -> bool {
 /// Says which orders have been given up, if the request lists, exports or erases orders.
 fn archive_gap(app: &App, parts: &Parts) -> Option<HeaderValue> {
     let path = parts.uri.path().strip_prefix("/api/v1/")?;
-    let is_list =
-        parts.method.is_safe() && ["orders", "orders.csv", "tickets.csv", "sales", "unusual-refunds"].contains(&path);
+    let is_list = parts.method.is_safe()
+        && ["orders", "orders.csv", "tickets.csv", "sales", "unusual-refunds", "season-tickets"].contains(&path);
     let is_affected = ["reports", "ledger", "months/", "customers"].iter().any(|start| path.starts_with(start));
     let is_of_one = ["/erasures", "/pace", "/occupancy", "/first-timers"].iter().any(|end| path.ends_with(end));
     (is_list || is_affected || is_of_one).then_some(())?;

@@ -19,6 +19,7 @@
 //!   customer, follow its details, and are erased with it.
 //! - `merging` → `selling`: the periods of merged members follow each other.
 //! - `separating`, `erasure` → `finance`: credit names its customer.
+//! - `erasure` → `operations`: the changes that a restore has lost name their customers.
 //! - `mailed_links` → `selling`, `identity`: their records have the links.
 //! - `erasure` → `identity`: waitlist entries are erased as they are for an address.
 

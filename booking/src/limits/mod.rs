@@ -571,7 +571,7 @@ pub const BACKUP_KEEP_DAYS_MAX: u16 = 3_650;
 pub const SET_ASIDE_SENT_MAX: usize = 2_000;
 /// The changes that a restore has lost and that are listed. Any further ones are still repeated or counted.
 pub const LOST_CHANGES_MAX: usize = 100_000;
-/// How long they stay listed after the restore.
+/// How long they stay listed after the restore, or after the last search for lost sales.
 pub const LOST_CHANGE_KEPT_MS: u64 = 90 * DAY_MS;
 /// A restored order by transfer keeps its places for at least this long, so that its statement can be imported again.
 pub const RESTORED_TRANSFER_KEPT_MS: u64 = 7 * DAY_MS;

@@ -62,7 +62,8 @@ async fn refusal(cluster: &Cluster, arguments: &[&str]) -> String {
 
 async fn doctor_on_backup(cluster: &Cluster, config: &str) -> String {
     let report: Value = serde_json::from_slice(&cluster.cli(1, &["doctor", "--config", config]).await.stdout).unwrap();
-    text(report["findings"].as_array().unwrap().iter().find(|finding| finding["check"] == "backup").unwrap(), "seen")
+    let findings = report["findings"].as_array().unwrap().iter().filter(|finding| finding["check"] == "backup");
+    findings.map(|finding| text(finding, "seen")).collect()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -81,7 +82,8 @@ async fn from_the_continuous_backup() {
     let moment = text(&cluster.cli_ok(1, &target.command("list", &["--recovery-key-file", &key_file])).await[0], "to");
     let lost = buy(&mut cluster, &stage, 10, "Grace").await;
     backups::wait_until_shipped(&mut cluster).await;
-    assert!(doctor_on_backup(&cluster, &config).await.contains("s behind"));
+    let seen = doctor_on_backup(&cluster, &config).await;
+    assert!(seen.contains("s behind") && seen.contains("same disk"), "{seen}");
     backups::destroy(&mut cluster);
 
     let (wrong_key, secret) = (target.file("wrong-key"), cluster.folder().join("cluster.secret"));

@@ -32,6 +32,8 @@ async fn is_refused_then_reported_and_given_up() {
     cluster.cli_ok(1, &["backup", "open-sales"]).await;
     until("the loss is reported", WAIT_TIMEOUT, async || is_archive_lost(&mut cluster).await.then_some(())).await;
 
+    // Nothing can be given up while the backup may have it, and this node does not look there.
+    cluster.cli_ok(1, &["backup", "off"]).await;
     let status = cluster.cli_ok(1, &["cluster", "archive", "--give-up"]).await;
     assert!(status["given_up"].as_array().unwrap().iter().any(|gap| gap["orders"].as_u64() > Some(0)), "{status}");
     until("the report ends", WAIT_TIMEOUT, async || (!is_archive_lost(&mut cluster).await).then_some(())).await;

@@ -11205,6 +11205,8 @@ export interface components {
             /** @description What staff have to ask about if that log is missing or incomplete, as far as the organization uses it: `erasures`, `access`, `desk`, `exchanges`, `credit`, `transfers`, `cancellations`, `reservations`, `bank`, `waitlists`, `renewals`, `subscriptions` and `memberships`. More may be added. */
             checklist: string[];
             dismissed: number;
+            /** @description Whether a part of that log could not be read. */
+            log_incomplete: boolean;
             /** @description Whether the old cluster's log has been read beyond the backup. Otherwise only the provider has told anything. */
             log_read: boolean;
             open: number;

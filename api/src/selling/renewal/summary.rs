@@ -98,7 +98,8 @@ pub(crate) struct RenewalJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     single_tickets_from: Option<Time>,
     continuing: bool,
-    /// After a restore, nobody lapses or is invoiced, and the swap round does not end, until the deadlines are set again.
+    /// After a restore, nobody lapses or is invoiced, and the swap round does not end, until the deadlines are set
+    /// again.
     paused: bool,
     /// For every state of a right.
     #[schema(value_type = BTreeMap<String, CountJson>)]

@@ -34,7 +34,6 @@ use crate::command::{Actor, NewGift, text};
 use crate::finance::books::tenders::DeskPayment;
 use crate::finance::merchants::disputes::Dispute;
 use crate::ids::{GiftId, OrderId, OrganizationId, RefundId, ShowtimeId};
-use crate::operations::backups::lost_changes;
 use crate::selling::orders::{Order, OrderPart, OrderStep, TicketPlace, editing};
 use crate::selling::packages::SeasonSeat;
 use crate::state::{Context, State};
@@ -273,7 +272,6 @@ pub(crate) fn block_freed_places(state: &mut State, cx: &mut Context) {
 /// Ends the search and empties the list. What a copy finds are the real cluster's orders, which it must not refund.
 pub(crate) fn forget_all(state: &mut State, cx: &mut Context) {
     state.lost_sales.search.remove(&mut cx.journal, ());
-    lost_changes::forget_all(state, cx);
     for sale in state.lost_sales().cloned().collect::<Vec<_>>() {
         places::unblock(state, cx, &sale);
         state.lost_sales.sales.remove(&mut cx.journal, sale.id);

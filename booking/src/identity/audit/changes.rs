@@ -28,7 +28,7 @@ pub enum FieldValue {
     Money(Money),
 }
 
-pub(super) fn text(text: &str) -> Option<FieldValue> {
+pub(crate) fn text(text: &str) -> Option<FieldValue> {
     (!text.is_empty()).then(|| FieldValue::Text(text.into()))
 }
 
@@ -45,18 +45,18 @@ pub(super) fn number(number: impl Into<u64>) -> FieldValue {
 }
 
 /// Compares two versions of something, field by field.
-pub(super) struct Comparison<'a, T> {
+pub(crate) struct Comparison<'a, T> {
     old: &'a T,
     new: &'a T,
     changes: Vec<FieldChange>,
 }
 
 impl<'a, T> Comparison<'a, T> {
-    pub(super) fn new(old: &'a T, new: &'a T) -> Self {
+    pub(crate) fn new(old: &'a T, new: &'a T) -> Self {
         Self { old, new, changes: Vec::new() }
     }
 
-    pub(super) fn value<V: Into<Option<FieldValue>>>(self, field: &str, get: impl Fn(&'a T) -> V) -> Self {
+    pub(crate) fn value<V: Into<Option<FieldValue>>>(self, field: &str, get: impl Fn(&'a T) -> V) -> Self {
         let (before, after) = (get(self.old).into(), get(self.new).into());
         self.pair(field, None, before, after)
     }
@@ -75,12 +75,12 @@ impl<'a, T> Comparison<'a, T> {
     }
 
     /// Notes only that the field has changed.
-    pub(super) fn fact<V: PartialEq>(mut self, field: &str, get: impl Fn(&'a T) -> V) -> Self {
+    pub(crate) fn fact<V: PartialEq>(mut self, field: &str, get: impl Fn(&'a T) -> V) -> Self {
         self.changes.extend((get(self.old) != get(self.new)).then(|| changed(field)));
         self
     }
 
-    pub(super) fn finish(mut self) -> Vec<FieldChange> {
+    pub(crate) fn finish(mut self) -> Vec<FieldChange> {
         if self.changes.len() > AUDIT_CHANGES_MAX {
             self.changes.truncate(AUDIT_CHANGES_MAX);
             self.changes.push(changed("other"));

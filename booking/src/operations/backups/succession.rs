@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::restore;
+use super::{lost_changes, restore};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{ChangeSuccession, SuccessionChange};
 use crate::finance::lost_sales::{self, search};
@@ -56,6 +56,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeSuccession) 
             restore::open_sales(state, cx)?;
             state.backups.backup.remove(&mut cx.journal, ());
             lost_sales::forget_all(state, cx);
+            lost_changes::forget_all(state, cx);
         }
         SuccessionChange::Replaced { by, takeover_seen } => {
             // Every node reports it, and an operator may have taken over again since this one looked.

@@ -164,6 +164,7 @@ fn a_change_is_named_until_its_person_is_erased_and_is_ticked_off_and_removed() 
     });
     let names = |office: &BoxOffice| office.listed().into_iter().map(|(_, names, _)| names).collect_vec();
     assert_eq!(names(&new), ["", "cem", "dana"]);
+    assert_eq!(new.lost_changes()[2].changes.iter().map(|one| &*one.field).collect_vec(), ["name", "email"]);
     new.apply(EraseBuyer { organization: SHOP, email: "cem@example.org".into(), after: OrderId(0) }.into_command())
         .unwrap();
     let stored = format!("{:?}", new.lost_changes());

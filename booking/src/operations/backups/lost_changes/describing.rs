@@ -1,17 +1,27 @@
 //! Says of a lost command what it did, and for whom.
 
+use std::sync::Arc;
+
+use itertools::Itertools as _;
+
 use super::{Parent, Person};
+use crate::catalogue::plans::Plan;
 use crate::command::reply::Reply;
-use crate::command::{AnswerRight, ChangeRenewal, Command, MoveRights, RenewalChange};
-use crate::identity::audit::changes::{FieldChange, FieldValue};
+use crate::command::{AnswerRight, ChangeRenewal, Command, CustomerChange, MoveRights, RenewalChange};
+use crate::customers::CustomerDetails;
+use crate::identity::audit::changes::{Comparison, FieldChange, FieldValue, text};
 use crate::identity::audit::drafts::{Draft, entry};
 use crate::identity::audit::{self, Action as A, AuditLog};
 use crate::ids::{CustomerId, OrderId, OrganizationId, TicketId};
 use crate::messages::contacts::ContactId;
 use crate::selling::calls::Party;
+use crate::selling::holds::Hold;
 use crate::selling::orders::{Buyer, Order};
 use crate::selling::packages::renewal::Answer;
+use crate::selling::packages::renewal::seating::seats_and_areas;
 use crate::state::State;
+
+const PLACES_NAMED_MAX: usize = 50;
 
 /// Its log is that of its object.
 fn about(action: A, object: impl ToString + Copy) -> Draft {
@@ -111,9 +121,79 @@ fn own_draft(command: &Command, state: &State) -> Option<Draft> {
     })
 }
 
+/// Access needs may be about health, so they are not copied.
+fn customer_values(old: &CustomerDetails, new: &CustomerDetails) -> Vec<FieldChange> {
+    Comparison::new(old, new)
+        .value("name", |one| text(&one.name))
+        .value("email", |one| text(&one.emails.join(", ")))
+        .value("phone", |one| text(&one.phone))
+        .value("address", |one| text(&one.profile.postal_address))
+        .value("tags", |one| text(&one.profile.tags.join(", ")))
+        .value("note", |one| text(&one.profile.notes))
+        .fact("accessibility", |one| &one.profile.access_needs)
+        .finish()
+}
+
+fn new_value(field: &str, after: Option<FieldValue>) -> Option<FieldChange> {
+    after.is_some().then(|| FieldChange { field: field.into(), of: None, before: None, after })
+}
+
+fn places(
+    plan: &Plan,
+    seats: impl Iterator<Item = u32>,
+    areas: impl Iterator<Item = (u16, u32)>,
+) -> Option<FieldChange> {
+    let areas =
+        areas.filter_map(|(area, count)| Some(format!("{count} × {}", plan.areas.get(usize::from(area))?.name)));
+    let mut labels = seats.map(|seat| plan.label(seat)).chain(areas);
+    let first = labels.by_ref().take(PLACES_NAMED_MAX).join(", ");
+    new_value("places", text(&if labels.next().is_some() { first + " …" } else { first }))
+}
+
+/// What staff need in order to enter a command again, and the audit log leaves out.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the audit log has enough about the other commands")]
+fn values(command: &Command, state: &State) -> Option<Vec<FieldChange>> {
+    let values = match command {
+        Command::CreateCustomer(c) => return Some(customer_values(&CustomerDetails::default(), &c.details)),
+        Command::EditCustomerAndBookings(c) => {
+            return Some(customer_values(&state.customer(c.id)?.details, &c.details));
+        }
+        Command::ChangeCustomer(c) => {
+            let CustomerChange::Edit { details, .. } = &c.change else { return None };
+            return Some(customer_values(&state.customer(c.id)?.details, details));
+        }
+        Command::BlockPlaces(c) => {
+            let areas = c.areas.iter().map(|one| (one.area, one.quantity));
+            vec![places(state.plan(c.plan)?, c.seats.iter().copied(), areas), new_value("reason", text(&c.reason))]
+        }
+        Command::Reserve(c) => {
+            let holds = [&c.hold].into_iter().chain(c.more_holds.iter().flatten()).filter_map(|id| state.hold(*id));
+            let of_hold = |hold: &Arc<Hold>| {
+                let (seats, areas) = (hold.places.seats.iter(), hold.places.areas.iter());
+                let (seats, areas) = (seats.map(|one| one.seat), areas.map(|one| (one.area, one.quantity)));
+                let starts_at_ms = state.showtime(hold.showtime).map(|one| one.details.starts_at_ms);
+                let places = state.plan(hold.places.plan).and_then(|plan| places(plan, seats, areas));
+                [new_value("starts_at", starts_at_ms.map(FieldValue::TimeMs)), places]
+            };
+            holds.flat_map(of_hold).chain([new_value("note", text(&c.note))]).collect()
+        }
+        Command::Reseat(c) => {
+            let (seats, areas) = seats_and_areas(&c.moves.iter().map(|(_, place)| *place).collect_vec());
+            vec![places(state.plan(c.plan)?, seats.into_iter(), areas.iter().map(|one| (one.area, one.quantity)))]
+        }
+        _ => return None,
+    };
+    Some(values.into_iter().flatten().collect())
+}
+
 /// The entries that describe a command. `before` is the state that it is applied to.
 pub(super) fn drafts(command: &Command, before: &State) -> Vec<Draft> {
-    own_draft(command, before).map_or_else(|| audit::drafts(before, command).into_vec(), |draft| vec![draft])
+    let mut drafts =
+        own_draft(command, before).map_or_else(|| audit::drafts(before, command).into_vec(), |draft| vec![draft]);
+    if let Some((first, values)) = drafts.first_mut().zip(values(command, before)) {
+        first.changes = values;
+    }
+    drafts
 }
 
 /// What a state knows about the object of an entry.

@@ -42,7 +42,7 @@ pub struct LostChange {
     /// `None` if it is a matter for operators.
     pub organization: Option<OrganizationId>,
     pub topic: LossTopic,
-    /// These are as in an audit entry.
+    /// These are as in an audit entry, except that `changes` may have the details of `people`.
     pub actor: Actor,
     pub action: Action,
     pub object: Box<str>,
@@ -158,6 +158,7 @@ impl LostChange {
     /// The change without some of its people. `None` if it was to be repeated only for their sake.
     fn without(mut self, is_erased: impl Fn(&Person) -> bool) -> Option<Self> {
         self.people.iter_mut().filter(|person| is_erased(person)).for_each(|person| *person = Person::default());
+        self.changes.clear();
         if let (Some(Command::ActivateMembership(c)), Some(organization)) = (self.steps.0.first(), self.organization) {
             // An erasure ends a membership, and the gift must not come back unused.
             let end = ChangeMembership { organization, id: c.id, change: MembershipChange::End };
@@ -314,7 +315,7 @@ pub(crate) fn tick(state: &mut State, cx: &mut Context) {
     }
 }
 
-pub(crate) fn forget_all(state: &mut State, cx: &mut Context) {
+pub(super) fn forget_all(state: &mut State, cx: &mut Context) {
     for id in state.lost_changes().map(|change| change.id).collect_vec() {
         state.backups.lost_changes.remove(&mut cx.journal, id);
     }

@@ -24,7 +24,7 @@ pub(crate) mod recovering;
 pub(crate) mod restoring;
 pub(crate) mod rights;
 pub(crate) mod rollover;
-mod seating;
+pub(crate) mod seating;
 mod swaps;
 pub(crate) mod telling;
 pub(crate) mod tick;

@@ -53,7 +53,7 @@ impl From<Obstacle> for Rejection {
     }
 }
 
-pub(super) fn seats_and_areas(places: &[TicketPlace]) -> (Box<[u32]>, Box<[AreaQuantity]>) {
+pub(crate) fn seats_and_areas(places: &[TicketPlace]) -> (Box<[u32]>, Box<[AreaQuantity]>) {
     let (seats, areas): (Vec<u32>, Vec<u16>) = places.iter().partition_map(|place| match *place {
         TicketPlace::Seat(seat) => itertools::Either::Left(seat),
         TicketPlace::Area(area) => itertools::Either::Right(area),
