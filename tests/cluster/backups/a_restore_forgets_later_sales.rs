@@ -196,9 +196,9 @@ async fn of_one_machine_without_repeating_a_mistaken_erasure() {
     post("/api/v1/customers", json!({ "name": "Grace", "emails": ["grace@example.org"] })).await.expect(201);
     let erasures = format!("/api/v1/organizations/{}/erasures", text(&kept, "organization"));
     post(&erasures, json!({ "email": "buyer@example.org" })).await.expect(200);
-    let fund = post("/api/v1/funds", json!({ "name": "Roof" })).await.expect(201);
+    let roof = post("/api/v1/funds", json!({ "name": "Roof" })).await.expect(201);
     let donation = json!({ "holds": [], "buyer": { "name": "Edith", "email": "edith@example.org" },
-        "donations": [{ "fund": fund["id"], "amount": 2_500 }],
+        "donations": [{ "fund": roof["id"], "amount": 2_500 }],
         "payment": { "method": "box_office", "kind": "cash" } });
     post("/api/v1/orders", donation).await.expect(201);
     backups::wait_until_shipped(&mut cluster).await;

@@ -146,7 +146,7 @@ pub(crate) fn follow_order(state: &mut State, cx: &mut Context, order: &Order, f
                     notices::notify(state, cx, &new, &order.buyer.email, MemberNews::Card);
                 }
                 None if !sold.is_gift && is_restored && order.is_buyer_erased() => {
-                    new.state = MembershipState::Ended(cx.now_ms)
+                    new.state = MembershipState::Ended(cx.now_ms);
                 }
                 None => new.state = MembershipState::Gift,
             },

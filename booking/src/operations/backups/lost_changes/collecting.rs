@@ -7,8 +7,8 @@ use itertools::Itertools as _;
 use super::{Loss, LossCount, LossTopic, LostChange, LostChangeState, Parent, Steps, describing, repeating};
 use crate::command::reply::Reply;
 use crate::command::{
-    Actor, AddLostChange, ChangeLostSalesSearch, Command, CustomerChange, LinksOf, Payload as _, Request, SearchChange,
-    SetResale,
+    Actor, AddLostChange, AddLostSale, ChangeLostSalesSearch, Command, CustomerChange, LinksOf, Payload as _, Request,
+    SearchChange, SetResale,
 };
 use crate::identity::audit::drafts::Draft;
 use crate::identity::audit::{Action, AuditLog};
@@ -106,7 +106,6 @@ fn current_return(c: &SetResale, restored: &State, later: &State) -> Option<Comm
 }
 
 /// The change as far as it still matters at the end of the log.
-#[expect(clippy::wildcard_enum_match_arm, reason = "nothing that comes later makes the other commands needless")]
 fn current(mut change: LostChange, restored: &State, later: &State) -> Option<LostChange> {
     let is_waiting = |id: EntryId| {
         let state = later.entry(id).map(|entry| entry.state);
@@ -188,7 +187,7 @@ impl LostLog {
     pub fn commands(&self, restored: &State, later: &State, index: u64) -> Vec<Command> {
         let (history, counts, has_gap) = (self.history.clone(), self.counts.clone(), self.has_gap);
         let read = ChangeLostSalesSearch(SearchChange::HistoryCounted { history, index, counts, has_gap });
-        let sales = restored.lost_sales_in(later).into_iter().map(|sale| sale.into_command());
+        let sales = restored.lost_sales_in(later).into_iter().map(AddLostSale::into_command);
         self.current(restored, later)
             .map(AddLostChange::into_command)
             .chain(sales)

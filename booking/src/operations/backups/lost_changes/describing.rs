@@ -12,7 +12,10 @@ use crate::customers::CustomerDetails;
 use crate::identity::audit::changes::{Comparison, FieldChange, FieldValue, text};
 use crate::identity::audit::drafts::{Draft, entry};
 use crate::identity::audit::{self, Action as A, AuditLog};
-use crate::ids::{CustomerId, OrderId, OrganizationId, TicketId};
+use crate::ids::{
+    CustomerId, EntryId, HoldId, LinkId, MembershipId, OrderId, OrganizationId, PackageId, RightId, SeasonTicketId,
+    ShowtimeId, TerminationId, TicketId,
+};
 use crate::messages::contacts::ContactId;
 use crate::selling::calls::Party;
 use crate::selling::holds::Hold;
@@ -230,34 +233,34 @@ pub(super) fn subject(state: &State, object: &str) -> Option<Subject> {
     let subject = |organization, parent, person| Some(Subject { organization: Some(organization), parent, person });
     if let Ok(id) = object.parse::<OrderId>() {
         Some(of_order(state, state.order_in_memory(id)?))
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<TicketId>() {
         Some(of_order(state, state.order_of_ticket(id)?))
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<CustomerId>() {
         subject(state.customer(id)?.organization, None, customer(state, Some(id)))
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<RightId>() {
         let right = state.seat_right(id)?;
         subject(right.organization, Some(Parent::Renewal(right.package)), customer(state, right.customer))
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<PackageId>() {
         subject(state.package(id)?.organization, Some(Parent::Renewal(id)), None)
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<SeasonTicketId>() {
         let found = state.season_ticket(id)?;
         subject(found.organization, Some(Parent::Order(found.order)), customer(state, found.customer))
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<MembershipId>() {
         let found = state.membership(id)?;
         subject(found.organization, found.order().map(Parent::Order), customer(state, found.customer))
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<HoldId>() {
         let found = state.reservation(id)?;
         let person = customer(state, *found.customer).or_else(|| guest(&found.buyer.name, &found.buyer.email));
         subject(found.organization, None, person)
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<EntryId>() {
         let found = state.entry(id)?;
         subject(found.organization, None, guest(&found.buyer.name, &found.buyer.email))
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<TerminationId>() {
         let found = state.termination(id)?;
         subject(found.organization, None, guest(&found.declaration.sender.name, &found.declaration.sender.email))
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<ShowtimeId>() {
         subject(state.showtime(id)?.organization, None, None)
-    } else if let Ok(id) = object.parse() {
+    } else if let Ok(id) = object.parse::<LinkId>() {
         Some(Subject { person: guest("", &state.link(id)?.email), ..Subject::default() })
     } else {
         let user = state.user(object.parse().ok()?)?;
@@ -266,7 +269,6 @@ pub(super) fn subject(state: &State, object: &str) -> Option<Subject> {
 }
 
 /// The people of a command whose entry has another object. `after` is the state that it has left.
-#[expect(clippy::wildcard_enum_match_arm, reason = "the object of the other commands' entries names their people")]
 pub(super) fn other_people(command: &Command, reply: &Reply, after: &State) -> Vec<Person> {
     let objects: Vec<String> = match (command, reply) {
         (Command::AskAlert(c), _) => return guest("", &c.email).into_iter().collect(),
