@@ -197,7 +197,7 @@ commands! {
         rule: holds::release(state, cx, c)?,
         since: FIRST, priority: InProgress, weight: 1,
         audit: drafts::hold(state, c.organization?, c.id, A::HoldReleased),
-        lost: Harmless,
+        lost: if state.reservation(c.id).is_some() { Repeated(T::Reservations) } else { Harmless },
     }
     /// Turns holds into an order.
     19 PlaceOrder(Box<PlaceOrder>) -> Arc<Order> {
@@ -1115,7 +1115,7 @@ commands! {
         rule: holds::change::change(state, cx, actor, c)?,
         since: HOLD_CHANGES, priority: InProgress, weight: c.wanted.weight().max(4),
         audit: drafts::hold_changed(state, c),
-        lost: Harmless,
+        lost: if state.reservation(c.wanted.id).is_some() { Listed(T::Reservations) } else { Harmless },
     }
     /// Withdraws from the purchase of a gift voucher.
     157 WithdrawOrder(WithdrawOrder) -> Arc<Order> {

@@ -37,7 +37,7 @@ pub enum ReservationEnd {
 }
 
 impl ReservationEnd {
-    fn resolve_ms(self, showtime: &Showtime) -> u64 {
+    pub(crate) fn resolve_ms(self, showtime: &Showtime) -> u64 {
         match self {
             Self::Time(at_ms) => at_ms,
             Self::BeforeStart(minutes) => showtime.details.starts_at_ms.saturating_sub(u64::from(minutes) * 60_000),

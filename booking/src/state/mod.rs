@@ -221,7 +221,7 @@ impl State {
             return self.finish_proposal(cx, reply, replayed);
         }
         let drafts = audit::drafts(self, &request.command);
-        let reply = restore::check_open(self, &request.command)
+        let reply = restore::check_open(self, request)
             .and_then(|()| request.command.run(self, &mut cx, request.actor))
             .map_err(|rejection| self.archive.reader.rejection().unwrap_or(rejection));
         let reply = self.for_rules_in_force(reply);

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use crate::command::rejection::{Conflict, Rejection};
-use crate::command::{Command, MarkRestored, RetryMessage};
+use crate::command::{Actor, Command, MarkRestored, Request, RetryMessage};
 use crate::finance::lost_sales;
 use crate::ids::{self, MessageId, TicketId};
 use crate::messages::{self, DeliveryStatus};
@@ -120,9 +120,25 @@ impl Command {
     }
 }
 
+/// Staff enter lost reservations again before the public can take their seats.
+fn is_reserving(state: &State, actor: Actor, command: &Command) -> Option<bool> {
+    let organization = if let Command::PlaceHold(c) = command {
+        state.showtime(c.showtime)?.organization
+    } else if let Command::ChangeHold(c) = command {
+        c.organization?
+    } else if let Command::Reserve(c) = command {
+        c.organization
+    } else {
+        return None;
+    };
+    let Actor::User(user) = actor else { return None };
+    state.user(user)?.role(organization)?;
+    Some(state.follows(rules_version::NAMED_LOSSES) && state.replaced_by().is_none())
+}
+
 /// Refuses to sell while sales are closed. After a restore, payments that were under way finish, and staff can block
-/// seats, refund and scan. A replaced cluster also refuses refunds, because it would never pay them.
-pub(crate) fn check_open(state: &State, command: &Command) -> Result<(), Rejection> {
+/// and reserve seats, refund and scan. A replaced cluster also refuses refunds, because it would never pay them.
+pub(crate) fn check_open(state: &State, Request { actor, command, .. }: &Request) -> Result<(), Rejection> {
     let refunds = matches!(
         command,
         Command::RefundOrder(_)
@@ -137,7 +153,10 @@ pub(crate) fn check_open(state: &State, command: &Command) -> Result<(), Rejecti
     if refunds && state.replaced_by().is_some() {
         return Err(Conflict::ClusterReplaced.into());
     }
-    if command.sells() && state.are_sales_closed() { Err(Conflict::SalesClosed.into()) } else { Ok(()) }
+    if command.sells() && state.are_sales_closed() && is_reserving(state, *actor, command) != Some(true) {
+        return Err(Conflict::SalesClosed.into());
+    }
+    Ok(())
 }
 
 pub(crate) fn send_set_aside(state: &mut State, cx: &mut Context) -> Result<(), Rejection> {

@@ -16,7 +16,7 @@ use crate::fixture::{SHOP, SHOW_START_MS};
 const TWO_HOURS_MS: u64 = 7_200_000;
 
 impl BoxOffice {
-    fn block_house_seats(&mut self, minutes: Option<u32>) -> Result<(), Rejection> {
+    pub(super) fn block_house_seats(&mut self, minutes: Option<u32>) -> Result<(), Rejection> {
         let block = BlockPlaces {
             id: BlockId(self.next_id()),
             organization: SHOP,

@@ -7,26 +7,29 @@ use booking::catalogue::ShowtimeState;
 use booking::command::LostSaleDecision::Restore;
 use booking::command::rejection::Conflict;
 use booking::command::{
-    AskLink, ChangeCustomer, CreateCustomer, CustomerChange, DecideLostChange, EraseBuyer, EraseCustomer, FollowLink,
-    LinksOf, LostChangeDecision, MarkRestored, OpenSales, RefundShowtime, ReplaceLinks, RevokeApiKey, SetResale,
+    Actor, AskLink, ChangeBlocks, ChangeCustomer, CreateCustomer, CustomerChange, DecideLostChange, EraseBuyer,
+    EraseCustomer, FollowLink, Invite, LinksOf, LostChangeDecision, MarkRestored, OpenSales, Pay, PlaceHold,
+    RefundShowtime, ReleaseHold, ReplaceLinks, RevokeApiKey, SetResale,
 };
 use booking::customers::CustomerDetails;
 use booking::customers::consent::{Channel, ConsentAnswer, Source};
 use booking::finance::books::tenders::Method::{Cash, Invoice};
 use booking::finance::lost_sales::Obstacle;
 use booking::finance::lost_sales::sources::CapturedPayment;
+use booking::identity::accounts::Role;
 use booking::identity::audit::Action;
 use booking::ids::{LinkId, OrderId, UserId};
 use booking::limits::{DAY_MS, LOST_CHANGE_KEPT_MS, PAYMENT_TIME_MS};
 use booking::operations::backups::lost_changes::{LossCount, LossTopic, LostChange, LostChangeState};
 use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
+use booking::selling::reservations::ReservationEnd;
 use booking::{Added, Command, Payload, Rejection};
 use itertools::Itertools as _;
 
 use super::exchanges::{FRIDAY, self_service};
 use super::lost_sales::lost_log;
-use super::{BoxOffice, CLERK, SHOW, TICKET_PRICE, all_by, paying};
-use crate::fixture::{EXCHANGE_RULE, KEY, SHOP};
+use super::{BoxOffice, CLERK, PLAN, SHOW, TICKET_PRICE, all_by, paying};
+use crate::fixture::{EXCHANGE_RULE, KEY, SHOP, empty_hold};
 use crate::waitlist;
 
 const ADA: &str = "ada@example.org";
@@ -62,6 +65,11 @@ impl BoxOffice {
         let names =
             |change: &LostChange| change.people.iter().flat_map(|one| &one.contact).map(|one| &one.name).join(", ");
         self.fixture.state.lost_changes().map(|change| (change.action, names(change), change.state)).collect()
+    }
+
+    /// The fields of which a lost change has the values.
+    fn values(&self, nth: usize) -> String {
+        self.lost_changes()[nth].changes.iter().map(|one| &one.field).join(" ")
     }
 
     pub(super) fn decide_change(&mut self, nth: usize, decision: LostChangeDecision) -> Result<(), Rejection> {
@@ -376,4 +384,54 @@ fn a_lost_payment_that_replaced_a_reversed_one_is_shown_in_full() {
     let new = old.losing(|old| old.reverse_posting(mistake, Some(paying(&[(Cash, Some(3_000), "")]))).unwrap());
     let sale = new.fixture.state.lost_sale(order).unwrap();
     assert_eq!(new.fixture.state.unbooked_invoice_amount(sale), 3_000);
+}
+
+#[test]
+fn a_cancelled_reservation_is_cancelled_again_and_staff_enter_a_lost_one_before_sales_open() {
+    let until = ReservationEnd::BeforeStart(30);
+    let mut old = BoxOffice::new();
+    let (link, user) = (LinkId(7), UserId(8));
+    old.fixture.must(AskLink { id: link, email: ADA.into(), user: None }.into_command());
+    old.fixture.must(FollowLink { link, user, name: Some("Ada".into()), password: Some("hash".into()) }.into_command());
+    let reserve = |office: &mut BoxOffice| {
+        let hold = office.hold(SHOW, 1);
+        office.reserve(hold, until).map(|_| hold).unwrap()
+    };
+    let cancel = |office: &mut BoxOffice, id| office.apply(ReleaseHold { id, organization: Some(SHOP) }.into_command());
+    let first = reserve(&mut old);
+    let mut new = old.losing(|old| {
+        let [_, passing] = [reserve(old), reserve(old)];
+        cancel(old, passing).and_then(|_| cancel(old, first)).unwrap();
+    });
+    let reserved = (Action::SeatsReserved, "Sedge".into(), LostChangeState::Open);
+    assert_eq!(new.listed(), [reserved, (Action::HoldReleased, "Sedge".into(), LostChangeState::Repeated)]);
+    assert_eq!((new.first_seats(), new.values(0)), ([Free; 3], "starts_at places valid_until".into()));
+
+    new.apply(MarkRestored { restored_at_ms: 0, close_sales: true }.into_command()).unwrap();
+    new.clerk = Actor::User(user);
+    let hold = PlaceHold { seats: vec![1], ..empty_hold(new.next_id(), SHOW, PLAN) };
+    assert_eq!(new.apply(hold.clone().into_command()), Err(Conflict::SalesClosed.into()), "she is not staff yet");
+    let link = LinkId(9);
+    let invite =
+        Invite { id: link, organization: SHOP, email: ADA.into(), role: Role::BoxOffice, as_operator: Added(None) };
+    new.fixture.must(invite.into_command());
+    new.fixture.must(FollowLink { link, user, name: None, password: None }.into_command());
+    new.apply(hold.clone().into_command()).unwrap();
+    new.reserve(hold.id, until).unwrap();
+    assert_eq!(new.place_order(vec![hold.id], Pay::Cash).map(drop), Err(Conflict::SalesClosed.into()));
+}
+
+#[test]
+fn a_lost_block_names_its_seats_and_its_reason() {
+    let new = BoxOffice::new().losing(|old| {
+        old.block_house_seats(None).unwrap();
+        let templates = old.fixture.state.block_templates(SHOW);
+        for is_release in [true, false] {
+            let change =
+                ChangeBlocks { organization: SHOP, showtimes: vec![SHOW], templates: templates.clone(), is_release };
+            old.apply(change.into_command()).unwrap();
+        }
+    });
+    assert_eq!(new.values(0), "places reason");
+    assert_eq!(new.lost_changes().iter().map(|one| &one.changes).counts().into_values().collect_vec(), [3]);
 }

@@ -56,7 +56,7 @@ impl Noted {
         let mut changes = drafts.map(|draft| new_change(draft, *actor, topic, state)).collect_vec();
         let listed = changes.first().cloned();
         if let Some(first) = changes.first_mut() {
-            (first.steps, first.people) = (Steps(steps), describing::erased_people(command, before));
+            (first.steps, first.people) = (Steps(steps), describing::former_people(command, before));
             // Only the refusals of an import are repeated.
             if let (Command::ImportCustomers(_), LostChangeState::Waiting, Some(listed)) = (command, state, listed) {
                 first.action = Action::ConsentRefused;
@@ -77,7 +77,7 @@ fn complete(change: &mut LostChange, command: &Command, reply: &Reply, after: &S
     change.parent = subject.parent;
     if change.topic != LossTopic::Erasures {
         let others = describing::other_people(command, reply, after);
-        change.people = subject.person.into_iter().chain(others).unique().collect();
+        change.people = change.people.iter().cloned().chain(subject.person).chain(others).unique().collect();
     }
 }
 
@@ -115,6 +115,7 @@ fn current(mut change: LostChange, restored: &State, later: &State) -> Option<Lo
         Some(Command::JoinWaitlist(c)) => is_waiting(c.id),
         Some(Command::ConfirmEntry(id)) => is_waiting(*id),
         Some(Command::ChangeEntry(c)) => is_waiting(c.id),
+        Some(Command::ReleaseHold(c)) => restored.hold(c.id).is_some(),
         Some(Command::Subscribe(c)) => !c.subscribed || later.is_subscribed(c.id),
         Some(Command::ChangeCustomer(c)) => {
             !matches!(&c.change, CustomerChange::Consent(one) if one.is_granted && !later.may_market(c.id, one.channel))
@@ -124,6 +125,9 @@ fn current(mut change: LostChange, restored: &State, later: &State) -> Option<Lo
                 *step = current_return(c, restored, later)?;
             }
             true
+        }
+        None if matches!(change.action, Action::SeatsReserved | Action::HoldChanged) => {
+            change.object.parse().is_ok_and(|id| later.reservation(id).is_some())
         }
         None => true,
     };

@@ -1,13 +1,11 @@
 //! Says of a lost command what it did, and for whom.
 
-use std::sync::Arc;
-
 use itertools::Itertools as _;
 
 use super::{Parent, Person};
 use crate::catalogue::plans::Plan;
 use crate::command::reply::Reply;
-use crate::command::{AnswerRight, ChangeRenewal, Command, CustomerChange, MoveRights, RenewalChange};
+use crate::command::{AnswerRight, AreaQuantity, ChangeRenewal, Command, CustomerChange, MoveRights, RenewalChange};
 use crate::customers::CustomerDetails;
 use crate::identity::audit::changes::{Comparison, FieldChange, FieldValue, text};
 use crate::identity::audit::drafts::{Draft, entry};
@@ -18,13 +16,12 @@ use crate::ids::{
 };
 use crate::messages::contacts::ContactId;
 use crate::selling::calls::Party;
-use crate::selling::holds::Hold;
-use crate::selling::orders::{Buyer, Order};
+use crate::selling::orders::{Buyer, Order, TicketPlace};
 use crate::selling::packages::renewal::Answer;
 use crate::selling::packages::renewal::seating::seats_and_areas;
 use crate::state::State;
 
-const PLACES_NAMED_MAX: usize = 50;
+const NAMED_MAX: usize = 50;
 
 /// Its log is that of its object.
 fn about(action: A, object: impl ToString + Copy) -> Draft {
@@ -86,6 +83,8 @@ fn own_draft(command: &Command, state: &State) -> Option<Draft> {
     Some(match command {
         Command::ScanTicket(c) => at_showtime(A::TicketsScanned, c.showtime).with_count(1),
         Command::CollectExtras(c) => at_showtime_of(state, A::ExtrasCollected, c.ticket)?,
+        Command::ReleaseHold(c) => about(A::HoldReleased, c.id).named(state.showtime_title(state.hold(c.id)?.showtime)),
+        Command::ChangeHold(c) => about(A::HoldChanged, c.wanted.id).named(state.showtime_title(c.wanted.showtime)),
         Command::SetRung(c) => at_showtime(A::PartyRung, c.showtime),
         Command::AskAlert(c) => at_showtime(A::AlertRequested, c.showtime),
         Command::JoinWaitlist(c) => about(A::WaitlistJoined, c.id).named(state.showtime_title(c.showtime)),
@@ -141,21 +140,36 @@ fn new_value(field: &str, after: Option<FieldValue>) -> Option<FieldChange> {
     after.is_some().then(|| FieldChange { field: field.into(), of: None, before: None, after })
 }
 
-fn places(
-    plan: &Plan,
-    seats: impl Iterator<Item = u32>,
-    areas: impl Iterator<Item = (u16, u32)>,
-) -> Option<FieldChange> {
-    let areas =
-        areas.filter_map(|(area, count)| Some(format!("{count} × {}", plan.areas.get(usize::from(area))?.name)));
-    let mut labels = seats.map(|seat| plan.label(seat)).chain(areas);
-    let first = labels.by_ref().take(PLACES_NAMED_MAX).join(", ");
-    new_value("places", text(&if labels.next().is_some() { first + " …" } else { first }))
+fn listed(field: &str, mut items: impl Iterator<Item = String>) -> Option<FieldChange> {
+    let first = items.by_ref().take(NAMED_MAX).join(", ");
+    new_value(field, text(&if items.next().is_some() { first + " …" } else { first }))
 }
 
-/// What staff need in order to enter a command again, and the audit log leaves out.
+fn time(field: &str, ms: Option<u64>) -> Option<FieldChange> {
+    new_value(field, ms.map(FieldValue::TimeMs))
+}
+
+fn places(plan: &Plan, seats: impl IntoIterator<Item = u32>, areas: &[AreaQuantity]) -> Option<FieldChange> {
+    let area = |one: &AreaQuantity| Some(format!("{} × {}", one.quantity, plan.areas.get(usize::from(one.area))?.name));
+    listed("places", seats.into_iter().map(|seat| plan.label(seat)).chain(areas.iter().filter_map(area)))
+}
+
+fn ticket_places(plan: &Plan, all: &[TicketPlace]) -> Option<FieldChange> {
+    let (seats, areas) = seats_and_areas(all);
+    places(plan, seats, &areas)
+}
+
+fn hold_values(state: &State, id: HoldId) -> Option<[Option<FieldChange>; 2]> {
+    let hold = state.hold(id)?;
+    let areas = hold.places.areas.iter().map(|one| AreaQuantity { area: one.area, quantity: one.quantity });
+    let places =
+        places(state.plan(hold.places.plan)?, hold.places.seats.iter().map(|one| one.seat), &areas.collect_vec());
+    Some([time("starts_at", state.showtime(hold.showtime).map(|one| one.details.starts_at_ms)), places])
+}
+
+/// What staff need in order to enter a command again, and its audit entry about `object` leaves out.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the audit log has enough about the other commands")]
-fn values(command: &Command, state: &State) -> Option<Vec<FieldChange>> {
+fn values(command: &Command, object: &str, state: &State) -> Option<Vec<FieldChange>> {
     let values = match command {
         Command::CreateCustomer(c) => return Some(customer_values(&CustomerDetails::default(), &c.details)),
         Command::EditCustomerAndBookings(c) => {
@@ -166,24 +180,45 @@ fn values(command: &Command, state: &State) -> Option<Vec<FieldChange>> {
             return Some(customer_values(&state.customer(c.id)?.details, details));
         }
         Command::BlockPlaces(c) => {
-            let areas = c.areas.iter().map(|one| (one.area, one.quantity));
-            vec![places(state.plan(c.plan)?, c.seats.iter().copied(), areas), new_value("reason", text(&c.reason))]
+            vec![places(state.plan(c.plan)?, c.seats.iter().copied(), &c.areas), new_value("reason", text(&c.reason))]
+        }
+        Command::UnblockPlaces(c) => {
+            let block = state.block(c.id)?;
+            let places = places(state.plan(block.plan)?, block.seats.iter().copied(), &block.areas);
+            vec![places, new_value("reason", text(&block.reason))]
+        }
+        Command::ChangeBlocks(c) => {
+            let showtime = object.parse().ok()?;
+            let plan = state.inventory(showtime)?.plan();
+            let effects = c.templates.iter().map(|one| (state.block_effect(showtime, one, c.is_release), &one.reason));
+            let changed = effects.filter(|(effect, _)| effect.changed() > 0);
+            changed
+                .flat_map(|(one, reason)| [places(plan, one.seats, &one.areas), new_value("reason", text(reason))])
+                .collect()
         }
         Command::Reserve(c) => {
-            let holds = [&c.hold].into_iter().chain(c.more_holds.iter().flatten()).filter_map(|id| state.hold(*id));
-            let of_hold = |hold: &Arc<Hold>| {
-                let (seats, areas) = (hold.places.seats.iter(), hold.places.areas.iter());
-                let (seats, areas) = (seats.map(|one| one.seat), areas.map(|one| (one.area, one.quantity)));
-                let starts_at_ms = state.showtime(hold.showtime).map(|one| one.details.starts_at_ms);
-                let places = state.plan(hold.places.plan).and_then(|plan| places(plan, seats, areas));
-                [new_value("starts_at", starts_at_ms.map(FieldValue::TimeMs)), places]
-            };
-            holds.flat_map(of_hold).chain([new_value("note", text(&c.note))]).collect()
+            let holds = [&c.hold].into_iter().chain(c.more_holds.iter().flatten());
+            let until_ms = state.showtime(state.hold(c.hold)?.showtime).map(|showtime| c.until.resolve_ms(showtime));
+            let (phone, note) = (c.buyer.phone.as_deref().and_then(text), text(&c.note));
+            let own = [time("valid_until", until_ms), new_value("phone", phone), new_value("note", note)];
+            holds.filter_map(|id| hold_values(state, *id)).flatten().chain(own).collect()
         }
-        Command::Reseat(c) => {
-            let (seats, areas) = seats_and_areas(&c.moves.iter().map(|(_, place)| *place).collect_vec());
-            vec![places(state.plan(c.plan)?, seats.into_iter(), areas.iter().map(|one| (one.area, one.quantity)))]
+        Command::ReleaseHold(c) => hold_values(state, c.id)?.into(),
+        Command::ChangeHold(c) => {
+            let areas = c.wanted.areas.iter().map(|one| AreaQuantity { area: one.area, quantity: one.quantity });
+            vec![places(state.plan(c.wanted.plan)?, c.wanted.seats.iter().copied(), &areas.collect_vec())]
         }
+        Command::Reseat(c) => vec![ticket_places(state.plan(c.plan)?, &c.moves.iter().map(|one| one.1).collect_vec())],
+        Command::MoveRights(c) => {
+            let plan = state.plan(c.plan)?;
+            c.moves.iter().take(NAMED_MAX).map(|one| ticket_places(plan, &one.places)).collect()
+        }
+        Command::CreateVouchers(c) => vec![listed("code", c.codes.iter().map(ToString::to_string))],
+        Command::CreateShowtime(c) => vec![time("starts_at", Some(c.details.starts_at_ms))],
+        Command::CreateShowtimes(c) => {
+            c.times.iter().take(NAMED_MAX).map(|one| time("starts_at", Some(one.starts_at_ms))).collect()
+        }
+        Command::GrantMembership(c) => vec![time("valid_until", c.ends_at_ms)],
         _ => return None,
     };
     Some(values.into_iter().flatten().collect())
@@ -193,8 +228,10 @@ fn values(command: &Command, state: &State) -> Option<Vec<FieldChange>> {
 pub(super) fn drafts(command: &Command, before: &State) -> Vec<Draft> {
     let mut drafts =
         own_draft(command, before).map_or_else(|| audit::drafts(before, command).into_vec(), |draft| vec![draft]);
-    if let Some((first, values)) = drafts.first_mut().zip(values(command, before)) {
-        first.changes = values;
+    for draft in &mut drafts {
+        if let Some(values) = values(command, &draft.object, before) {
+            draft.changes = values;
+        }
     }
     drafts
 }
@@ -249,7 +286,7 @@ pub(super) fn subject(state: &State, object: &str) -> Option<Subject> {
         let found = state.membership(id)?;
         subject(found.organization, found.order().map(Parent::Order), customer(state, found.customer))
     } else if let Ok(id) = object.parse::<HoldId>() {
-        let found = state.reservation(id)?;
+        let Some(found) = state.reservation(id) else { return subject(state.hold(id)?.organization, None, None) };
         let person = customer(state, *found.customer).or_else(|| guest(&found.buyer.name, &found.buyer.email));
         subject(found.organization, None, person)
     } else if let Ok(id) = object.parse::<EntryId>() {
@@ -288,8 +325,11 @@ pub(super) fn other_people(command: &Command, reply: &Reply, after: &State) -> V
     objects.iter().filter_map(|object| subject(after, object)?.person).collect()
 }
 
-/// The customers whom a command erases, without their names.
-pub(super) fn erased_people(command: &Command, before: &State) -> Vec<Person> {
+/// The people whom the state no longer has for a command once it is applied. Those whom it erases have no names.
+pub(super) fn former_people(command: &Command, before: &State) -> Vec<Person> {
+    if let Command::ReleaseHold(c) = command {
+        return subject(before, &c.id.to_string()).and_then(|found| found.person).into_iter().collect();
+    }
     let with_address = |organization, email| before.customers_by_email(organization, email).map(|one| one.id);
     let ids: Vec<CustomerId> = if let Command::EraseCustomer(c) = command {
         vec![c.id]
