@@ -21,6 +21,7 @@ use crate::selling::wallets::google::GoogleWallet;
 use crate::site::ui::files::EmbeddedFile;
 
 #[derive(Debug, Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub struct Config {
     /// Public base URLs of all nodes, such as `https://tickets.example`. Used for CORS and the WebSocket origin check.
     pub public_urls: Vec<String>,

@@ -494,6 +494,8 @@ rows! {
     identity::audit::list                                    AUDIT          Read,
     identity::audit::export                                  AUDIT          Read,
     export::download                                         AUDIT          Read,
+    export::lists::download_subscribers                      SELL           Read,
+    export::lists::download_members                          SELL           Read,
     export::progress::read                                   AUDIT          Read,
     identity::audit::list_any                                CLUSTER        Cluster,
     identity::audit::export_any                              CLUSTER        Cluster,

@@ -203,3 +203,6 @@ pub const SEASON_TERMS: u32 = 12;
 pub const NAMED_LOSSES: u32 = 12;
 /// A rollover passes over those who have the package already, and a later deadline has its own reminder.
 pub const RENEWED_ONCE: u32 = 12;
+/// Subscribers who have paid elsewhere are imported with their season tickets, and an import that is repeated undoes
+/// nothing that staff have done since.
+pub const MOVING_IN: u32 = 12;

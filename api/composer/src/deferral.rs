@@ -15,8 +15,14 @@ use booking::selling::reservations;
 use booking::selling::waitlist::{EntryState, WaitlistMessageKind};
 use documents::time;
 
+/// How long a subscriber's message waits at a time while lost swaps are repeated after a restore.
+const REPEATING_MS: u64 = 5_000;
+
 /// The cluster time in ms until which a message is held back. `None` if it should be sent now.
 pub fn held_until(state: &State, message: &Message, now_ms: u64) -> Option<u64> {
+    if let MessageKind::SeatRight(news) = &message.kind {
+        return state.seat_right(news.right)?.awaits_lost_changes(state).then_some(now_ms + REPEATING_MS);
+    }
     let deferrable = Deferrable::for_message(state, &message.kind, now_ms)?;
     let hours = state.quiet_hours(message.organization?);
     let zone = &deferrable.showtime.details.zone;

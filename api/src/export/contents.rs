@@ -1,7 +1,7 @@
 //! What an export has, and what it leaves out. A test checks that every kind of record is in one of the two tables.
 
 use super::output::Output;
-use super::{Source, Written, books, catalogue, customers, readme, sales, settings};
+use super::{Source, Written, books, catalogue, customers, lists, readme, sales, settings};
 
 /// A file of the export, with the folder that it lists, if any.
 pub(super) struct Part {
@@ -133,11 +133,31 @@ pub(super) const PARTS: &[Part] = &[
     },
     Part {
         name: "upcoming-tickets.csv",
-        about: "Only the valid tickets for performances to come, a transferred one under the name of its holder. \
-            Usher can import it.",
+        about: "Only the valid tickets for performances to come, a transferred one under the name of its holder.",
         kinds: &[],
         steps: |_| 1,
-        write: sales::upcoming_tickets,
+        write: |source, output, name| sales::upcoming_tickets(source, output, name, true),
+    },
+    Part {
+        name: "single-tickets.csv",
+        about: "The same, without the evenings of the season tickets in subscribers.csv. Usher can import it.",
+        kinds: &[],
+        steps: |_| 1,
+        write: |source, output, name| sales::upcoming_tickets(source, output, name, false),
+    },
+    Part {
+        name: "subscribers.csv",
+        about: "One line for each season ticket, and for each seat that is kept for a renewal. Usher can import it.",
+        kinds: &[],
+        steps: |_| 1,
+        write: lists::subscribers,
+    },
+    Part {
+        name: "members.csv",
+        about: "One line for each member, with the number on their card and their last day. Usher can import it.",
+        kinds: &[],
+        steps: |_| 1,
+        write: lists::members,
     },
     Part {
         name: "season-tickets.json",

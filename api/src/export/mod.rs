@@ -2,13 +2,14 @@
 //! thread writes it from a copy of the state as fast as the client reads it, so it is never whole in memory or on disk.
 //!
 //! - `contents`: the table of the files, and of the records that are left out
-//! - `catalogue`, `customers`, `sales`, `books`, `settings`, `readme`: the files
+//! - `catalogue`, `customers`, `sales`, `books`, `lists`, `settings`, `readme`: the files
 //! - `output`, `progress`: the ZIP stream, and how far it has come
 
 mod books;
 mod catalogue;
 pub(crate) mod contents;
 mod customers;
+pub(crate) mod lists;
 mod output;
 pub(crate) mod progress;
 mod readme;

@@ -6,6 +6,7 @@ use booking::finance::money::Money;
 use booking::ids::{HoldId, MembershipId, OrderId, SeasonTicketId};
 use booking::messages::contacts::Channel;
 use booking::selling::orders::{Order, OrderState, Ticket, TicketPlace};
+use booking::selling::packages::SeasonTicketState;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use documents::spreadsheet::{BOM, Cell};
 use documents::ticket::Printable;
@@ -158,7 +159,7 @@ pub(super) fn tickets(source: &Source, output: &mut Output, name: &str) -> Writt
     })
 }
 
-pub(super) fn upcoming_tickets(source: &Source, output: &mut Output, name: &str) -> Written {
+pub(super) fn upcoming_tickets(source: &Source, output: &mut Output, name: &str, with_seasons: bool) -> Written {
     output.table(name, &TICKET_COLUMNS)?;
     let upcoming = source.showtimes().filter(|showtime| match showtime.details.state {
         ShowtimeState::Cancelled => false,
@@ -171,7 +172,15 @@ pub(super) fn upcoming_tickets(source: &Source, output: &mut Output, name: &str)
         state.orders_of_showtime(showtime.id).try_for_each(|order| {
             let views = order_showtimes(state, order).unwrap_or_default();
             let valid = order.valid_tickets_at(showtime.id).filter(|ticket| order.void_reason(ticket).is_none());
+            let is_in_season = |ticket: &Ticket| {
+                let record = order.season_ticket_of(ticket).and_then(|id| state.season_ticket(id));
+                let package = record
+                    .filter(|one| one.state == SeasonTicketState::Active)
+                    .and_then(|one| state.package(one.seat.package));
+                package.is_some_and(|package| super::lists::is_running(state, package, source.now_ms))
+            };
             valid
+                .filter(|ticket| with_seasons || !is_in_season(ticket))
                 .filter_map(|ticket| ticket_row(source, order, ticket, &views, true))
                 .try_for_each(|row| output.row(&row))
         })

@@ -135,7 +135,7 @@ async fn assert_tickets_move(files: &Files) {
     let plan = json(files, listed["file"].as_str().unwrap());
     let imported = node.staff("POST", &format!("/api/v1/venues/{}/plans", fixture.venue), &plan).await;
     assert_eq!(imported.json()["hash"], listed["hash"]);
-    let rows = rows(files, "upcoming-tickets.csv");
+    let rows = rows(files, "single-tickets.csv");
     let tickets = rows.iter().zip(2..).map(|(row, line)| {
         json!({"line": line, "showtime": fixture.showtime, "order": row["Booking reference"], "name": row["Name"],
             "email": row["E-mail"], "place": row["Seat ID"], "price": row["Price paid"], "code": row["Ticket code"]})
@@ -236,4 +236,88 @@ async fn it_has_packages_season_tickets_and_rights_without_their_codes() {
     let exported = &json(&files, "season-tickets.json")[0];
     assert_eq!((&exported["id"], &exported["evenings"]), (&own["id"], &own["evenings"]));
     assert_eq!(exported["card"]["code"], Value::Null);
+}
+
+/// Imports a list of the export as the page does. `more` has the fields of one line besides the customer's.
+async fn import_list(
+    node: &Node,
+    path: &str,
+    name: &str,
+    files: &Files,
+    more: impl Fn(&BTreeMap<String, String>) -> Value,
+) {
+    let line = |row: &BTreeMap<String, String>| {
+        let mut line = more(row);
+        line["details"] = json!({"name": row["name"], "emails": [row["email"]], "phone": row["phone"]});
+        line
+    };
+    let lines: Vec<_> = rows(files, &format!("{name}.csv")).iter().map(line).collect();
+    let body = json!({name: lines, "households": true});
+    let done = node.staff("POST", &format!("/api/v1/{path}"), &body).await.expect(200);
+    assert!(done["rows"].as_array().unwrap().iter().all(|row| row["outcome"] != "refused"), "{body} gives {done}");
+    crate::messages::mailings::tick(node).await;
+}
+
+#[tokio::test]
+async fn subscribers_and_members_move_to_another_usher() {
+    let open_house = async || {
+        let node = Node::start().await;
+        let season = crate::selling::packages::Season::create(&node, &Fixture::build(&node).await).await;
+        let friends = json!({"name": "Friends", "price": {"amount": 3_000, "currency": "EUR"}});
+        let scheme = id(&node.staff("POST", "/api/v1/membership-schemes", &friends).await.expect(201));
+        let paths = [format!("packages/{}", season.package), format!("membership-schemes/{scheme}")];
+        (node, season, paths)
+    };
+    let export =
+        async |node: &Node| unzip(node.staff("GET", &path_of(&organization(node).await), &Value::Null).await.body);
+    let (old, season, [package, scheme]) = open_house().await;
+    season.sell(&old, &["1-1"]).await;
+    let person = |name: &str| json!({"name": name, "emails": ["tarn@example.org"]});
+    let subscribers = json!({"households": true, "subscribers": [{"details": person("Meg"), "place": "1-2", "since": "1999-09-01"},
+        {"details": person("Tom"), "place": "1-3", "since": "2009-09-01", "paid": true}]});
+    let imported = old.staff("POST", &format!("/api/v1/{package}/subscriber-imports"), &subscribers).await.expect(200);
+    assert_eq!(imported["rows"].as_array().unwrap().len(), 2, "{imported}");
+    crate::messages::mailings::tick(&old).await;
+    let imported = old.staff("POST", &format!("/api/v1/{package}/subscriber-imports"), &subscribers).await.expect(200);
+    assert_eq!([&imported["kept"], &imported["renewed"]], [1, 1]);
+    let member =
+        |name: &str, number: &str| json!({"details": person(name), "number": number, "valid_until": "2099-03-31"});
+    let members = json!({"households": true, "members": [member("Meg", "F-0457"), member("Tom", "F-0458"), member("Wyn", "F-0459")]});
+    let import_members = async || old.staff("POST", &format!("/api/v1/{scheme}/imports"), &members).await.expect(200);
+    import_members().await;
+    let all = old.staff("GET", "/api/v1/memberships", &Value::Null).await.expect(200);
+    let wyn = id(all["items"].as_array().unwrap().iter().find(|one| one["name"] == "Wyn").unwrap());
+    old.staff("PATCH", &format!("/api/v1/memberships/{wyn}"), &json!({"ended": true})).await.expect(200);
+    assert_eq!(import_members().await["rows"][2]["outcome"], "unchanged", "an ended period stays ended");
+
+    let files = export(&old).await;
+    let counts = |files: &Files| {
+        ["subscribers", "members", "upcoming-tickets", "single-tickets"]
+            .map(|name| rows(files, &format!("{name}.csv")).len())
+    };
+    assert_eq!(counts(&files), [3, 2, 6, 0]);
+    for (path, name) in [(&package, "subscribers.csv"), (&scheme, "members.csv")] {
+        let own = old.staff("GET", &format!("/api/v1/{path}/{name}"), &Value::Null).await;
+        assert_eq!(String::from_utf8(own.body).unwrap(), text(&files, name));
+    }
+
+    let (new, _, [package, scheme]) = open_house().await;
+    import_list(&new, &format!("{package}/subscriber-imports"), "subscribers", &files, |row| {
+        json!({"place": row["place"], "ticket_type": row["ticket_type"], "since": row["since"], "paid": row["paid"] == "yes"})
+    })
+    .await;
+    import_list(
+        &new,
+        &format!("{scheme}/imports"),
+        "members",
+        &files,
+        |row| json!({"number": row["number"], "valid_until": row["valid_until"]}),
+    )
+    .await;
+    let moved = export(&new).await;
+    assert_eq!(counts(&moved), counts(&files));
+    for name in ["subscribers.csv", "members.csv"] {
+        let lines = |files: &Files| std::collections::BTreeSet::from_iter(rows(files, name));
+        assert_eq!(lines(&moved), lines(&files));
+    }
 }

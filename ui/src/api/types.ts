@@ -2928,6 +2928,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/membership-schemes/{scheme}/members.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a scheme's members
+         * @description One line for each member, with the last day of their last period. Recorded in the audit log. A browser has to confirm the password first.
+         */
+        get: operations["get_membership-schemes_scheme_members_csv"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/memberships": {
         parameters: {
             query?: never;
@@ -4434,9 +4454,29 @@ export interface paths {
         put?: never;
         /**
          * Import subscribers
-         * @description Gives subscribers from another system their seat rights in the package of the coming season. Customers are recognised as in their own import. A refused row does not stop the others, and a file can be imported twice.
+         * @description Gives subscribers from another system their seat rights in the package, or with `paid` their season tickets. Customers are recognised as in their own import. A refused row does not stop the others, and a file can be imported twice.
          */
         post: operations["post_packages_package_subscriber-imports"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/packages/{package}/subscribers.csv": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download a package's subscribers
+         * @description One line for each season ticket, and for each seat that is kept for a renewal. Recorded in the audit log. A browser has to confirm the password first.
+         */
+        get: operations["get_packages_package_subscribers_csv"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -10773,6 +10813,8 @@ export interface components {
             details: components["schemas"]["CustomerDetails"];
             /** @description A BCP 47 language tag. */
             language?: string | null;
+            /** @description Overrides the request's `paid`. */
+            paid?: boolean | null;
             /** @description The seat's ID or full label, or the name of an area. */
             place?: string;
             row?: string;
@@ -14162,6 +14204,8 @@ export interface components {
             left_out_parties: components["schemas"]["LeftOutParty"][];
             /** @description They have other seats for the whole season. */
             moved: number;
+            /** @description The parties that have season tickets for the package already, or were imported as paid. */
+            renewed: number;
             /** @description They sit elsewhere on some dates. */
             substituted: number;
         };
@@ -14308,6 +14352,8 @@ export interface components {
         SeatRight: {
             answer_by?: components["schemas"]["Time"] | null;
             answer_by_if_told?: components["schemas"]["Time"] | null;
+            /** @description Its holder has renewed, but a restore from a backup has lost the order, and staff have yet to restore it. */
+            awaits_restore?: boolean;
             can: components["schemas"]["RightChoices"];
             /** @description Its holder has sent a cancellation that is still open. Meanwhile it is not invoiced by itself. */
             cancelling?: boolean;
@@ -14328,6 +14374,8 @@ export interface components {
             language?: string | null;
             name: string;
             obstacle?: components["schemas"]["RightObstacle"] | null;
+            /** @description After a restore from a backup, `answer_by` does not apply until staff have confirmed the deadlines. */
+            on_hold?: boolean;
             order?: components["schemas"]["RightOrder"] | null;
             organization: string;
             origin: components["schemas"]["SeatRightOrigin"];
@@ -14841,6 +14889,8 @@ export interface components {
             households?: boolean;
             /** @description Set it on every batch but the last, so that no substitute takes the seat of a later row. */
             more?: boolean;
+            /** @description Whether they have paid for this package in another system. They then get season tickets for its remaining dates, which are booked at its prices as imported tickets are. Their old cards do not work. */
+            paid?: boolean;
             preview?: boolean;
             /** @description Up to 500, or 20,000 for a preview. */
             subscribers: components["schemas"]["ImportedSubscriber"][];
@@ -21910,6 +21960,27 @@ export interface operations {
             };
         };
     };
+    "get_membership-schemes_scheme_members_csv": {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the scheme */
+                scheme: components["parameters"]["scheme-2"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-6"];
+        };
+    };
     get_memberships: {
         parameters: {
             query?: {
@@ -24491,6 +24562,27 @@ export interface operations {
                     "application/json": components["schemas"]["SubscriberImportResult"];
                 };
             };
+        };
+    };
+    get_packages_package_subscribers_csv: {
+        parameters: {
+            query?: {
+                /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
+                consistency?: components["parameters"]["consistency"];
+            };
+            header?: {
+                /** @description The `ETag`s that you have */
+                "If-None-Match"?: components["parameters"]["If-None-Match"];
+            };
+            path: {
+                /** @description ID of the package */
+                package: components["parameters"]["package"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["200-6"];
         };
     };
     post_packages_package_swaps: {

@@ -52,11 +52,14 @@ struct RowBody {
     since: String,
     /// A BCP 47 language tag.
     language: Option<String>,
+    /// Overrides the request's `paid`.
+    paid: Option<bool>,
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = SubscriberImport)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent options of a request")]
 pub(crate) struct ImportBody {
     /// Up to 500, or 20,000 for a preview.
     subscribers: Vec<RowBody>,
@@ -68,6 +71,10 @@ pub(crate) struct ImportBody {
     /// Whether somebody of another name at a known e-mail address is a further person in that household.
     #[serde(default)]
     households: bool,
+    /// Whether they have paid for this package in another system. They then get season tickets for its remaining dates,
+    /// which are booked at its prices as imported tickets are. Their old cards do not work.
+    #[serde(default)]
+    paid: bool,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -108,6 +115,7 @@ impl RowBody {
                 .transpose()?,
             language: self.language.as_deref().map(str::trim).filter(|tag| !tag.is_empty()).map(Box::from),
             is_by_name: Added(None),
+            is_paid: Added(self.paid.and_then(|paid| paid.then_some(()))),
         })
     }
 }
@@ -134,7 +142,7 @@ fn parse_all(
 }
 
 #[utoipa::path(post, path = "/api/v1/packages/{package}/subscriber-imports", tag = "Packages", summary = "Import subscribers",
-    description = "Gives subscribers from another system their seat rights in the package of the coming season. \
+    description = "Gives subscribers from another system their seat rights in the package, or with `paid` their season tickets. \
         Customers are recognised as in their own import. A refused row does not stop the others, and a file can be \
         imported twice.", request_body = ImportBody,
     responses((status = 200, description = "The result of each row, and the outcome", body = ResultJson)))]
@@ -145,7 +153,10 @@ pub(crate) async fn create(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let ImportBody { subscribers, preview, more, households } = request.json()?;
+    let ImportBody { mut subscribers, preview, more, households, paid } = request.json()?;
+    for row in &mut subscribers {
+        row.paid.get_or_insert(paid);
+    }
     let max = if preview { PREVIEWED_MAX } else { limits::IMPORTED_CUSTOMERS_MAX };
     if !(1..=max).contains(&subscribers.len()) {
         return Err(Problem::malformed("body", "/subscribers", &format!("expected 1 to {max} rows")));

@@ -72,6 +72,8 @@ pub(super) struct OutcomeJson {
     done: bool,
     /// They have their own seats on every date.
     kept: usize,
+    /// The parties that have season tickets for the package already, or were imported as paid.
+    renewed: usize,
     /// They sit elsewhere on some dates.
     substituted: usize,
     /// They have other seats for the whole season.
@@ -113,6 +115,7 @@ impl OutcomeJson {
             left_out_parties: left_out.into_iter().filter(|_| names_people).take(EXCEPTIONS_MAX).collect(),
             done: !state.is_renewal_busy(package),
             kept,
+            renewed: state.rights_in(package).filter(|right| matches!(right.state, RightState::Kept(_))).count(),
             substituted: substituted.len(),
             moved: moved.len(),
             impossible: impossible.len(),

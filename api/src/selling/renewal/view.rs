@@ -232,6 +232,14 @@ pub(crate) struct RightJson {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     cancelling: bool,
+    /// Its holder has renewed, but a restore from a backup has lost the order, and staff have yet to restore it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    awaits_restore: bool,
+    /// After a restore from a backup, `answer_by` does not apply until staff have confirmed the deadlines.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    on_hold: bool,
     /// What a continuing subscriber has paid so far, if `price` is higher. Then `continues` is false.
     #[serde(skip_serializing_if = "Option::is_none")]
     former_price: Option<MoneyJson>,
@@ -493,6 +501,8 @@ impl<'a> RightViews<'a> {
             swaps_until: terms.map(|terms| Time(terms.swaps_until_ms)),
             continues: right.continues(state),
             cancelling: right.has_open_cancellation(state),
+            awaits_restore: right.awaits_restore(state),
+            on_hold: state.renewal(right.package).is_some_and(|renewal| renewal.is_paused.is_some()),
             former_price: right
                 .former_price(state)
                 .filter(|_| right.state.is_undecided())

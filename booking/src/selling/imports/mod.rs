@@ -28,6 +28,7 @@ use crate::selling::inventory::{PlaceState, Transition};
 use crate::selling::orders::{self, Order, OrderPart, OrderState, OrderStep, Payment, Ticket, tickets};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
+use crate::store::digest;
 use crate::store::table::{Index, Table, owner};
 use crate::{Added, limits};
 
@@ -188,10 +189,21 @@ fn create_order(
         link: Added(None),
     };
     let codes = codes(&order, by_showtime);
-    let imported = Imported { organization: c.organization, codes, notified: false };
-    state.imports.all.insert(&mut cx.journal, id, Arc::new(imported));
-    orders::insert(state, cx, order);
-    cx.changes.push(Change::OrderPaid(id));
+    store(state, cx, order, codes);
+}
+
+fn store(state: &mut State, cx: &mut Context, order: Order, codes: Box<[u128]>) -> Arc<Order> {
+    let imported = Imported { organization: order.organization, codes, notified: false };
+    state.imports.all.insert(&mut cx.journal, order.id, Arc::new(imported));
+    let order = orders::insert(state, cx, order);
+    cx.changes.push(Change::OrderPaid(order.id));
+    order
+}
+
+/// Stores a paid order whose tickets had no codes of their own in the other system. No scan has their stand-ins.
+pub(crate) fn store_without_codes(state: &mut State, cx: &mut Context, order: Order) -> Arc<Order> {
+    let codes = order.tickets.iter().map(|ticket| digest::hash(ticket.id)).collect();
+    store(state, cx, order, codes)
 }
 
 /// The old codes, rearranged to be parallel to `order.tickets`. The two sequences differ because issuing groups the

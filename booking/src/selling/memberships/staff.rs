@@ -1,12 +1,13 @@
 //! What staff do to memberships without an order: granting, importing and changing them.
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 
 use super::notices::{self, MemberNews};
 use super::periods::months_after;
 use super::schemes::{self, Scheme};
 use super::{Membership, MembershipOrigin, MembershipState, NextStep};
-use crate::Added;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{ChangeMembership, GrantMembership, ImportMembers, MembershipChange, text};
 use crate::customers::importing::{self, ImportedCustomer, RowOutcome};
@@ -16,6 +17,7 @@ use crate::ids::MembershipId;
 use crate::limits::{self, DAY_MS};
 use crate::selling::orders::tickets::derive_id;
 use crate::state::{Context, State};
+use crate::{Added, rules_version};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportedMember {
@@ -130,6 +132,14 @@ fn import_row(
         return Err(Conflict::MemberNumberTaken.into());
     }
     drop(numbered);
+    // Staff have ended this very period since an earlier import.
+    let is_ended =
+        |one: &Arc<Membership>| one.scheme == scheme.id && one.is_withdrawn() && row.ends_at_ms <= one.ends_at_ms;
+    if let Some(id) =
+        known.filter(|id| state.follows(rules_version::MOVING_IN) && state.memberships_of_customer(*id).any(is_ended))
+    {
+        return Ok(RowOutcome::Unchanged(id));
+    }
     let last = known.and_then(|id| state.last_membership(id, scheme.id)).cloned();
     if let Some((customer, last)) = known.zip(last.as_ref()) {
         // A customer cannot have two cards.

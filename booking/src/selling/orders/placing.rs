@@ -25,11 +25,11 @@ use crate::selling::holds::{self, Hold, HoldState};
 use crate::selling::orders::draft::OrderDraft;
 use crate::selling::orders::new_lines::{self, Seller};
 use crate::selling::orders::{
-    Buyer, Order, OrderPart, OrderState, OrderStep, Quote, answers, lines, ownership, tickets,
+    Buyer, Order, OrderPart, OrderState, OrderStep, Payment, Quote, answers, lines, ownership, tickets,
 };
-use crate::selling::presales;
 use crate::selling::promo_codes::redemption;
 use crate::selling::waitlist::inviting;
+use crate::selling::{imports, presales};
 use crate::state::{Context, State};
 use crate::{Added, limits, rules_version};
 
@@ -38,6 +38,17 @@ pub(crate) fn place(
     cx: &mut Context,
     actor: Actor,
     c: &PlaceOrder,
+) -> Result<Arc<Order>, Rejection> {
+    place_as(state, cx, actor, c, false)
+}
+
+/// `is_imported` books the order as paid in another system, whatever `c.pay` says, and tells the buyer nothing.
+pub(crate) fn place_as(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    c: &PlaceOrder,
+    is_imported: bool,
 ) -> Result<Arc<Order>, Rejection> {
     // Checked first, because it bounds the work of everything below.
     if (c.holds.is_empty() && c.lines.is_none()) || c.holds.len() > limits::HOLDS_PER_ORDER_MAX {
@@ -103,7 +114,7 @@ pub(crate) fn place(
     check_free(c, total)?;
     let waiver = Added(waiver.map(Box::new));
     let draft = OrderDraft { id: c.id, organization, buyer: &c.buyer, total, parts };
-    let payment = draft.payment(state, cx, &c.pay, actor)?;
+    let payment = if is_imported { Payment::Imported("".into()) } else { draft.payment(state, cx, &c.pay, actor)? };
     for hold in &c.holds {
         holds::end(state, cx, *hold, HoldState::Confirmed(c.id));
     }
@@ -119,7 +130,7 @@ pub(crate) fn place(
     if order.online().is_none() && order.transfer().is_none() {
         mark_as_paid(state, cx, actor, &mut order);
     }
-    let order = store_new(state, cx, order);
+    let order = if is_imported { imports::store_without_codes(state, cx, order) } else { store_new(state, cx, order) };
     if let Some(answer) = &ticked {
         consent::tick_box(state, cx, &order, answer);
     }

@@ -99,6 +99,9 @@ fn undo(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: Renewa
 
 pub(crate) fn answer(state: &mut State, cx: &mut Context, actor: Actor, c: &AnswerRight) -> Result<(), Rejection> {
     let mut right = rights::find(state, c.right, c.organization)?;
+    if cx.original_ms.is_none() && right.awaits_restore(state) {
+        return Err(Conflict::RightInLostSale.into());
+    }
     let can = state.choices(&right, c.organization.is_some(), cx.decided_ms());
     // Whoever answers knows of the offer.
     right.mark_told(state, cx.now_ms, Telling::Other);

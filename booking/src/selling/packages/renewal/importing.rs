@@ -1,21 +1,23 @@
-//! Imports subscribers from another system as rights in the package of the coming season. Each row is one seat, and the
-//! rows of one customer make a party. A file can be imported twice.
+//! Imports subscribers from another system as rights in a package. Those who have paid for it there keep their seats at
+//! once. Each row is one seat, and the rows of one customer make a party. A file can be imported twice.
+
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
 use super::rights::Origin;
 use super::seating::Seating;
 use super::{FIRST, Renewal, RightState, SeatRight, Work, rollover};
-use crate::command::rejection::{Rejection, Resource, Violation};
+use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{ImportSubscribers, text};
 use crate::customers::CustomerDetails;
 use crate::customers::importing::{self, ImportedCustomer, RowOutcome};
 use crate::ids::RightId;
 use crate::selling::orders::TicketPlace;
-use crate::selling::packages::{self, Package, SeasonSeat};
+use crate::selling::packages::{self, Package, PackageDates, SeasonSeat};
 use crate::state::{Context, State};
 use crate::store::digest;
-use crate::{Added, limits};
+use crate::{Added, limits, rules_version};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportedSubscriber {
@@ -31,6 +33,7 @@ pub struct ImportedSubscriber {
     pub language: Option<Box<str>>,
     /// As in [`ImportedCustomer`].
     pub is_by_name: Added<(), 12>,
+    pub is_paid: Added<(), 12>,
 }
 
 fn type_id(seating: &Seating<'_>, row: &ImportedSubscriber) -> Result<Box<str>, Rejection> {
@@ -57,12 +60,23 @@ fn import_row(
     let theirs =
         || known.into_iter().flat_map(|id| state.rights_of_customer(id)).filter(|one| one.package == package.id);
     let is_same = |seat: &&SeasonSeat| seat.is_at(seating.seats.plan(), row.place);
-    let has_place = theirs().flat_map(|right| &right.seats).filter(is_same).nth(row.repeat as usize).is_some();
-    if let Some(customer) = known.filter(|_| has_place) {
-        return Ok(RowOutcome::Unchanged(customer));
+    let holder =
+        theirs().flat_map(|right| right.seats.iter().filter(is_same).map(move |_| right)).nth(row.repeat as usize);
+    // Staff may have moved them since.
+    let label = if let TicketPlace::Seat(seat) = row.place { seating.seats.plan().label(seat) } else { String::new() };
+    let had_seat = |right: &&Arc<SeatRight>| right.former.iter().any(|former| **former == label);
+    let holder = holder.or_else(|| theirs().filter(|_| state.follows(rules_version::MOVING_IN)).find(had_seat));
+    if let Some((customer, right)) = known.zip(holder) {
+        let is_unordered = right.state.is_undecided() && !matches!(right.state, RightState::Ordered(_));
+        if row.is_paid.is_none() || right.is_paid_elsewhere.is_some() || !is_unordered {
+            return Ok(RowOutcome::Unchanged(customer));
+        }
+        SeatRight { is_paid_elsewhere: row.is_paid, ..SeatRight::clone(right) }.store_quietly(state, cx);
+        return Ok(RowOutcome::Completed(customer));
     }
     let is_open_party = |right: &SeatRight| {
         (right.origin == Origin::Import && matches!(right.state, RightState::Placing | RightState::Draft))
+            && right.is_paid_elsewhere == row.is_paid
             && right.seats.len() < limits::SEASON_TICKETS_PER_HOLD_MAX as usize
     };
     let (party, ticket_type) = (theirs().find(|right| is_open_party(right)).cloned(), type_id(&seating, row)?);
@@ -79,7 +93,7 @@ fn import_row(
     let new = || SeatRight::new(id, (package.organization, package.id), Origin::Import, since_ms);
     let mut right = party.as_deref().cloned().unwrap_or_else(new);
     right.release(state, cx);
-    right.is_continuing = package.details.is_continuing;
+    (right.is_continuing, right.is_paid_elsewhere) = (package.details.is_continuing, row.is_paid);
     // The record that brought the address gets the right, and so takes it along if a merge is undone.
     let record = row.details.emails.first().and_then(|email| Some(state.record_of_address(customer, email)?.id));
     (right.customer, right.since_ms) = (right.customer.or(record).or(Some(customer)), right.since_ms.min(since_ms));
@@ -99,6 +113,11 @@ pub(crate) fn import(
     renewal.check_idle()?;
     if Seating::new(state, &package, cx.now_ms)?.seats.plan().id != c.plan {
         return Err(Rejection::PlanChanged);
+    } else if c.rows.iter().any(|row| row.is_paid.is_some()) {
+        super::check_published(&PackageDates::new(state, &package, cx.now_ms))?;
+        if state.are_sales_closed() {
+            return Err(Conflict::SalesClosed.into());
+        }
     }
     let import = |row| import_row(state, cx, &package, row).unwrap_or_else(RowOutcome::Refused);
     let outcomes = c.rows.iter().map(import).collect();

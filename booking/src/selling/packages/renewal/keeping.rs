@@ -105,27 +105,28 @@ pub(crate) fn hold(state: &mut State, cx: &mut Context, c: &HoldRight) -> Result
     hold_seats(state, cx, &right, c.id)
 }
 
-/// Orders the seats on invoice, for a subscription that continues.
-pub(super) fn order_on_invoice(
+/// Orders a right's seats for its customer: on invoice, or else as paid in another system.
+fn order(
     state: &mut State,
     cx: &mut Context,
     actor: Actor,
     right: &SeatRight,
-) -> Result<(), Rejection> {
+    is_imported: bool,
+) -> Result<Arc<Order>, Rejection> {
     let customer = right.customer.and_then(|id| state.customer(id)).cloned().ok_or(Conflict::RightWithoutCustomer)?;
-    let (details, organization, language) = (&customer.details, right.organization, right.language.clone());
-    let order = OrderId::mint(cx.now_ms, digest::hash((right.id, cx.at.index, cx.at.offset)));
-    let hold = hold_seats(state, cx, right, HoldId(order.0))?;
+    let (details, language) = (&customer.details, right.language.clone());
+    let id = OrderId::mint(cx.now_ms, digest::hash((right.id, cx.at.index, cx.at.offset)));
+    let hold = hold_seats(state, cx, right, HoldId(id.0))?;
     let (name, email) = (details.name.clone(), details.emails.first().cloned().unwrap_or_default());
     let phone = Some(details.phone.clone()).filter(|phone| !phone.is_empty());
     let tenders = vec![TenderInput { method: Method::Invoice, amount: None, reference: Box::default() }];
     let dates = hold.package.iter().flat_map(|link| link.holds()).filter_map(|id| state.hold(id));
     let is_free = dates.map(|date| date.places.total()).sum::<i64>() == 0;
     let place = PlaceOrder {
-        id: order,
-        organization: Some(organization),
+        id,
+        organization: Some(right.organization),
         holds: vec![hold.id],
-        buyer: Buyer { name: name.clone(), email, phone, language, ..Buyer::default() },
+        buyer: Buyer { name, email, phone, language, ..Buyer::default() },
         pay: if is_free { Pay::Comp } else { Pay::Desk(DeskPaymentInput { tenders, cash_step: 1 }.into()) },
         voucher: None,
         answers: Vec::new(),
@@ -136,13 +137,32 @@ pub(super) fn order_on_invoice(
         lines: Added(None),
         campaign: Added(None),
     };
-    if let Err(rejection) = orders::placing::place(state, cx, actor, &place) {
-        holds::end(state, cx, hold.id, holds::HoldState::Released);
-        return Err(rejection);
+    let placed = orders::placing::place_as(state, cx, actor, &place, is_imported);
+    placed.inspect_err(|_| holds::end(state, cx, hold.id, holds::HoldState::Released))
+}
+
+/// Gives a subscriber who has paid in another system their season tickets. If that fails, they are not invited, and
+/// the next review tries again.
+pub(super) fn order_as_paid(state: &mut State, cx: &mut Context, right: SeatRight) {
+    right.clone().enter(state, cx, RightState::Draft);
+    if order(state, cx, Actor::Node, &SeatRight { state: RightState::Open, ..right }, true).is_ok() {
+        state.renewals.rights.update(&mut cx.journal, right.id, |right| *right.is_paid_elsewhere = None);
     }
+}
+
+/// Orders the seats on invoice, for a subscription that continues.
+pub(super) fn order_on_invoice(
+    state: &mut State,
+    cx: &mut Context,
+    actor: Actor,
+    right: &SeatRight,
+) -> Result<(), Rejection> {
+    let placed = order(state, cx, actor, right, false)?;
+    let (order, organization, name) = (placed.id, placed.organization, placed.buyer.name.clone());
     // The invoice asks for what the ledger has as unpaid.
     order_postings::post_order(state, cx, order, None);
-    let address = details.profile.postal_address.clone();
+    let customer = right.customer.and_then(|id| state.customer(id));
+    let address = customer.map(|customer| customer.details.profile.postal_address.clone()).unwrap_or_default();
     let buyer = Party { name, address, tax_id: Box::default(), country: Added(None) };
     let (language, purchase_order, exemption_reason) = Default::default();
     // An invoice that lacks a detail is left to staff, whose list of rights shows it.

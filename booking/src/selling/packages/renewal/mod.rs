@@ -183,7 +183,13 @@ fn check_terms(old: &Renewal, dates: &PackageDates<'_>, terms: RenewalTerms) -> 
     let is_new_deadline = old.terms.is_none_or(|old| old.answer_by_ms != terms.answer_by_ms);
     if terms.swaps_until_ms < terms.answer_by_ms || (is_new_deadline && terms.answer_by_ms <= dates.now_ms) {
         Err(Violation::RenewalDeadlines.into())
-    } else if dates.package.details.state == PackageState::Draft {
+    } else {
+        check_published(dates)
+    }
+}
+
+fn check_published(dates: &PackageDates<'_>) -> Result<(), Rejection> {
+    if dates.package.details.state == PackageState::Draft {
         Err(Conflict::RenewalOfDraft.into())
     } else {
         dates.check_published()
@@ -254,7 +260,7 @@ pub fn preview(
         copy.apply(at, &proposal).reply
     };
     let replies = commands.into_iter().map(|command| apply(copy, command)).collect();
-    while copy.is_renewal_busy(package) && !copy.are_sales_closed() && apply(copy, Command::Tick).is_ok() {}
+    while copy.is_renewal_working(package) && apply(copy, Command::Tick).is_ok() {}
     replies
 }
 
@@ -267,12 +273,16 @@ impl State {
     pub fn renewal_progress(&self, renewal: &Renewal) -> Option<(usize, usize)> {
         let old = || renewal.follows.into_iter().flat_map(|package| self.season_tickets_in(package));
         let own = || self.rights_in(renewal.package);
-        Some(match renewal.work? {
+        Some(match renewal.work.filter(|work| work.can_run(self))? {
             Work::RollOver(from) => (old().filter(|one| one.seat.id < from).count(), old().count()),
             Work::RollOverRights(_) => (old().count(), old().count()),
             Work::Review(from) | Work::Offer(from) => (own().filter(|one| one.rank() < from).count(), own().count()),
             Work::Discard => (0, own().count()),
         })
+    }
+
+    fn is_renewal_working(&self, package: PackageId) -> bool {
+        self.renewal(package).and_then(|renewal| renewal.work).is_some_and(|work| work.can_run(self))
     }
 
     pub fn is_renewal_busy(&self, package: PackageId) -> bool {

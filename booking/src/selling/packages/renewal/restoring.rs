@@ -8,6 +8,7 @@ use super::{FIRST, News, Obstacle, Renewal, RightState, SeatMove, SeatRight, Wor
 use crate::command::rejection::Rejection;
 use crate::finance::lost_sales::LostSale;
 use crate::ids::PackageId;
+use crate::operations::backups::lost_changes::{self, Parent};
 use crate::selling::packages::SeasonSeat;
 use crate::state::{Context, State};
 use crate::{Added, rules_version};
@@ -37,10 +38,7 @@ pub(super) fn is_kept_by_lost_sale(state: &State, right: &SeatRight) -> bool {
 
 /// Whether a right has to wait for staff, because it is not known yet what has become of it or of its seats.
 pub(super) fn is_in_doubt(state: &State, right: &SeatRight) -> bool {
-    let is_own = |lost: &SeasonSeat| {
-        let is_same = |own: &SeasonSeat| !own.is_area && (own.venue, &own.place) == (lost.venue, &lost.place);
-        lost.package == right.package && right.seats.iter().any(is_same)
-    };
+    let is_own = |lost: &SeasonSeat| lost.package == right.package && !lost.is_area && right.has_seat(lost);
     state.renewal(right.package).is_some_and(|renewal| renewal.is_paused.is_some())
         || is_kept_by_lost_sale(state, right)
         || (state.follows(rules_version::NAMED_LOSSES) && lost_seats(state).any(is_own))
@@ -86,5 +84,29 @@ pub(crate) fn follow_lost_sale(state: &mut State, cx: &mut Context, seats: &[Sea
             Err(rejection) if rejection == Rejection::from(Obstacle::Taken) => displace(state, cx, right),
             Err(_) => {}
         }
+    }
+}
+
+impl Work {
+    /// Staff put a renewal back before they open sales. Until then, no seats are offered to the waiting list.
+    pub(super) fn can_run(self, state: &State) -> bool {
+        !state.are_sales_closed()
+            || (state.follows(rules_version::NAMED_LOSSES)
+                && state.replaced_by().is_none()
+                && !matches!(self, Self::Offer(_)))
+    }
+}
+
+impl SeatRight {
+    /// Whether its holder has renewed with a lost sale, about which staff have not decided yet.
+    pub fn awaits_restore(&self, state: &State) -> bool {
+        state.follows(rules_version::NAMED_LOSSES) && self.state.is_undecided() && is_kept_by_lost_sale(state, self)
+    }
+
+    /// Whether the next ticks will repeat lost answers and swaps, which may change what its holder is told.
+    pub fn awaits_lost_changes(&self, state: &State) -> bool {
+        state.is_renewal_working(self.package)
+            && state.renewal(self.package).is_some_and(|renewal| renewal.is_running())
+            && lost_changes::next_waiting(state, Parent::Renewal(self.package)).is_some()
     }
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FIRST, Rank, RenewalTerms, ToldState, Wish, answers, seating, waitlist};
+use super::{FIRST, Rank, RenewalTerms, ToldState, Wish, answers, keeping, seating, waitlist};
 use crate::catalogue::blocks;
 use crate::command::change::Change;
 use crate::command::rejection::{Rejection, Resource};
@@ -141,6 +141,8 @@ pub struct SeatRight {
     pub season_price: Added<i64, 12>,
     /// The dates that it was kept without, until seats have been blocked for it there.
     pub missing_dates: Added<Vec<ShowtimeId>, 12>,
+    /// It was imported as paid, and becomes an order instead of an offer once it has its seats.
+    pub is_paid_elsewhere: Added<(), 12>,
 }
 
 /// What a message about a right says. Append-only.
@@ -246,6 +248,7 @@ impl SeatRight {
             agreed: Added(None),
             season_price: Added(None),
             missing_dates: Added(None),
+            is_paid_elsewhere: Added(None),
         }
     }
 
@@ -309,6 +312,10 @@ impl SeatRight {
         self.state == RightState::Open && self.due_ms.is_none() && !self.is_untold()
     }
 
+    pub(super) fn has_seat(&self, seat: &SeasonSeat) -> bool {
+        self.seats.iter().any(|own| (own.venue, &own.place) == (seat.venue, &seat.place))
+    }
+
     /// Takes the seats of the season tickets that renew it. They differ if a restore has lost a move.
     pub(super) fn take_seats<'a>(&mut self, sold: impl Iterator<Item = &'a SeasonSeat>) {
         let seats: Box<[_]> =
@@ -333,6 +340,9 @@ impl SeatRight {
 
     /// Asks the subscriber anew, or leaves that for when the renewal opens.
     pub(super) fn offer(mut self, state: &mut State, cx: &mut Context, news: News) {
+        if self.is_paid_elsewhere.is_some() {
+            return keeping::order_as_paid(state, cx, self);
+        }
         let Some(terms) = state.renewal(self.package).and_then(|renewal| renewal.terms) else {
             return self.enter(state, cx, RightState::Draft);
         };

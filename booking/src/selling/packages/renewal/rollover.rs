@@ -10,7 +10,7 @@ use super::seating::{Seated, Seating, best_seats};
 use super::{Obstacle, Rank, Renewal, RightState, SeatRight};
 use crate::ids::{RightId, SeasonTicketId};
 use crate::selling::orders::TicketPlace;
-use crate::selling::packages::{SeasonSeat, SeasonTicket, SeasonTicketState, season_tickets};
+use crate::selling::packages::{SeasonTicket, SeasonTicketState, season_tickets};
 use crate::state::{Context, State};
 use crate::store::digest;
 use crate::{Added, rules_version};
@@ -28,13 +28,13 @@ pub(super) fn secure(state: &mut State, cx: &mut Context, mut right: SeatRight, 
 /// The season tickets of the new package that a party has already: from a renewal that was restored, or from a purchase
 /// that takes the place of one. Fewer and other seats than the party's own are an addition, such as one for a friend.
 fn already_bought(state: &State, right: &SeatRight) -> Option<Vec<Arc<SeasonTicket>>> {
-    let is_own = |new: &SeasonSeat| right.seats.iter().any(|old| (old.venue, &old.place) == (new.venue, &new.place));
     let bought = right.customer.into_iter().flat_map(|id| state.season_tickets_of_customer(id));
     let bought = bought.filter(|one| one.seat.package == right.package && one.seat.right.is_none());
     let mut parties = bought.filter(|one| one.state == SeasonTicketState::Active).map(|one| state.party_of(one));
     let party = match state.season_ticket_of_right(right.id) {
         Some(renewed) => state.party_of(renewed),
-        None => parties.find(|party| party.len() >= right.seats.len() || party.iter().any(|one| is_own(&one.seat)))?,
+        None => parties
+            .find(|party| party.len() >= right.seats.len() || party.iter().any(|one| right.has_seat(&one.seat)))?,
     };
     Some(party.into_iter().cloned().collect())
 }
@@ -57,12 +57,21 @@ fn keep(state: &mut State, cx: &mut Context, mut right: SeatRight, party: &[Arc<
     right.enter(state, cx, new);
 }
 
+/// Whether the party was moved in with its claim to the new package, as well as with the season before.
+fn is_imported(state: &State, right: &SeatRight) -> bool {
+    let theirs = right.customer.into_iter().flat_map(|id| state.rights_of_customer(id));
+    let mut imported = theirs.filter(|other| (other.package, other.origin) == (right.package, Origin::Import));
+    imported.any(|other| other.seats.len() >= right.seats.len() || other.seats.iter().any(|seat| right.has_seat(seat)))
+}
+
 fn add(state: &mut State, cx: &mut Context, right: SeatRight) {
     if state.seat_right(right.id).is_some_and(|known| !matches!(known.state, RightState::Impossible(_))) {
         return;
     }
     if let Some(party) = already_bought(state, &right).filter(|_| state.follows(rules_version::RENEWED_ONCE)) {
         return keep(state, cx, right, &party);
+    } else if is_imported(state, &right) && state.follows(rules_version::MOVING_IN) {
+        return;
     }
     let seating = Seating::of(state, &right, cx.now_ms).ok();
     let seated = seating.and_then(|seating| seating.seat_partly(&seating.members(&right).ok()?).ok());

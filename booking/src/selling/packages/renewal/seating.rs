@@ -277,7 +277,7 @@ impl SeatRight {
             self.seats.iter().any(|old| old.label == new.label || (old.venue, &old.place) == (new.venue, &new.place))
         };
         // Seats that the subscriber was never told of were not theirs.
-        let is_untold = !self.former.is_empty() && !state.is_invited(self);
+        let is_untold = !self.former.is_empty() && !state.is_invited(self) && cx.original_ms.is_none();
         if !is_untold && (seats.len() != self.seats.len() || !seats.iter().all(is_own)) {
             self.former = self.seats.iter().map(|seat| seat.label.clone()).collect();
         }

@@ -15,14 +15,15 @@ use crate::{limits, rules_version};
 const HEAVY: usize = 10;
 
 fn next_renewal(state: &State) -> Option<(u64, PackageId)> {
-    state.renewals.all.index().due.first().map(|(key, ())| *key)
+    let mut due = state.renewals.all.index().due.iter().map(|(key, ())| *key);
+    due.find(|(_, id)| !state.are_sales_closed() || state.is_renewal_working(*id))
 }
 
 /// While sales are closed after a restore, rights may have been kept without this cluster knowing it yet.
 pub(crate) fn next_ms(state: &State) -> Option<u64> {
     let right = state.renewals.rights.index().due.first().map(|((due_ms, _), ())| *due_ms);
-    let first = next_renewal(state).map(|(due_ms, _)| due_ms).into_iter().chain(right).min();
-    first.filter(|_| !state.are_sales_closed()).map(|due_ms| due_ms.max(state.now_ms()))
+    let right = right.filter(|_| !state.are_sales_closed());
+    next_renewal(state).map(|(due_ms, _)| due_ms).into_iter().chain(right).min().map(|ms| ms.max(state.now_ms()))
 }
 
 /// Returns how heavy it was.
@@ -33,6 +34,10 @@ fn review(state: &mut State, cx: &mut Context, renewal: &Renewal, mut right: Sea
             rollover::settle(state, cx, right);
             let settled = state.seat_right(id).map(|right| SeatRight::clone(right));
             return HEAVY + settled.map_or(0, |right| review(state, cx, renewal, right));
+        }
+        (RightState::Draft | RightState::Open | RightState::Moving(_), _) if right.is_paid_elsewhere.is_some() => {
+            keeping::order_as_paid(state, cx, right);
+            return HEAVY;
         }
         (RightState::Draft, Some(_)) => right.offer(state, cx, News::Invited),
         (RightState::Open, Some(terms)) if right.knows_later_deadline(terms) => right.offer(state, cx, News::Invited),
@@ -93,7 +98,7 @@ fn work_on(state: &mut State, cx: &mut Context, mut renewal: Renewal) {
     }
     let is_discarded = renewal.work == Some(Work::Discard);
     let mut budget = limits::RIGHT_DATES_PER_TICK_MAX / dates_of(state, renewal.package);
-    while let Some(work) = renewal.work.filter(|_| budget > 0) {
+    while let Some(work) = renewal.work.filter(|work| budget > 0 && work.can_run(state)) {
         let (left, weight) = step(state, cx, &renewal, work);
         (renewal.work, budget) = (left, budget.saturating_sub(weight));
     }
@@ -153,15 +158,13 @@ fn fall_due(state: &mut State, cx: &mut Context, mut right: SeatRight, terms: Re
 }
 
 pub(crate) fn run(state: &mut State, cx: &mut Context) {
-    if state.are_sales_closed() {
-        return;
-    }
     let renewal = next_renewal(state).filter(|(due_ms, _)| *due_ms <= cx.now_ms);
     if let Some(renewal) = renewal.and_then(|(_, id)| state.renewal(id)).map(|renewal| Renewal::clone(renewal)) {
         return work_on(state, cx, renewal);
     }
     let mut budget = limits::RIGHT_DATES_PER_TICK_MAX;
     while budget > 0
+        && !state.are_sales_closed()
         && let Some(((_, id), ())) =
             state.renewals.rights.index().due.first().filter(|((due_ms, _), ())| *due_ms <= cx.now_ms)
         && let Some(right) = state.seat_right(*id).map(|right| SeatRight::clone(right))

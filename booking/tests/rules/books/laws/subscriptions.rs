@@ -60,6 +60,7 @@ impl House {
                 since_ms,
                 language: None,
                 is_by_name: Added(None),
+                is_paid: Added(None),
             }
         };
         let rows = wanted.seats.iter().map(row).collect();

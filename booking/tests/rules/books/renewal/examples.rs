@@ -11,7 +11,7 @@ use booking::finance::terminations::{Contract, Ending};
 use booking::ids::RefundId;
 use booking::limits::{DAY_MS, RIGHT_KEPT_MS};
 use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
-use booking::selling::orders::TicketPlace;
+use booking::selling::orders::{Payment, TicketPlace};
 use booking::selling::packages::renewal::{
     self, Answer, ImportedSubscriber, News, Obstacle, Offers, Origin, RightState, SeatMove, Wish,
 };
@@ -432,4 +432,55 @@ fn a_right_follows_what_happens_to_last_seasons_order_and_customer() {
     theatre.wait_days(ANSWER_MS);
     theatre.wait(SHOW_START_MS + SEASON_MS + RIGHT_KEPT_MS + 15 * DAY_MS - theatre.now_ms());
     assert_eq!(theatre.rights().len(), 0, "rights do not stay for ever");
+}
+
+fn paid(name: &str, seat: u32, since_ms: u64) -> ImportedSubscriber {
+    ImportedSubscriber { is_paid: Added(Some(())), ..row(name, seat, since_ms) }
+}
+
+#[test]
+fn a_running_season_is_moved_in_without_money_or_e_mails_and_is_renewed() {
+    let mut theatre = Theatre::new(2, |_, package| package.is_continuing = true);
+    theatre.wait(SHOW_START_MS + DAY_MS - theatre.now_ms());
+    theatre.sell_single(2, 12).unwrap();
+    let (rows, messages) = (
+        vec![paid("ada", 11, 700), row("ben", 2, 500), paid("ada", 12, 700)],
+        theatre.state().messages_before(None).count(),
+    );
+    theatre.import(rows.clone());
+    let RightState::Kept(id) = theatre.right("ada").state else { panic!("{:?}", theatre.right("ada")) };
+    let order = theatre.office.latest(id);
+    assert_eq!((order.tickets.len(), order.total.amount), (4, 2 * BACK * 2 / 3), "two of three dates are left");
+    assert!(matches!(order.payment, Payment::Imported(_)) && theatre.state().unpaid(SHOP, id) == 0);
+    assert_eq!((theatre.state().messages_before(None).count(), theatre.state().unnotified_buyers(SHOP)), (messages, 1));
+    assert_eq!(theatre.right("ben").state, RightState::Draft);
+
+    // Ben turns out to have paid too, and nothing else changes.
+    theatre.import(rows);
+    assert!(matches!(theatre.import(vec![paid("ben", 2, 500)])[..], [RowOutcome::Completed(_)]));
+    assert_eq!(theatre.state().season_tickets_in(package(0)).count(), 3);
+
+    theatre.season = 1;
+    theatre.import(vec![row("ben", 2, 500)]);
+    theatre.roll_over();
+    theatre.open();
+    let rights: Vec<_> = theatre
+        .rights()
+        .iter()
+        .map(|right| (right.since_ms, right.seats.len(), right.continues(theatre.state())))
+        .collect();
+    assert_eq!(rights, [(500, 1, true), (700, 2, true)], "the whole price has not gone up, and nobody is asked twice");
+}
+
+#[test]
+fn an_import_that_is_repeated_leaves_a_subscriber_whom_staff_have_moved_or_ended() {
+    let mut theatre = Theatre::new(1, |_, _| {});
+    let rows = vec![row("ada", 11, 700), paid("ben", 2, 500)];
+    theatre.import(rows.clone());
+    theatre.offer(&theatre.right("ada"), &[15]).unwrap();
+    let id = theatre.state().season_tickets_in(package(0)).next().unwrap().seat.id;
+    theatre.apply(SetSeasonTicket { id, organization: SHOP, is_ended: true }).unwrap();
+    let before = theatre.rights();
+    assert!(theatre.import(rows).iter().all(|outcome| matches!(outcome, RowOutcome::Unchanged(_))));
+    assert_eq!(theatre.rights(), before);
 }

@@ -80,6 +80,7 @@ fn row(name: &str, seat: u32, since_ms: u64) -> ImportedSubscriber {
         since_ms: Some(since_ms),
         language,
         is_by_name: booking::Added(None),
+        is_paid: booking::Added(None),
     }
 }
 

@@ -10,7 +10,7 @@ use booking::limits::DAY_MS;
 use booking::selling::inventory::PlaceState;
 use booking::selling::orders::{OrderPart, OrderState, TicketPlace};
 use booking::selling::packages::SeasonTicketState;
-use booking::selling::packages::renewal::{Answer, Offers, Origin, RightState, SeatRight, Wish};
+use booking::selling::packages::renewal::{Answer, ImportedSubscriber, Offers, Origin, RightState, SeatRight, Wish};
 use booking::state::invariants;
 use itertools::Itertools as _;
 use seeded::Rng;
@@ -349,7 +349,8 @@ impl Story {
             assert!(own.contains(&Some(&right.since_ms)) || own.contains(&None), "{right:?} has lost its seniority");
         }
         let (name, seat) = (self.somebody_new(), self.rng.below_u32(SEATS));
-        self.theatre.import(vec![row(&name, seat, 7)]);
+        let is_paid = booking::Added(self.people.is_multiple_of(2).then_some(()));
+        self.theatre.import(vec![ImportedSubscriber { is_paid, ..row(&name, seat, 7) }]);
         self.since.insert(email(&name).into(), 7);
         self.theatre.open();
     }

@@ -189,6 +189,10 @@ fn a_right_whose_seats_have_gone_waits_for_staff_and_gets_them_back_if_the_sale_
     let (old, _, order) = swapped();
     let mut new = old.restore(0, false);
     let mut dismissed = new.clone();
+    let mut undecided = new.clone();
+    undecided.open_sales();
+    let answered = undecided.answer(undecided.right("ada").id, Answer::End).map(drop);
+    assert_eq!(answered, Err(Conflict::RightInLostSale.into()), "she has paid");
     new.restore_all();
     new.open_sales();
     new.confirm_deadline();
@@ -215,9 +219,10 @@ fn a_rollover_that_is_made_again_bills_nobody_who_has_paid_or_left() {
         ChangeRenewal { organization: SHOP, package: package(1), change: RenewalChange::RollOver(package(0)) };
     assert_eq!(new.apply(roll_over), Err(Conflict::RolloverAwaitsLostSales.into()));
     new.restore_all();
-    new.open_sales();
     new.roll_over();
     new.open();
+    assert_eq!(new.state_of("ben").0, RightState::Ended, "all of it can be put back while sales are closed");
+    new.open_sales();
     new.wait_days(SWAPS_MS + OFFER_MS);
     assert_eq!(
         (new.state_of("ada"), new.news(new.right("ada").id)),
@@ -341,7 +346,9 @@ impl Story {
         let theatre = &mut self.old.theatre;
         match self.rng.index(21) {
             0 | 1 => {
-                theatre.answer(right?.id, [Answer::Pause, Answer::End, Answer::Undo][self.rng.index(3)].clone()).ok()?
+                theatre
+                    .answer(right?.id, [Answer::Pause, Answer::End, Answer::Undo][self.rng.index(3)].clone())
+                    .ok()?;
             }
             2..=4 => {
                 // Two parties ask for each other's seats.
@@ -382,6 +389,7 @@ fn name_of(state: &State, customer: Option<CustomerId>) -> Option<&str> {
 }
 
 /// With the log, everybody has what they had, or is named on the list.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the story leaves the other rights open")]
 fn check_with_log(old: &Theatre, new: &Theatre, seen: &mut BTreeMap<&'static str, u32>) {
     assert_eq!(new.state().open_lost_sales().next(), None);
     let is_listed = |right: &SeatRight| {
