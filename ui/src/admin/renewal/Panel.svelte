@@ -123,7 +123,8 @@
     {#if right.former_price && standing === 'open'}
       <p class="note"><Filled text={word('renew.dearer')} price={money(right.former_price)} /></p>
     {/if}
-    {#if right.untold}
+    {#if right.awaits_restore}<p class="note warn">{word('renew.awaits_restore')}</p>
+    {:else if right.untold}
       <div class="note warn">
         <p>{whyUntold(right)} {word('renew.untold.ways')}</p>
         {#if may('sell')}

@@ -36,7 +36,7 @@
   <button class="button wide" type="button" disabled={isBusy} onclick={() => renewal.answer({ decision: 'undo' })}>
     {tell(stage === 'moving' ? 'renew.undo.wishes' : 'renew.undo')}
   </button>
-  {#if isOver && right.answer_by}
+  {#if isOver && right.answer_by && !right.on_hold}
     <p class="small dim">
       <Filled text={tell('renew.undo.until', { n: seats.length })} when={deadline(right.answer_by, zone)} />
     </p>

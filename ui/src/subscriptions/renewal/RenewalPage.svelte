@@ -29,8 +29,11 @@
   const n = $derived(right.seats.length || (right.wanted?.quantity ?? right.former?.length ?? 0));
   const heading = $derived(tell(`renew.is.${situation}`, { n }));
   const lead = $derived.by(() => {
+    if (situation === 'restoring') return tell('renew.lead.restoring');
+    if (right.state === 'moving' && right.on_hold) return tell('renew.lead.moving.undated');
     if (right.state !== 'open') return tell(`renew.lead.${situation as Exclude<Right['state'], 'open'>}`, { n });
     if (right.cancelling) return tell('renew.lead.cancelling');
+    if (right.on_hold) return tell('renew.lead.open.undated', { n });
     return tell(`renew.lead.${right.overdue ? 'overdue' : right.continues ? 'continues' : 'open'}`, { n });
   });
   const answerBy = $derived(right.answer_by_if_told ?? right.answer_by);
@@ -95,13 +98,14 @@
         </div>
         {#snippet stub()}
           <div class="parts">
-            {#if right.state === 'open'}<Keep {renewal} {right} dates={dates.length} />
+            {#if situation === 'restoring'}<p class="note small good">{tell('renew.note.restoring')}</p>
+            {:else if right.state === 'open'}<Keep {renewal} {right} dates={dates.length} />
             {:else}<Outcome {renewal} {right} />{/if}
           </div>
         {/snippet}
       </Ticket>
       {#if refusal}<div bind:this={refused}><ProblemBox problem={refusal} /></div>{/if}
-      {#if ['open', 'moving', 'waiting', 'impossible'].includes(right.state)}
+      {#if situation !== 'restoring' && ['open', 'moving', 'waiting', 'impossible'].includes(right.state)}
         {#key renewal.answers}<OtherAnswers {renewal} {right} />{/key}
       {/if}
       <p class="small dim"><Filled text={tell('renew.private')} code={renewal.code} /></p>

@@ -57,7 +57,10 @@
 </script>
 
 <p class="small">
-  <Filled text={tell('renew.move.more', { n: WISHES_MAX })} when={deadline(right.swaps_until, renewal.zone)} />
+  <Filled
+    text={tell(right.on_hold ? 'renew.move.more.undated' : 'renew.move.more', { n: WISHES_MAX })}
+    when={deadline(right.swaps_until, renewal.zone)}
+  />
 </p>
 <div class="ranked" role="group" aria-label={tell('renew.wishes')} tabindex="-1" bind:this={list}>
   {#if wishes.length}

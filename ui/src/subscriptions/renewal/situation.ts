@@ -11,15 +11,18 @@ export type Situation =
   | 'back'
   | 'offered'
   | 'overdue'
+  | 'restoring'
   | 'left'
   | 'missed';
 
-export function situationOf({ state, origin, overdue, former, answer_by, swaps_until }: Right, now: number): Situation {
+export function situationOf(right: Right, now: number): Situation {
+  const { state, origin, overdue, former, answer_by, swaps_until } = right;
+  if (right.awaits_restore) return 'restoring';
   // Somebody from the waitlist never had a subscription that could end.
   if (origin === 'waitlist' && state === 'ended') return 'left';
   if (origin === 'waitlist' && state === 'lapsed') return 'missed';
   if (state !== 'open') return state;
-  if (overdue) return 'overdue';
+  if (overdue && !right.on_hold) return 'overdue';
   if (origin === 'waitlist') return 'offered';
   // Subscribers who asked to move get a new deadline when the swap round ends.
   const swapsEnd = Date.parse(swaps_until ?? '');
