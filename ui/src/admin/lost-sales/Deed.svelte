@@ -5,7 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import ChangedFields from '../audit/ChangedFields.svelte';
   import { dateTime } from '../books/format';
-  import { sentence } from '../deeds';
+  import { actorOf, sentence } from '../deeds';
   import type { Change } from './changes';
   import { word } from 'texts:admin-lost-sales';
 
@@ -16,9 +16,12 @@
     const who = people[0]?.name || word('lost.changes.customer');
     // Somebody who made their own account may have been lost with it.
     const actorName = isOwn ? who : (change.actor_name ?? (change.actor === change.object ? change.object_name : null));
-    // Some of the audit log's sentences say that staff acted for a customer.
+    const named = { ...change, actor_name: actorName ?? null };
+    // Some of the audit log's sentences say that staff acted for a customer, or need a count that is missing here.
     const deed =
-      (isOwn && sayIf(`lost.own.${action}`, { who })) || sentence({ ...change, actor_name: actorName ?? null });
+      (isOwn && sayIf(`lost.own.${action}`, { who })) ||
+      sayIf(`lost.did.${action}`, { who: actorOf(named), name }) ||
+      sentence(named);
     const answer = action === 'right_answered' && sayIf(`lost.answer.${name}`);
     return answer ? `${deed}: ${answer}` : deed;
   });
@@ -32,7 +35,8 @@
     {#if isOwn}<span class="tag">{word('lost.changes.own')}</span>{/if}
   </p>
   {#each people as person, index (index)}
-    {@const label = person.name === null ? word('lost.changes.erased') : person.name || word('lost.nameless')}
+    {@const erased = word(person.customer ? 'lost.changes.whose' : 'lost.changes.erased')}
+    {@const label = person.name === null ? erased : person.name || word('lost.nameless')}
     <p>
       {#if person.customer}<a href="/admin/customer/{person.customer}">{label}</a>{:else}{label}{/if}
       {#if person.email && person.email !== label}<span class="dim"><Exact text={person.email} /></span>{/if}
