@@ -1115,7 +1115,11 @@ commands! {
         rule: holds::change::change(state, cx, actor, c)?,
         since: HOLD_CHANGES, priority: InProgress, weight: c.wanted.weight().max(4),
         audit: drafts::hold_changed(state, c),
-        lost: if state.reservation(c.wanted.id).is_some() { Listed(T::Reservations) } else { Harmless },
+        lost: if c.organization.is_some() && state.reservation(c.wanted.id).is_some() {
+            Listed(T::Reservations)
+        } else {
+            Harmless
+        },
     }
     /// Withdraws from the purchase of a gift voucher.
     157 WithdrawOrder(WithdrawOrder) -> Arc<Order> {
