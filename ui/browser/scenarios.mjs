@@ -73,6 +73,7 @@ const FILES = {
   'wallets.mjs': 'wallets',
   'first.mjs': 'first',
   'moving.mjs': 'moving',
+  'lists.mjs': 'lists',
   'season.mjs': 'season',
   'door.mjs': 'door',
   'door-search.mjs': 'doorSearch',

@@ -8,6 +8,9 @@ export type Membership = Schemas['CustomerMembership'];
 export const readSchemes = (): Promise<Scheme[]> =>
   every((query) => given(client.GET('/api/v1/membership-schemes', { params: { query } })));
 
+export const readScheme = (scheme: string): Promise<Scheme> =>
+  given(client.GET('/api/v1/membership-schemes/{scheme}', { params: { path: { scheme } } }));
+
 export const readMembershipsOf = (customer: string): Promise<Membership[]> =>
   every((page) => given(client.GET('/api/v1/memberships', { params: { query: { ...page, customer } } })));
 

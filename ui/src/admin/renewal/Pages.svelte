@@ -4,8 +4,11 @@
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { tell } from 'texts:admin';
+  import { word } from 'texts:admin-renewal';
+  import Tabs from '../subscriptions/Tabs.svelte';
   import { LiveRenewal } from './live.svelte';
   import Overview from './Overview.svelte';
+  import { renewalLink } from './renewal';
   import Rollover from './Rollover.svelte';
   import Swaps from './Swaps.svelte';
   import Waitlist from './Waitlist.svelte';
@@ -24,11 +27,15 @@
 
 {#if subscription && renewal && rights}
   {#if view === 'import' && may('manage')}
-    {#await import('./import/Import.svelte')}{@render waiting()}{:then { default: Import }}<Import
-        {live}
-        {subscription}
-        {renewal}
-      />{/await}
+    <Head title={subscription.name} back={{ href: '/admin/subscriptions', name: tell('nav.packages') }} />
+    <Tabs {id} current="import" />
+    {#await import('./import/Import.svelte')}{@render waiting()}{:then { default: Import }}
+      <Import
+        subscriptions={[subscription]}
+        next={{ href: renewalLink(id), name: word('renew.go') }}
+        ondone={live.reload}
+      />
+    {/await}
   {:else if view === 'waitlist'}<Waitlist {live} {subscription} {renewal} {rights} />
   {:else if view === 'next' && may('manage')}<Rollover {subscription} />
   {:else if view === 'swaps' && may('manage')}<Swaps {live} {subscription} {renewal} />

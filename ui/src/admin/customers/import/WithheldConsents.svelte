@@ -2,7 +2,7 @@
 <script lang="ts">
   import { say } from '../../../i18n/words.svelte';
   import { word } from 'texts:admin-customers';
-  import { nameOf } from './ColumnMenus.svelte';
+  import { nameOf } from '../../lists/ColumnMenus.svelte';
   import type { Row } from './rows';
   import { withheldIn } from './withheld';
 

@@ -31,9 +31,9 @@ export function personKey({ details }: Pick<Row, 'details'>): string {
 }
 
 /** Groups the lines that may be about one person or household, in the order of their first lines. */
-export function byPerson(rows: Row[]): Row[][] {
-  const groups: Row[][] = [];
-  const byKey = new Map<string, Row[]>();
+export function byPerson<R extends Pick<Row, 'details'>>(rows: R[]): R[][] {
+  const groups: R[][] = [];
+  const byKey = new Map<string, R[]>();
   for (const row of rows) {
     const { emails, numbers, contacts } = keysOf(row.details);
     const keys = [...numbers, ...emails, ...contacts];

@@ -14,10 +14,11 @@ import { isRounded, withSharedRefusals } from './refusals';
 import { dividerIn } from './remarks';
 import { withoutDoubtful } from './withheld';
 
-export type Reason =
-  'email' | 'taken' | 'number' | 'household' | 'contact' | 'name' | 'phone' | 'consent' | 'hidden' | 'other';
+/** The page finds these itself. */
+const OWN_REASONS = ['email', 'name', 'phone', 'consent', 'hidden', 'left_out'] as const;
+type Reason = (typeof OWN_REASONS)[number] | 'taken' | 'number' | 'household' | 'contact' | 'other';
 /** `refused` says why the line is left out, and `withheld` why a yes on it does not count. */
-export type Row = Wishes & { line: number; details: Details; refused?: Reason; withheld?: Doubt };
+export type Row = Wishes & { line: number; details: Details; refused?: string; withheld?: Doubt };
 
 function faultOf({ name, emails }: Details, cells: Cells): Reason | undefined {
   if (!name && !emails.length) return 'name';
@@ -63,8 +64,8 @@ export const needsWording = ({ refused, consents }: Row): boolean =>
   !refused && consents.some(({ granted, wording }) => granted && !wording);
 
 /** Finds the people who get no record of their own, because an earlier line has their e-mail address. */
-export function sharedAddresses(rows: Row[]): { row: Row; first: Row }[] {
-  const owners = new Map<string, Row>();
+export function sharedAddresses<R extends Pick<Row, 'details'>>(rows: R[]): { row: R; first: R }[] {
+  const owners = new Map<string, R>();
   return rows.flatMap((row) => {
     if (!row.details.name) return [];
     const emails = row.details.emails.map((email) => email.toLowerCase());
@@ -74,7 +75,9 @@ export function sharedAddresses(rows: Row[]): { row: Row; first: Row }[] {
   });
 }
 
-export function reasonOf(code: string): Reason {
+export function reasonOf(code = ''): Reason {
+  const own = OWN_REASONS.find((reason) => reason === code);
+  if (own) return own;
   if (code === 'email-of-other-customer') return 'taken';
   if (code === 'customer-number-taken') return 'number';
   if (code === 'household-full') return 'household';

@@ -25,7 +25,7 @@ vi.mock('../../../api/client', () => ({
 beforeEach(() => void requests.splice(0));
 
 async function sent(...text: string[]) {
-  const run = new Run(read(...text), 'From the form', false, true);
+  const run = new Run(read(...text), 'From the form', { preview: false, households: true });
   await run.send();
   return run;
 }

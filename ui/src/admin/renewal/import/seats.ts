@@ -8,7 +8,7 @@ export type Place = Partial<Cells>;
 export type PlanRow = { section: string; row: string; seats: string[] };
 
 /** No party is that large, so a longer range is something else, such as a season. */
-const RANGE_MAX = 40;
+export const PARTY_MAX = 40;
 const LABELS = /\b(rows?|seats?|reihe|platz|plätze|sitze?|nr|no|sıra|sira|koltuk)(?!\p{L})[.:]?/giu;
 const BETWEEN_SEATS = /\s*(?:[,;+&/\n]|\s(?:and|und|u\.|ve)\s)\s*/i;
 const RANGE = /^(\d+)\s*(?:[-–—]|to|bis)\s*(\d+)$/i;
@@ -34,7 +34,7 @@ function expanded(piece: string, seats: string[]): string[] {
   const [, first = '', last = ''] = (!own(piece) && RANGE.exec(piece)) || [];
   if (!first) return /^\d+( \d+)+$/.test(piece) ? piece.split(' ') : [own(piece) ?? piece];
   const [low = 0, high = 0] = [Number(first), Number(last)].sort((a, b) => a - b);
-  if (high - low >= RANGE_MAX) return [piece];
+  if (high - low >= PARTY_MAX) return [piece];
   const numbers = Array.from({ length: high - low + 1 }, (_, n) => String(low + n));
   const [from = -1, to = -1] = [first, last].map((end) => seats.indexOf(own(end) ?? '')).sort((a, b) => a - b);
   return from < 0

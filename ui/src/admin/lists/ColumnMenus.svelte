@@ -1,26 +1,29 @@
 <!-- A menu for each column that has data, in which staff say what it holds. -->
 <script lang="ts" module>
-  import { word as moving } from '../../moving/words';
-  import { type AnyColumn, MENU } from './columns';
+  import { word as moving } from '../moving/words';
+  import { type AnyColumn, MENU } from '../customers/import/columns';
 
   export const nameOf = ({ heading, at }: AnyColumn): string => heading || moving('moving.column.of', { name: at + 1 });
 </script>
 
-<script lang="ts" generics="Column extends AnyColumn">
+<script lang="ts">
   import { word } from 'texts:admin-customers';
-  import { isNegative } from './marketing';
+  import { word as lists } from 'texts:admin-lists';
+  import type { Detail } from '../customers/import/headings';
+  import { isNegative } from '../customers/import/marketing';
+  import { type Column, type Fields, withMeaning } from './columns';
+  import { FILTER } from './values';
 
-  /** With `own`, the menus offer these meanings in place of those about marketing. */
-  type Props = { columns: Column[]; own?: { label: string; meanings: [meaning: string, name: string][] } };
-  let { columns = $bindable(), own }: Props = $props();
-  const groups = $derived(own ? ['details' as const] : (Object.keys(MENU) as (keyof typeof MENU)[]));
+  /** `menu` is the label of the kind's own fields. */
+  let { kind, menu, columns = $bindable() }: { kind: Fields; menu?: string; columns: Column[] } = $props();
+  const groups = $derived(kind.hasConsents ? (Object.keys(MENU) as (keyof typeof MENU)[]) : ['details' as const]);
 
-  function choose(column: Column, meaning: string): void {
-    if (meaning === 'unsure') return;
-    const chosen = { ...column, meaning, isUnsure: false, isDismissed: !meaning };
-    columns = columns.map((other) => (other === column ? chosen : other));
+  function choose({ at }: Column, meaning: string): void {
+    if (meaning !== 'unsure') columns = withMeaning(kind, columns, at, meaning);
   }
-  function warningOf({ meaning, heading, isUnsure, forbids }: Column): string {
+  function warningOf({ meaning, heading, isUnsure, forbids, asks }: Column): string {
+    if (asks)
+      return lists('lists.asks', { meaning: kind.fields[asks]?.label() ?? word(`cus.field.${asks as Detail}`) });
     if (forbids && !meaning.startsWith('refusal')) return word('cus.import.column.forbids');
     if (isUnsure) return word('cus.import.column.unsure');
     return meaning.startsWith('consent') && isNegative(heading) ? word('cus.import.column.negative') : '';
@@ -30,14 +33,16 @@
 <div class="fields">
   {#each columns as column (column.at)}
     {@const warning = warningOf(column)}
+    {@const isOpen = column.isUnsure || column.asks}
     <label class="field">
       <span>{nameOf(column)}</span>
-      <select bind:value={() => (column.isUnsure ? 'unsure' : column.meaning), (meaning) => choose(column, meaning)}>
-        {#if column.isUnsure}<option value="unsure" disabled>{word('cus.import.column.choose')}</option>{/if}
+      <select bind:value={() => (isOpen ? 'unsure' : column.meaning), (meaning) => choose(column, meaning)}>
+        {#if isOpen}<option value="unsure" disabled>{word('cus.import.column.choose')}</option>{/if}
         <option value="">{moving('moving.column.none')}</option>
-        {#if own}
-          <optgroup label={own.label}>
-            {#each own.meanings as [one, name] (one)}<option value={one}>{name}</option>{/each}
+        <option value={FILTER}>{lists('lists.filter')}</option>
+        {#if menu}
+          <optgroup label={menu}>
+            {#each Object.entries(kind.fields) as [one, { label }] (one)}<option value={one}>{label()}</option>{/each}
           </optgroup>
         {/if}
         {#each groups.filter((group) => group !== 'consent' || !column.forbids) as group (group)}

@@ -1,9 +1,9 @@
 // Reads the tables of a spreadsheet or a text file.
-import { NotASheet, type Sheet, sheetsOf } from '../../venues/sheets';
-import { tableOf } from '../../venues/table';
-import { CODE_PAGES, type CodePage, isBinary, textOf } from '../../venues/text';
-import { countHeadings } from './columns';
-import { MEANT } from './headings';
+import { NotASheet, type Sheet, sheetsOf } from '../venues/sheets';
+import { tableOf } from '../venues/table';
+import { CODE_PAGES, type CodePage, isBinary, textOf } from '../venues/text';
+import { countHeadings } from '../customers/import/columns';
+import { MEANT } from '../customers/import/headings';
 
 /** `page` is set if the encoding had to be guessed. */
 export type Tables = { sheets: Sheet[]; page?: CodePage };

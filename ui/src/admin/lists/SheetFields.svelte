@@ -1,7 +1,7 @@
 <!-- How a file is read: its sheet, its encoding, the line with the headings, and who counts as one person. -->
 <script lang="ts">
-  import { word as moving } from '../../moving/words';
-  import { CODE_PAGES, type CodePage } from '../../venues/text';
+  import { word as moving } from '../moving/words';
+  import { CODE_PAGES, type CodePage } from '../venues/text';
   import { word } from 'texts:admin-customers';
   import type { ListFile } from './list-file.svelte';
 

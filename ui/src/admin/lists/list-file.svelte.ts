@@ -1,11 +1,11 @@
 // The file that staff have chosen to import, and which of its sheets is read.
-import { language } from '../../../i18n/words.svelte';
-import { word as moving } from '../../moving/words';
-import { NotASheet, type Sheet } from '../../venues/sheets';
-import type { Line } from '../../venues/table';
-import type { CodePage } from '../../venues/text';
+import { language } from '../../i18n/words.svelte';
+import { word as moving } from '../moving/words';
+import { NotASheet, type Sheet } from '../venues/sheets';
+import type { Line } from '../venues/table';
+import type { CodePage } from '../venues/text';
 import { word } from 'texts:admin-customers';
-import { headingLine } from './columns';
+import { headingLine } from '../customers/import/columns';
 import { type Tables, tablesOf } from './file';
 
 export const ACCEPTED = '.csv,.tsv,.txt,.xlsx,.ods';

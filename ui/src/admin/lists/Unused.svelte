@@ -1,11 +1,12 @@
 <!-- Names the columns and sheets that have data and are not imported. -->
 <script lang="ts">
-  import { list } from '../../../i18n/format';
+  import { list } from '../../i18n/format';
   import { word } from 'texts:admin-customers';
-  import type { AnyColumn } from './columns';
+  import { word as lists } from 'texts:admin-lists';
+  import type { AnyColumn } from '../customers/import/columns';
   import { nameOf } from './ColumnMenus.svelte';
 
-  let { columns, sheets }: { columns: AnyColumn[]; sheets: string[] } = $props();
+  let { columns, sheets, hasConsents }: { columns: AnyColumn[]; sheets: string[]; hasConsents?: boolean } = $props();
   const unused = $derived(columns.filter(({ meaning }) => !meaning));
   const doubtful = $derived(unused.filter(({ isUnsure, forbids }) => isUnsure || forbids));
 </script>
@@ -19,7 +20,10 @@
 {#if doubtful.length}
   <p class="note warn">{word('cus.import.unused.marketing', { names: list(doubtful.map(nameOf)) })}</p>
 {/if}
-{#if sheets.length}<p class="note">{word('cus.import.unused.sheets', { names: list(sheets) })}</p>{/if}
+{#if sheets.length}{@const names = list(sheets)}
+  <p class="note">
+    {hasConsents ? word('cus.import.unused.sheets', { names }) : lists('lists.sheets', { names })}
+  </p>{/if}
 
 <style>
   p {

@@ -1,10 +1,10 @@
 <!-- What an import has to say about single lines of a file. -->
 <script lang="ts">
-  import { say } from '../../../i18n/words.svelte';
+  import { say } from '../../i18n/words.svelte';
   import { word } from 'texts:admin-customers';
+  import type { Note } from './notes';
 
-  /** `about` helps staff to recognise the line. */
-  let { notes }: { notes: { line: number; text: string; about: string[] }[] } = $props();
+  let { notes }: { notes: Note[] } = $props();
   const PAGE = 50;
   let shown = $state(PAGE);
 </script>

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { opened } from '../../lists/open-for-tests';
+import { TEMPLATES } from '../../lists/template';
+import { KEEP, LEAVE_OUT } from '../../lists/values';
+import { customers } from './kind';
+import { refusalOnly } from './refusals';
+
+const open = (...text: string[]) => opened(customers({ wording: '' }), ...text);
+
+test('the template is read in full, without a question', () => {
+  const list = open(...TEMPLATES.customers.lines);
+  expect([list.questions(), list.columns().filter(({ meaning }) => !meaning)]).toEqual([[], []]);
+});
+
+test('the page asks which column has the customer number', () => {
+  expect(open('No.,Name,Email', '1,Jo,jo@example.org').questions()).toEqual(['No.']);
+  expect(open('Customer ID,Patron no,Name', '11,12,Jo').questions()).toEqual(['Customer ID', 'Patron no']);
+  expect(open('No.,Customer ID,Name', '11,12,Jo').questions()).toEqual([]);
+});
+
+test('the refusal of somebody who is left out by a value still counts', () => {
+  const list = open(
+    'Name,Email,Newsletter,Kind',
+    ...['A', 'B', 'A', 'B'].map((kind, n) => `P,p${n}@example.org,no,${kind}`),
+  );
+  list.answer({ A: LEAVE_OUT, B: KEEP });
+  const [first, second] = list.rows();
+  expect([first?.refused, second?.refused]).toEqual(['left_out', undefined]);
+  expect(first && refusalOnly(first)?.consents).toMatchObject([{ granted: false }]);
+});

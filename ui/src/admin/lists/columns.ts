@@ -1,0 +1,79 @@
+// Which column of a list is which. Where the headings leave a doubt, it is left to staff.
+import { cleaned, isEmail } from '../customers/import/cells';
+import { type AnyColumn, columnsIn as customerColumnsIn } from '../customers/import/columns';
+import { detailOf, DETAILS } from '../customers/import/headings';
+import { wordsOf } from '../customers/import/marketing';
+import type { Line } from '../venues/table';
+import type { Field, Kind } from './kind';
+import { FILTER, mayBeStatus, valuesOf } from './values';
+
+/** `asks` is a meaning that it may have. Nothing is imported until staff have decided. */
+export type Column = AnyColumn & { asks?: string };
+export type Fields = Pick<Kind, 'fields' | 'hasConsents' | 'template' | 'refined'>;
+
+export const NUMBER = /^(no|nr|number|nummer|numara(si)?)$/;
+/** Several columns for one of the other details are joined, so nothing is lost. */
+const SINGLE_DETAILS = ['number', 'salutation'];
+const WHOSE = /^(member|subscriber|mitglieds?|abonnent(in|en)?|abone|uye) ?/;
+
+const wordsIn = ({ heading }: Column) => wordsOf(heading).join(' ');
+const isFree = ({ meaning, asks }: Column) => !meaning && !asks;
+const isSingle = ({ fields }: Fields, meaning: string): boolean =>
+  SINGLE_DETAILS.includes(meaning) || (meaning in fields && !fields[meaning]?.repeats);
+
+/** Reads "Member name" and "user_email", and the "No." after a street that has none. */
+function addDetails(columns: Column[], { hasConsents }: Fields): void {
+  const has = (...wanted: string[]) => columns.some(({ meaning }) => wanted.includes(meaning));
+  for (const column of columns.filter(({ meaning, isUnsure }) => !meaning && !isUnsure)) {
+    const words = wordsIn(column);
+    const before = columns.find(({ at }) => at === column.at - 1);
+    const isAfterStreet = before?.meaning === 'postal_address' && !/\d/.test(before.sample);
+    let detail = !hasConsents && WHOSE.test(words) ? detailOf(words.replace(WHOSE, '') || 'name') : undefined;
+    if (isEmail(column.sample) && /mail|posta/.test(words)) detail = 'emails';
+    if (isAfterStreet && NUMBER.test(words)) detail = 'house_number';
+    if (detail && !has(detail) && !(detail === 'name' && has('last_name'))) column.meaning = detail;
+  }
+}
+
+function give(meaning: string, candidates: Column[], isSure: boolean): void {
+  for (const column of candidates) Object.assign(column, isSure ? { meaning } : { meaning: '', asks: meaning });
+}
+
+/** The columns that have data below the headings. */
+export function columnsIn(kind: Fields, lines: Line[], header: number): Column[] {
+  const columns = customerColumnsIn(lines, header).map((column): Column => {
+    const isKept = kind.hasConsents || DETAILS.some((detail) => detail === column.meaning);
+    return isKept ? column : { ...column, meaning: '', isUnsure: false, forbids: false };
+  });
+  addDetails(columns, kind);
+  const headings = lines.find(({ line }) => line === header)?.cells.map(cleaned) ?? [];
+  const isOurs = kind.template.lines[0]?.split(',').every((heading) => headings.includes(heading)) ?? false;
+  const free = (heading?: RegExp) => columns.filter((one) => isFree(one) && heading?.test(wordsIn(one)));
+
+  const fields: [string, Pick<Field, 'headings' | 'vague' | 'repeats'>][] = Object.entries(kind.fields);
+  for (const [meaning, { headings, repeats }] of fields) {
+    const best = headings.map(free).find(({ length }) => length) ?? [];
+    give(meaning, best, best.length === 1 || !!repeats);
+  }
+  for (const meaning of SINGLE_DETAILS) {
+    const all = columns.filter((column) => column.meaning === meaning);
+    give(meaning, all, all.length === 1);
+  }
+  for (const [meaning, { vague }] of [...fields, ['number', { vague: NUMBER }] as const]) {
+    if (!columns.some((column) => [column.meaning, column.asks].includes(meaning))) give(meaning, free(vague), isOurs);
+  }
+  for (const column of isOurs ? [] : columns) {
+    const isUnused = isFree(column) && !column.isUnsure && !column.forbids;
+    if (isUnused && mayBeStatus(wordsIn(column), valuesOf(column, lines, header))) column.meaning = FILTER;
+  }
+  return kind.refined?.(columns, (column) => [...valuesOf(column, lines, header).keys()]) ?? columns;
+}
+
+/** Gives a column the meaning that staff have chosen. Any other column loses it, or is no longer asked about. */
+export function withMeaning(kind: Fields, columns: Column[], at: number, meaning: string): Column[] {
+  return columns.map((column) => {
+    if (column.at === at) return { ...column, meaning, asks: undefined, isUnsure: false, isDismissed: !meaning };
+    const isRival = isSingle(kind, meaning) && [column.meaning, column.asks].includes(meaning);
+    return isRival ? { ...column, meaning: '', asks: undefined } : column;
+  });
+}

@@ -1,0 +1,102 @@
+// A list of members: one on each line, with the last day and the number on their card.
+import { word } from 'texts:admin-memberships';
+import { client, given, type Schemas } from '../../../api/client';
+import { calendarDay } from '../../books/format';
+import { wordsOf } from '../../customers/import/marketing';
+import { NUMBER } from '../../lists/columns';
+import type { Choice, Kind, Row as ListRow } from '../../lists/kind';
+import { daysIn, LANGUAGE, languageOf, targetField } from '../../lists/read';
+import { type Answers, Run } from '../../lists/run.svelte';
+import { TEMPLATES } from '../../lists/template';
+import { whole } from '../../moving/columns';
+import type { First } from '../../moving/when';
+
+export type Row = ListRow & { member: Omit<Schemas['ImportedMember'], 'details'> };
+
+/** The last day of a life member. It is fixed, so that importing a list again extends nobody. */
+const FOR_LIFE = '2099-12-31';
+/** The server refuses a membership of more years. */
+const YEARS_MAX = 100;
+/** The number is how a spreadsheet stores 31 December 9999. */
+const NO_END =
+  /^(never|none|no (end|expiry|expiration)( date)?|(for )?life( ?(time|long))?( member(ship)?)?|permanent|perpetual|unlimited|indefinite(ly)?|nie(mals)?|unbefristet|unbegrenzt|lebenslang(lich)?|(auf )?lebenszeit|dauerhaft|suresiz|sinirsiz|omur boyu|daimi|a vie|2958465)$/;
+const REASONS = ['no_day', 'valid_until', 'member-number-taken', 'other-member-number'] as const;
+
+/** Returns two days if `first` is needed to decide, and none if the text is no date. */
+function daysOf(text: string, today: string, first?: First): string[] {
+  if (text === '∞' || NO_END.test(wordsOf(text).join(' '))) return [FOR_LIFE];
+  // A year alone would be read as a spreadsheet's number for a day.
+  const days = /^\d{4}$/.test(whole(text)) ? [`${whole(text)}-12-31`] : daysIn(text, first);
+  const tooFar = `${Number(today.slice(0, 4)) + YEARS_MAX}${today.slice(4)}`;
+  return [...new Set(days.map((day) => (day < tooFar ? day : FOR_LIFE)))];
+}
+
+class MemberRun extends Run<Row> {
+  protected async request(batch: Row[], headers: Record<string, string>): Promise<Answers> {
+    const params = { path: { scheme: batch[0]?.target ?? '' } };
+    const body = { members: batch.map(({ details, member }) => ({ details, ...member })), ...this.mode };
+    return (await given(client.POST('/api/v1/membership-schemes/{scheme}/imports', { params, headers, body }))).rows;
+  }
+}
+
+/** `usualDay` is the last day for lines that have none. */
+export const members = (schemes: Choice[], today: string, settings: { usualDay: string }): Kind<Row> => ({
+  fields: {
+    target: targetField(
+      () => word('mem.import.scheme'),
+      [/^(membership )?(scheme|level)$|^member(ship)? (type|category)$|^mitglieds(chafts)?art$|^uyelik (turu|tipi)$/],
+      schemes,
+    ),
+    valid_until: {
+      label: () => word('mem.import.valid_until'),
+      headings: [
+        /\bexpir|\b(ends?|enddate|until|thr(ough|u)|last day|valid to|bis|ende|enddatum|bitis|gecerlilik|son gun)\b|ablauf|(gultig|gueltig|bezahlt|mitglied)bis|^valid(until|to)$/,
+        /^(next )?renewal( due)?( date| on)?$|^renews( on)?$|^yenileme tarihi$/,
+      ],
+      days: (text) => daysOf(text, today),
+    },
+    member_number: {
+      label: () => word('mem.import.member_number'),
+      headings: [
+        /^(member(ship)?|mitglied(s|er)?|uye(lik)?) ?(card )?(number|no|nr|id|nummer|numarasi)$/,
+        /^(card|karten|ausweis|kart) ?(number|no|nr|nummer|numarasi)$/,
+      ],
+      vague: NUMBER,
+    },
+    language: LANGUAGE,
+  },
+  template: TEMPLATES.members,
+  rowsOf({ person: { line, details, refused, target }, cell, first }) {
+    const until = cell('valid_until');
+    const day = until ? daysOf(until, today, first)[0] : settings.usualDay;
+    const member = {
+      valid_until: day ?? '',
+      number: whole(cell('member_number')),
+      language: languageOf(cell('language')),
+    };
+    return [
+      { line, details, target, member, refused: refused ?? (day ? undefined : until ? 'valid_until' : 'no_day') },
+    ];
+  },
+  start: (rows, mode) => new MemberRun(rows, mode),
+  words: () => ({
+    menu: word('mem.import.menu'),
+    nothing: word('mem.import.nothing'),
+    outcomes: {
+      created: word('mem.outcome.created'),
+      completed: word('mem.outcome.completed'),
+      unchanged: word('mem.outcome.unchanged'),
+    },
+    changed: word('mem.import.changed'),
+    hasOneLineEach: true,
+  }),
+  describe: ({ member: { number = '', valid_until } }) => [
+    number && `${word('mem.import.member_number')} ${number}`,
+    valid_until && word('mem.card.until', { day: calendarDay(valid_until) }),
+  ],
+  whyRefused({ refused }, usual) {
+    const own = refused === 'membership-end' ? 'valid_until' : REASONS.find((reason) => reason === refused);
+    return own ? word(`mem.refused.${own}`) : usual;
+  },
+  action: (n) => (n ? word('mem.import.do', { n }) : undefined),
+});
