@@ -210,7 +210,6 @@
     margin: 0;
   }
   td {
-    inline-size: 50%;
     white-space: normal;
   }
 </style>

@@ -46,6 +46,9 @@
     padding: 0;
     border: 0;
   }
+  legend {
+    margin-block-end: var(--s2);
+  }
   .fields {
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 15rem), 1fr));
   }
