@@ -19,6 +19,16 @@ const BYTES_MAX = 200 * 1024 * 1024;
 const [LINES_MAX, CELLS_MAX] = [200_000, 200];
 const [END, ENTRY, OLD] = [0x06054b50, 0x02014b50, 0xe011cfd0];
 const END_MAX = 65_557;
+/** A row without values. Excel writes one for every line that has a format, which may be a million. */
+const EMPTY_ROW = /<(?:\w+:)?row\s[^<>]*?(?:\/>|>(?:\s*<(?:\w+:)?c\b[^<>]*(?:\/>|><\/(?:\w+:)?c>))*\s*<\/(?:\w+:)?row>)/g;
+/** So many of them are read, because merged cells reach into them. */
+const EMPTY_ROWS_MAX = 2_000;
+
+/** Drops empty rows from the pieces of a sheet's XML. One that is split between two pieces stays, and so does one without a number. */
+export function emptyRowDropper(): (piece: string) => string {
+  let seen = 0;
+  return (piece) => piece.replace(EMPTY_ROW, (row) => (++seen > EMPTY_ROWS_MAX && /^[^>]*\sr="/.test(row) ? '' : row));
+}
 
 class Zip {
   private readonly view: DataView;
@@ -49,10 +59,11 @@ class Zip {
     let stream: ReadableStream<Uint8Array> = new Blob([this.file.slice(from, from + entry.size)]).stream();
     if (entry.packed) stream = stream.pipeThrough(new DecompressionStream('deflate-raw') as ReadableWritablePair<Uint8Array, Uint8Array>);
     const [reader, decoder, parts] = [stream.getReader(), new TextDecoder(), [] as string[]];
+    const withoutEmptyRows = emptyRowDropper();
     for (let next = await reader.read(); !next.done; next = await reader.read()) {
       this.left -= next.value.byteLength;
       if (this.left < 0) throw new NotASheet('large');
-      parts.push(decoder.decode(next.value, { stream: true }));
+      parts.push(withoutEmptyRows(decoder.decode(next.value, { stream: true })));
     }
     return new DOMParser().parseFromString(parts.join(''), 'application/xml');
   }
