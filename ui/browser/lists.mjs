@@ -1,6 +1,6 @@
 // Lists of customers, subscribers and members, with the questions that their import asks.
 import assert from 'node:assert/strict';
-import { button, clerk, look, shows } from './clerk.mjs';
+import { button, clerk, downloaded, look, nav, openSetting, shows } from './clerk.mjs';
 import { smallHouse } from './small-house.mjs';
 
 const choose = (page, lines) =>
@@ -8,6 +8,15 @@ const choose = (page, lines) =>
     .getByLabel('CSV or Excel file')
     .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\r\n')) });
 const menu = (page, name) => page.getByRole('combobox', { name });
+
+async function subscription(house, name) {
+  const showtimes = [];
+  for (const days of [20, 27]) {
+    showtimes.push(await house.addPerformance({ starts_at: new Date(Date.now() + days * 86_400_000).toISOString() }));
+  }
+  const prices = [{ tier: 'all', ticket_type: 'adult', price: { amount: 7_200, currency: 'EUR' } }];
+  return (await house.call('POST', '/packages', { name, showtimes, prices })).id;
+}
 
 export const lists = (demo) => ({
   'lists: nothing is imported until the doubts about columns, statuses and dates are answered': async () => {
@@ -45,6 +54,50 @@ export const lists = (demo) => ({
     await shows(page.locator('[data-count]'), 0, 1, 1, 1);
     await page.getByText('Line 2: Is a member already, and gets this later last day.').waitFor();
     await look(page, 'list-changes');
+  },
+
+  'lists: Move in leads through the lists, whose templates import, and shows what is done': async () => {
+    const house = await smallHouse(demo, 'Yew Hall');
+    const page = await clerk(demo, '/admin', house.owner);
+    const step = (name) => page.locator(`[data-step=${name}]`);
+    const template = async (name) => (await downloaded(page, button(step(name), 'Download a template'))).split('\r\n');
+    await openSetting(page, 'Move in');
+    await step('subscribers').getByText('First create a subscription').waitFor();
+    await look(page, 'move-in-empty');
+
+    const customers = await template('customers');
+    await nav(page, 'Import customers');
+    await choose(page, customers);
+    await button(page, 'Check 1 line').click();
+    await button(page, 'Import 1 customer').click();
+    await page.getByText('Import finished').waitFor();
+    for (const name of ['Friends', 'Patrons']) await house.call('POST', '/membership-schemes', { name });
+    for (const name of ['Thursdays', 'Fridays']) await subscription(house, name);
+    await nav(page, 'Move in');
+
+    const members = await template('members');
+    await nav(page, 'Import subscribers');
+    await choose(page, [
+      'Abo;Name;E-Mail;Reihe;Platz von;Platz bis;Preisart',
+      'Thursdays;Ann Birch;ann@example.org;1;3;5;Vollpreis',
+      'Fr;Bo Carr;bo@example.org;1;3;3;',
+    ]);
+    await menu(page, /^Fr 1 line/).selectOption({ label: 'Fridays' });
+    await menu(page, /^Vollpreis/).selectOption({ label: 'Adult' });
+    await button(page, 'Check 2 lines').click();
+    await button(page, 'Import 4 seats').click();
+    await page.getByText('Import finished').waitFor();
+
+    await nav(page, 'Move in', 'Import members');
+    await choose(page, members);
+    await button(page, 'Check 1 line').click();
+    await button(page, 'Import 1 member').click();
+    await page.getByText('Import finished').waitFor();
+    await nav(page, 'Move in');
+    await shows(page.locator('[data-step] .tag'), '3 customers', '4 seats', '1 member');
+    await look(page, 'move-in');
+    await nav(page, 'Import sold tickets');
+    await page.getByRole('heading', { name: 'Import sold tickets' }).waitFor();
   },
 
   'lists: 20,000 lines are imported with a progress bar': async () => {

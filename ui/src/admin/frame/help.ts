@@ -56,6 +56,7 @@ export const HELP: Record<string, string> = {
   'price-defaults': 'guide/prices',
   marketing: 'guide/customer-lists#choose-how-consent-is-asked',
   privacy: 'guide/personal-data',
+  'move-in': 'guide/importing-sold-tickets',
   moving: 'guide/importing-sold-tickets',
   'gifts/shop': 'guide/gift-voucher-shop',
   'bank/settings': 'guide/bank-account',

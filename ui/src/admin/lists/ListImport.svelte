@@ -12,7 +12,7 @@
   import Refusal from '../Refusal.svelte';
   import ColumnMenus from './ColumnMenus.svelte';
   import { columnsIn } from './columns';
-  import type { Kind, Row } from './kind';
+  import type { Kind, Link, Row } from './kind';
   import LineNotes from './LineNotes.svelte';
   import { ACCEPTED, ListFile } from './list-file.svelte';
   import { notesOf } from './notes';
@@ -31,7 +31,7 @@
     /** What else the preview or the result says. */
     findings: Snippet<[T, R[]]>;
     /** Where staff go after the import. */
-    next: { href: string; name: string };
+    next: Link;
     ondone?: () => Promise<void>;
   };
   let { kind, options, findings, next, ondone }: Props = $props();

@@ -5,6 +5,8 @@ import type { First } from '../moving/when';
 import type { Column } from './columns';
 import type { Mode, Outcome, Run } from './run.svelte';
 
+export type Link = { href: string; name: string };
+
 /** A value is taken for a choice if it is its `name`, or `also`. */
 export type Choice = { id: string; name: string; also?: string };
 

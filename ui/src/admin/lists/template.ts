@@ -13,6 +13,14 @@ export const TEMPLATES = {
     name: 'customers.csv',
     lines: [`${PERSON},tags,notes,newsletter`, `${ADA},Volunteer,Prefers the aisle,no`],
   },
+  tickets: {
+    name: 'tickets.csv',
+    lines: [
+      'Order number,Ticket code,Event,Date,Time,Venue,Section,Row,Seat number,Ticket type,Price,Name,Email',
+      'AB123,7315530012345,Hamlet,2026-12-31,19:30,Playhouse,Stalls,A,1,Adult,45.00,Ada Lovelace,ada@example.org',
+      'AB123,7315530012352,Hamlet,2026-12-31,19:30,Playhouse,Stalls,A,2,Child,20.00,Ada Lovelace,ada@example.org',
+    ],
+  },
   subscribers: {
     name: 'subscribers.csv',
     lines: [

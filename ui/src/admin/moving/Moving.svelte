@@ -6,11 +6,12 @@
   import { client, given } from '../../api/client';
   import { money } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
-  import { download } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
   import { IMPORTED_SHOWTIMES_MAX, IMPORTED_TICKETS_MAX } from '../limits';
+  import { saveTemplate, TEMPLATES } from '../lists/template';
+  import { word as lists } from 'texts:admin-lists';
   import { playing } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { organization, works } from '../session.svelte';
@@ -28,7 +29,6 @@
   let { id: _ }: { id: string } = $props();
   const TYPES = '.csv,.txt,.tsv,.xlsx,.ods,.json,text/csv,application/json';
   const SHOWN = 4;
-  const EXAMPLE = 'Order number,Ticket code,Event,Date,Time,Venue,Section,Row,Seat number,Ticket type,Price,Name,Email\nAB123,7315530012345,Hamlet,2026-12-31,19:30,Playhouse,Stalls,A,1,Adult,45.00,Ada Lovelace,ada@example.org\nAB123,7315530012352,Hamlet,2026-12-31,19:30,Playhouse,Stalls,A,2,Child,20.00,Ada Lovelace,ada@example.org\n';
   const path = { params: { path: { organization: organization() ?? '' } } };
 
   let it = $state.raw(moving());
@@ -114,7 +114,7 @@
 {/snippet}
 
 <svelte:window ondragover={(e) => e.preventDefault()} ondrop={drop} onbeforeunload={(e) => { if (journal.progress || it.created) e.preventDefault(); }} />
-<Head title={word('moving')}>
+<Head title={lists('lists.tickets.import')} back={{ href: '/admin/move-in', name: lists('lists.move_in') }}>
   {#if it.sheets.length && !it.refused && !it.done}
     {#if why}<span class="small dim" id="why" role="status">{why}</span>{/if}
     <button class="button main" type="button" aria-describedby={why ? 'why' : undefined} disabled={work.busy || !!why || !(it.wanted.length || told)} onclick={next}>
@@ -173,7 +173,7 @@
     <h2>{word('moving.drop')}</h2>
     <p>{word('moving.drop.more')}</p>
     {@render pickFile(true)}
-    <p><button class="button quiet" type="button" onclick={() => download(new Blob([EXAMPLE], { type: 'text/csv' }), 'tickets.csv')}>{word('moving.example')}</button></p>
+    <p><button class="button quiet" type="button" onclick={() => saveTemplate(TEMPLATES.tickets)}>{lists('lists.template')}</button></p>
   </div>
 {:else}
   <div class="stack" inert={work.busy}>

@@ -77,7 +77,7 @@
           {:else if i === next}<a class="button main" {href}>{word(does)}</a>{/if}</li>
       {/each}
     </ol>
-    <p><a href="/admin/moving">{word('programme.first.moving')}</a></p>
+    <p><a href="/admin/move-in">{word('programme.first.moving')}</a></p>
     {#if !isSelling && event && hasPlan && hasDates}<p><a class="button" class:main={next < 0} href="/admin/dates/{event.id}">{word('programme.first.sale')}</a></p>{/if}
     {#if !isSelling && !example()}
       <div class="offer"><p><strong>{tell('example.offer')}</strong> {tell('example.offer.more')}</p><button class="button" type="button" disabled={work.busy} onclick={look}>{tell('example.fill')}</button></div>

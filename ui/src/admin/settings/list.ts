@@ -30,7 +30,7 @@ const SETTINGS = [
   { group: 'people', name: 'audit', address: 'audit' },
   { group: 'people', name: 'marketing', address: 'marketing' },
   { group: 'people', name: 'privacy', address: 'privacy' },
-  { group: 'people', name: 'moving', address: 'moving' },
+  { group: 'people', name: 'moving', address: 'move-in' },
   { group: 'people', name: 'export', address: 'export' },
   { group: 'system', name: 'health', address: 'health' },
   { group: 'system', name: 'backup', address: 'services#backup' },

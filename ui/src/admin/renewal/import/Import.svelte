@@ -5,6 +5,7 @@
   import { dayKey } from '../../../i18n/format';
   import Loaded from '../../kit/Loaded.svelte';
   import { Query } from '../../kit/query.svelte';
+  import type { Link } from '../../lists/kind';
   import ListImport from '../../lists/ListImport.svelte';
   import { houseOf } from '../../live-house.svelte';
   import { shown } from '../../programme';
@@ -15,7 +16,7 @@
   import { subscribers } from './kind';
   import { rowsIn } from './seats';
 
-  type Props = { subscriptions: Subscription[]; next: { href: string; name: string }; ondone?: () => Promise<void> };
+  type Props = { subscriptions: Subscription[]; next: Link; ondone?: () => Promise<void> };
   let { subscriptions, next, ondone }: Props = $props();
   const settings = $state({ paid: false });
 

@@ -1,0 +1,35 @@
+// How far a house has come with moving in, judged by what it has.
+import { client, given } from '../../api/client';
+import { readSchemes } from '../memberships/read';
+import { everybody } from '../renewal/figures';
+import { readRenewal } from '../renewal/renewal';
+import { readSubscriptions } from '../subscriptions/subscription';
+
+export const STEPS = ['customers', 'tickets', 'subscribers', 'members'] as const;
+export type Step = (typeof STEPS)[number];
+/** A step is `blocked` while there is no subscription or scheme to import into. */
+export type Progress = Record<Step, { n: number; blocked?: boolean }>;
+
+const total = async (counts: Promise<number>[]) => (await Promise.all(counts)).reduce((sum, n) => sum + n, 0);
+const countCustomers = async (query: { scheme?: string }) =>
+  (await given(client.GET('/api/v1/customer-counts', { params: { query } }))).customers;
+
+export async function readProgress(organization: string): Promise<Progress> {
+  const [customers, { untold }, subscriptions, schemes] = await Promise.all([
+    countCustomers({}),
+    given(client.GET('/api/v1/organizations/{organization}/imports', { params: { path: { organization } } })),
+    readSubscriptions(),
+    readSchemes(),
+  ]);
+  const running = subscriptions.filter(({ home }) => home);
+  const [seats, members] = await Promise.all([
+    total(running.map(async (one) => Math.max(everybody(await readRenewal(one.id)).seats, one.season_tickets ?? 0))),
+    total(schemes.map(({ id }) => countCustomers({ scheme: id }))),
+  ]);
+  return {
+    customers: { n: customers },
+    tickets: { n: untold },
+    subscribers: { n: seats, blocked: !running.length },
+    members: { n: members, blocked: !schemes.length },
+  };
+}
