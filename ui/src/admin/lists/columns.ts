@@ -14,7 +14,7 @@ export type Fields = Pick<Kind, 'fields' | 'hasConsents' | 'template' | 'refined
 export const NUMBER = /^(no|nr|number|nummer|numara(si)?)$/;
 /** Several columns for one of the other details are joined, so nothing is lost. */
 const SINGLE_DETAILS = ['number', 'salutation'];
-const WHOSE = /^(member|subscriber|mitglieds?|abonnent(in|en)?|abone|uye) ?/;
+const WHOSE = /^(member|subscriber|mitglieds?|abonnent(in|en)?|abone|uye) ?(adi$)?/;
 
 const wordsIn = ({ heading }: Column) => wordsOf(heading).join(' ');
 const isFree = ({ meaning, asks }: Column) => !meaning && !asks;
@@ -47,8 +47,15 @@ export function columnsIn(kind: Fields, lines: Line[], header: number): Column[]
   });
   addDetails(columns, kind);
   const headings = lines.find(({ line }) => line === header)?.cells.map(cleaned) ?? [];
-  const isOurs = kind.template.lines[0]?.split(',').every((heading) => headings.includes(heading)) ?? false;
-  const free = (heading?: RegExp) => columns.filter((one) => isFree(one) && heading?.test(wordsIn(one)));
+  // An export of customers has more columns than the template, but also their IDs.
+  const isOurs =
+    columns.some(({ sample }) => kind.hasConsents && /^cus_\w+$/.test(sample)) ||
+    !!kind.template.lines[0]?.split(',').every((heading) => headings.includes(heading));
+  const free = (heading?: RegExp) => {
+    // Some programs write the words of a heading as one.
+    const loose = heading && new RegExp(heading.source.replace(/ \??/g, ' ?'));
+    return columns.filter((one) => isFree(one) && loose?.test(wordsIn(one)));
+  };
 
   const fields: [string, Pick<Field, 'headings' | 'vague' | 'repeats'>][] = Object.entries(kind.fields);
   for (const [meaning, { headings, repeats }] of fields) {

@@ -58,7 +58,7 @@ export const targetField = (label: () => string, headings: RegExp[], choices: Ch
 
 export const LANGUAGE: Field = {
   label: () => word('moving.column.language'),
-  headings: [/\b(language|locale|dili?)$|sprache$/],
+  headings: [/(language|locale|sprache|\bdili?)$/],
 };
 const TAGS = Object.keys(LANGUAGES);
 /** Each language of the pages by what any of them calls it. */

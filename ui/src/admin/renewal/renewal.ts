@@ -24,12 +24,6 @@ export const discardRenewal = (id: string): Promise<unknown> =>
   given(client.DELETE('/api/v1/packages/{package}/renewal', pathOf(id)));
 export const rollOver = (id: string, body: Schemas['Rollover']): Promise<Outcome> =>
   given(client.POST('/api/v1/packages/{package}/rollover', { ...pathOf(id), body }));
-export const importSubscribers = (
-  id: string,
-  body: Schemas['SubscriberImport'],
-  headers: Record<string, string>,
-): Promise<Schemas['SubscriberImportResult']> =>
-  given(client.POST('/api/v1/packages/{package}/subscriber-imports', { ...pathOf(id), headers, body }));
 export const swap = (id: string, body: Schemas['NewSwapRound']): Promise<Swaps> =>
   given(client.POST('/api/v1/packages/{package}/swaps', { ...pathOf(id), body }));
 export const joinWaitlist = (id: string, body: Schemas['NewPackageWaitlistEntry']): Promise<Right> =>

@@ -12,6 +12,11 @@ test('the template is read in full, without a question', () => {
   expect([list.questions(), list.columns().filter(({ meaning }) => !meaning)]).toEqual([[], []]);
 });
 
+test('our own export has no status to ask about', () => {
+  const lines = ['cus_1,Jo,2026-01-02', 'cus_2,Al,'];
+  expect(open('Customer ID,Name,Last order', ...lines).questions()).toEqual([]);
+});
+
 test('the page asks which column has the customer number', () => {
   expect(open('No.,Name,Email', '1,Jo,jo@example.org').questions()).toEqual(['No.']);
   expect(open('Customer ID,Patron no,Name', '11,12,Jo').questions()).toEqual(['Customer ID', 'Patron no']);

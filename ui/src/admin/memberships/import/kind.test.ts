@@ -40,19 +40,24 @@ test.each(['Never', 'Life member', 'unbefristet', 'Ömür boyu', '31/12/9999', '
   (day) => expect(read(['Name,Email,Expires', `Dot,dot@example.org,${day}`])).toEqual(['Dot  2099-12-31']),
 );
 
-test.each(['Renewal due', 'membership_enddate', 'subscription_end_date', 'PaidThrough', 'Ablaufdatum', 'Bitiş tarihi'])(
-  'the last day is found under %s',
-  (heading) => {
-    const list = open(
-      `First name,Last name,user_email,Member since,${heading}`,
-      'Abe,Lund,abe@example.org,2019-03-14,2031-03-14',
-    );
-    expect(list.questions()).toEqual([]);
-    expect(list.rows()).toMatchObject([
-      { details: { emails: ['abe@example.org'] }, member: { valid_until: '2031-03-14' } },
-    ]);
-  },
-);
+test.each([
+  'Renewal due',
+  'membership_enddate',
+  'subscription_end_date',
+  'PaidThrough',
+  'LASTDAY',
+  'Ablaufdatum',
+  'Bitiş tarihi',
+])('the last day is found under %s', (heading) => {
+  const list = open(
+    `First name,Last name,user_email,Member since,${heading}`,
+    'Abe,Lund,abe@example.org,2019-03-14,2031-03-14',
+  );
+  expect(list.questions()).toEqual([]);
+  expect(list.rows()).toMatchObject([
+    { details: { emails: ['abe@example.org'] }, member: { valid_until: '2031-03-14' } },
+  ]);
+});
 
 test('the more exact heading wins, and “Nr.” after a street is the house number', () => {
   const list = open(

@@ -50,7 +50,7 @@ export const members = (schemes: Choice[], today: string, settings: { usualDay: 
     valid_until: {
       label: () => word('mem.import.valid_until'),
       headings: [
-        /\bexpir|\b(ends?|enddate|until|thr(ough|u)|last day|valid to|bis|ende|enddatum|bitis|gecerlilik|son gun)\b|ablauf|(gultig|gueltig|bezahlt|mitglied)bis|^valid(until|to)$/,
+        /expir|ablauf|bitis|gecerlilik|(until|through|thru)$|\b((membership )?ends?|end date|last day|valid to|(gue?ltig|bezahlt|mitglied)?bis|ende|enddatum|son gun)\b/,
         /^(next )?renewal( due)?( date| on)?$|^renews( on)?$|^yenileme tarihi$/,
       ],
       days: (text) => daysOf(text, today),

@@ -64,7 +64,10 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
       [/^(subscription|package|series|abo|abonnement|abonelik) ?(name|reihe|serie|adi)?$/],
       targets,
     ),
-    place: named('place', /^(place|yer|seat (id|guid|name|label)|(abo|stamm|sitz)pla(e?)tze?|platzbezeichnung)$/),
+    place: named(
+      'place',
+      /^(place|yer|(seat|koltuk) (id|guid|name|label)|(abo|stamm|sitz)pla(e?)tze?|(sitz)?platz (id|bezeichnung))$/,
+    ),
     section: named(
       'section',
       /^(seat(ing)? )?(section|zone|block|stand|area|rang|sektor|sektion|abschnitt|bolum|blok)$|^(saal|platz)?bereich$/,
@@ -95,7 +98,7 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
     },
     since: {
       label: () => word('renew.since'),
-      headings: [/\bsince$|seit$|\bjoined\b|^first season$|^abobeginn$|^eintritt|baslangic|^abonelik (tarihi|yili)$/],
+      headings: [/since$|seit$|joined|^first season$|^abobeginn$|^eintritt|baslangic|^abonelik (tarihi|yili)$/],
       days: (text) => sinceOf(text, today),
     },
     paid: {

@@ -1,6 +1,7 @@
 // Sends subscribers' seats, and keeps what the server says about those who do not simply get them.
+import { client, given } from '../../../api/client';
 import { type Answers, Run as ListRun } from '../../lists/run.svelte';
-import { importSubscribers, type Right } from '../renewal';
+import type { Right } from '../renewal';
 import type { Row } from './kind';
 
 export class Run extends ListRun<Row> {
@@ -11,7 +12,8 @@ export class Run extends ListRun<Row> {
     const target = batch[0]?.target ?? '';
     const subscribers = batch.map(({ details, seat }) => ({ details, ...seat }));
     const more = this.rows[this.sent + batch.length]?.target === target;
-    const { rows, exceptions } = await importSubscribers(target, { subscribers, more, ...this.mode }, headers);
+    const request = { params: { path: { package: target } }, headers, body: { subscribers, more, ...this.mode } };
+    const { rows, exceptions } = await given(client.POST('/api/v1/packages/{package}/subscriber-imports', request));
     this.exceptions = { ...this.exceptions, [target]: exceptions };
     return rows;
   }
