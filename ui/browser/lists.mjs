@@ -100,6 +100,51 @@ export const lists = (demo) => ({
     await page.getByRole('heading', { name: 'Import sold tickets' }).waitFor();
   },
 
+  'lists: subscribers who have paid and members are exported, and another house imports them without a question':
+    async () => {
+      async function moveIn(name, lists) {
+        const house = await smallHouse(demo, name);
+        const id = await subscription(house, 'Thursdays');
+        await house.call('PATCH', `/packages/${id}`, { state: 'on_sale' });
+        await house.call('POST', '/membership-schemes', { name: 'Friends' });
+        const page = await clerk(demo, '/admin/move-in/subscribers', house.owner);
+        await choose(page, lists.subscribers);
+        if (lists.havePaid) await page.getByLabel('These subscribers have paid for this season').check();
+        await button(page, /^Check \d line/).click();
+        await page.getByText('Cards from your old system don’t work here').waitFor();
+        await button(page, 'Import 2 seats').click();
+        await page.getByRole('link', { name: 'Send the new cards' }).waitFor();
+        await nav(page, 'Move in', 'Import members');
+        await choose(page, lists.members);
+        await button(page, 'Check 2 lines').click();
+        await button(page, 'Import 2 members').click();
+        await page.getByText('Import finished').waitFor();
+
+        const exported = async (address, label) => {
+          await page.goto(`${demo.url}/admin/${address}`);
+          const file = await downloaded(page, button(page, label), house.owner.password);
+          await look(page, `export-${address.split('/')[0]}`);
+          return file.trim().split(/\r?\n/);
+        };
+        return {
+          subscribers: await exported(`subscription/${id}`, 'Export subscribers'),
+          members: await exported('memberships', /^Export members/),
+        };
+      }
+      const first = await moveIn('Old Hall', {
+        havePaid: true,
+        subscribers: ['Name,Email,Phone,Row,Seats,Since', 'Ann Birch,ann@example.org,+44 1632 960001,1,7-8,2009'],
+        members: [
+          'Name,Email,Member no.,Expires',
+          'Meg Tarn,tarns@example.org,F-0457,31/03/2071',
+          'Tom Tarn,tarns@example.org,F-0458,Never',
+        ],
+      });
+      assert.match(first.subscribers[1], /^Thursdays,Ann Birch,.*2009-01-01,yes,/);
+      const second = await moveIn('New Hall', first);
+      for (const list of ['subscribers', 'members']) assert.deepEqual(second[list].toSorted(), first[list].toSorted());
+    },
+
   'lists: 20,000 lines are imported with a progress bar': async () => {
     const { owner, call } = await smallHouse(demo, 'Long Hall');
     const page = await clerk(demo, '/admin/customers/import', owner);

@@ -5,13 +5,14 @@
   import { LAPSING_DAYS, listAddress } from '../customers/filters';
   import { isUnratedScheme } from '../extras/unrated';
   import Head from '../frame/Head.svelte';
+  import ExportList from '../lists/ExportList.svelte';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
   import { benefitsOf, termsOf } from './benefits';
   import { readSchemes, type Scheme } from './read';
   import { word } from 'texts:admin-memberships';
 
-  const work = new Work();
+  const [work, saving] = [new Work(), new Work()];
   const joinUrl = `${location.origin}/join?of=${organization()}`;
   let schemes: Scheme[] | undefined = $state.raw();
   const load = () => work.do(async () => (schemes = await readSchemes()));
@@ -32,6 +33,7 @@
 <Head title={word('mem.memberships')}>
   <a class="button main" href="/admin/memberships/new">{word('mem.new')}</a>
 </Head>
+{#if saving.problem}<Refusal problem={saving.problem} />{/if}
 {#if work.problem}<Refusal problem={work.problem} retry={load} />
 {:else if schemes?.length}
   <div class="stack">
@@ -50,6 +52,12 @@
             >
               {word('mem.import')}
             </a>
+            <ExportList
+              path="/api/v1/membership-schemes/{scheme.id}/members.csv"
+              label={word('mem.export')}
+              aria-label="{word('mem.export')}: {scheme.name}"
+              work={saving}
+            />
             <a class="button" href="/admin/memberships/{scheme.id}" aria-label="{word('mem.edit')}: {scheme.name}">
               {word('mem.edit')}
             </a>

@@ -10,6 +10,7 @@
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
   import { every } from '../programme';
+  import ExportList from '../lists/ExportList.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { includedDates, type Subscription } from '../subscriptions/subscription';
@@ -82,6 +83,9 @@
     {#if hasSubscribers}<span class="tag" class:ok={!isPreparing}>{word(`renew.phase.${phase}`)}</span>{/if}
     {#if follows}<a href="/admin/subscription/{follows.id}">{word('renew.follows', { name: follows.name })}</a>{/if}
   {/snippet}
+  {#if may('manage') && hasSubscribers}
+    <ExportList path="/api/v1/packages/{id}/subscribers.csv" label={subscriptions('subs.export')} {work} />
+  {/if}
   {#if may('manage') && (hasSubscribers || renewal.paused)}
     <button
       class="button"

@@ -10,6 +10,7 @@
   import Confirm from '../Confirm.svelte';
   import { offersOf, sumOf } from '../desk/basket';
   import Head from '../frame/Head.svelte';
+  import ExportList from '../lists/ExportList.svelte';
   import Presales from '../presales/Summary.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
@@ -89,6 +90,11 @@
     {#snippet sub()}<SaleState {subscription} /> <Exact text={spanOf(dates)} />{/snippet}
     {#if may('manage')}
       <a class="button" href="/admin/subscriptions/{id}">{word('subs.edit')}</a>
+      {#if active.length}<ExportList
+          path="/api/v1/packages/{id}/subscribers.csv"
+          label={word('subs.export')}
+          {work}
+        />{/if}
       {#if active.length}<a class="button" href="/admin/subscription/{id}?view=next">{word('subs.carry_over')}</a>{/if}
       <button
         class="button"
