@@ -1,6 +1,7 @@
 <!-- The third column: the bill, the payment, and the button for the next step. -->
 <script lang="ts">
   import { tick } from 'svelte';
+  import { meta } from '../../api/client';
   import type { Problem } from '../../api/problem';
   import { dayShort, languageName, time } from '../../i18n/format';
   import { LANGUAGES, say } from '../../i18n/words.svelte';
@@ -125,6 +126,7 @@
 <svelte:window onresize={() => (windowHeight = innerHeight)} />
 <form class="stack" style:--head-height="{headHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); void sale.sell(); }}>
   <Step number={3} at={step} title={word('desk.pay')} />
+  {#if meta('closed').length}<p class="note warn" role="status">{word('desk.sales_closed')}</p>{/if}
   {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
   {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
   {#each ready ? sale.items : [] as { hold: { id, package: held } } (id)}{#if held}<Substitutes {held} />{/if}{/each}
