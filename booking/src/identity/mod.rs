@@ -9,6 +9,8 @@
 //! May call: `catalogue`, `customers`, `messages`, `selling`. Exceptions:
 //!
 //! - `privacy` → `finance`: an erasure also covers the buyers of lost sales.
+//! - `privacy` → `operations`: it also covers the people of lost changes.
+//! - `accounts` → `operations`: so does deleting an account.
 //! - `audit` → `operations`: the log removes its own archive segments when they expire.
 
 pub mod accounts;

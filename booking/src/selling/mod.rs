@@ -21,6 +21,7 @@
 //! - `exchanges` → `finance`: an exchange refunds, sells and posts in a fixed order within one command.
 //! - `extras` → `finance`: an extra that cannot follow its tickets is refunded.
 //! - `packages` → `finance`: a continuing subscription is renewed on invoice.
+//! - `packages` → `operations`: a renewal's review repeats the answers that a restore had lost.
 //! - `holds` → `finance`: holds and unpaid orders expire together, earliest first.
 
 pub mod best_available;
