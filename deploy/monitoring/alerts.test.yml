@@ -417,6 +417,14 @@ tests:
       - {expr: *firing, eval_time: 40m, exp_samples: [{labels: '{alertname="UsherTooFewNodes"}', value: 1}]}
       - {expr: *firing, eval_time: 46m, exp_samples: []}
 
+  - name: a backup on the data's disk is reported after an hour
+    interval: 1m
+    input_series:
+      - {series: 'usher_health_condition{job="usher", instance="a", kind="backup_on_data_disk", urgent="false"}', values: 1x70}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 59m, exp_samples: []}
+      - {expr: *firing, eval_time: 62m, exp_samples: [{labels: '{alertname="UsherBackupOnDataDisk"}', value: 1}]}
+
   - name: an unusable backup is reported unless it repairs itself at once
     interval: 1m
     input_series:
