@@ -29,7 +29,11 @@ export function progressOf({ since, sources }: Search): 'unrestored' | 'no_sourc
 }
 
 /** What is lacking of the old log. While it is being read, that is not known yet. */
-export function logGapOf({ log_read: isRead, log_incomplete: hasGap, sources }: Search): 'unread' | 'incomplete' | undefined {
+export function logGapOf({
+  log_read: isRead,
+  log_incomplete: hasGap,
+  sources,
+}: Search): 'unread' | 'incomplete' | undefined {
   if (isRead) return hasGap ? 'incomplete' : undefined;
   return sources.some((one) => one.kind === 'backup' && !one.read_at && !one.problem) ? undefined : 'unread';
 }
