@@ -133,7 +133,7 @@ fn is_reserving(state: &State, actor: Actor, command: &Command) -> Option<bool> 
     };
     let Actor::User(user) = actor else { return None };
     state.user(user)?.role(organization)?;
-    Some(state.follows(rules_version::NAMED_LOSSES) && state.replaced_by().is_none())
+    Some(state.allows_reentry())
 }
 
 /// Refuses to sell while sales are closed. After a restore, payments that were under way finish, and staff can block
@@ -177,6 +177,11 @@ impl State {
 
     pub fn are_sales_closed(&self) -> bool {
         self.awaits_opening() || self.replaced_by().is_some()
+    }
+
+    /// Whether staff can enter lost reservations and renewals again although sales are closed.
+    pub(crate) fn allows_reentry(&self) -> bool {
+        self.follows(rules_version::NAMED_LOSSES) && self.replaced_by().is_none()
     }
 
     /// Whether the cluster was restored, and no operator has opened sales since.

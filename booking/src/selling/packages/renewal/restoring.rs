@@ -90,10 +90,7 @@ pub(crate) fn follow_lost_sale(state: &mut State, cx: &mut Context, seats: &[Sea
 impl Work {
     /// Staff put a renewal back before they open sales. Until then, no seats are offered to the waiting list.
     pub(super) fn can_run(self, state: &State) -> bool {
-        !state.are_sales_closed()
-            || (state.follows(rules_version::NAMED_LOSSES)
-                && state.replaced_by().is_none()
-                && !matches!(self, Self::Offer(_)))
+        !state.are_sales_closed() || (state.allows_reentry() && !matches!(self, Self::Offer(_)))
     }
 }
 
