@@ -1,5 +1,6 @@
 // Lists of customers, subscribers and members, with the questions that their import asks.
 import assert from 'node:assert/strict';
+import { until } from './demo.mjs';
 import { button, clerk, downloaded, look, nav, openSetting, shows } from './clerk.mjs';
 import { smallHouse } from './small-house.mjs';
 
@@ -120,6 +121,9 @@ export const lists = (demo) => ({
         await button(page, 'Import 2 members').click();
         await page.getByText('Import finished').waitFor();
 
+        // The server orders the season tickets after it has answered the import.
+        const issued = async () => (await house.call('GET', `/season-tickets?package=${id}`)).items.length === 2;
+        await until('the season tickets are issued', issued, 30_000);
         const exported = async (address, label) => {
           await page.goto(`${demo.url}/admin/${address}`);
           const file = await downloaded(page, button(page, label), house.owner.password);
