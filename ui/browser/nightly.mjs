@@ -13,7 +13,6 @@ export const NIGHTLY = [
   'a link whose # a mail filter',
   'queue: a browser without cryptography',
   'a scanner that types is understood',
-  'lists: 20,000 lines',
   'moving in: hidden lines',
   'moving in: venue, event and dates',
   'widget: the list follows other buyers',
