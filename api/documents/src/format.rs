@@ -49,29 +49,32 @@ impl Formatter {
         fill(pattern, &[("section", section), ("row", row), ("seat", &list), ("seats", &list)])
     }
 
-    /// "wheelchair space" or "companion seat", if the place is one.
-    pub fn access_note(self, view: &ShowtimeView, place: TicketPlace) -> Option<&'static str> {
+    /// What a buyer has to know about a seat, such as "wheelchair space" or "restricted view".
+    pub fn seat_note(self, view: &ShowtimeView, place: TicketPlace) -> Option<String> {
         let seat = view.plan.seat_at(place)?;
         let companion = (seat.attributes & attribute::COMPANION != 0).then_some(self.texts.companion_seat);
-        seat.is_wheelchair_space().then_some(self.texts.wheelchair_space).or(companion)
+        let access = seat.is_wheelchair_space().then_some(self.texts.wheelchair_space).or(companion);
+        let notes: Vec<_> =
+            access.into_iter().chain(seat.has_restricted_view().then_some(self.texts.restricted_view)).collect();
+        (!notes.is_empty()).then(|| notes.join(", "))
     }
 
-    /// Formats a seat with its note on access, or the name of an area.
+    /// Formats a seat with its note, or the name of an area.
     pub fn format_place(self, view: &ShowtimeView, place: TicketPlace) -> String {
         let label = self.format_seat(view.seat_label_parts(place)).unwrap_or_else(|| view.label(place));
-        match self.access_note(view, place) {
+        match self.seat_note(view, place) {
             Some(note) => format!("{label} ({note})"),
             None => label,
         }
     }
 
-    /// Formats places with one line for each row of seats, followed by one for each seat with a note on access, and
+    /// Formats places with one line for each row of seats, followed by one for each seat with a note, and
     /// one for each area with its count.
     pub fn format_places(self, view: &ShowtimeView, places: impl Iterator<Item = TicketPlace>) -> Vec<String> {
         let mut rows: Vec<([&str; 2], Vec<&str>)> = Vec::new();
         let mut others: Vec<(String, usize)> = Vec::new();
         for place in places {
-            let signs = view.seat_label_parts(place).filter(|_| self.access_note(view, place).is_none());
+            let signs = view.seat_label_parts(place).filter(|_| self.seat_note(view, place).is_none());
             if let Some([section, row, seat]) = signs {
                 match rows.iter_mut().find(|(known, _)| *known == [section, row]) {
                     Some((_, seats)) => seats.push(seat),

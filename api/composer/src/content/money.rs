@@ -46,9 +46,10 @@ impl OrderContext<'_> {
     pub(super) fn base_content(&self, email: EmailText, values: &[(&str, &str)]) -> EmailContent {
         let what = self.order_title();
         let values = [values, &[("what", &what)]].concat();
+        let (title, event) = (what.clone(), self.showtimes.first().map(|view| view.showtime.event));
         EmailContent {
             subject: fill(email.subject, &values),
-            banner: Banner { reference: Some(self.booking_reference()), ..Self::banner(self.showtimes.iter().take(1)) },
+            banner: Banner { title, event, reference: Some(self.booking_reference()), ..Banner::default() },
             before: self.greeting().into_iter().chain([fill(email.text, &values)]).collect(),
             link: Some((self.texts.buttons.view_order, self.order_link(&self.order))),
             ..EmailContent::default()
@@ -170,6 +171,7 @@ impl OrderContext<'_> {
             ..Card::default()
         };
         let mut content = self.base_content(self.texts.gift_voucher.purchased, &[("amount", &amount)]);
+        (content.banner.title, content.banner.event) = (self.texts.gift_voucher.title.to_owned(), None);
         content.before.extend(self.order.was_restored().then(|| self.texts.gift_voucher.restored.to_owned()));
         let withdrawal = self.order.withdrawal_ends_at_ms().map(|_| self.withdrawal_card());
         Some(EmailContent { cards: [card].into_iter().chain(withdrawal).collect(), ..content })
@@ -249,6 +251,8 @@ impl OrderContext<'_> {
             let values = [("amount", &*self.format_money(-tender.amount)), ("code", self.code(&code))];
             lines.push(if taken > 0 {
                 fill(texts.to_disputed_credit, &[&values[..], &[("taken", &*self.format_money(taken))]].concat())
+            } else if tender.gift.and_then(|id| self.state.gift(id)).is_some_and(|gift| gift.customer.is_some()) {
+                fill(texts.to_credit, &values)
             } else {
                 fill(texts.to_gift_voucher, &values)
             });

@@ -83,7 +83,7 @@ impl PassContent {
             let line = ticket.line(order)?;
             let name = showtime_view.ticket_type_name(line.tier, line.ticket_type);
             let name = organization.brand.in_language(formatter.texts.language, name);
-            let note = formatter.access_note(&showtime_view, ticket.place);
+            let note = formatter.seat_note(&showtime_view, ticket.place);
             let kind = note.map_or_else(|| name.to_owned(), |note| format!("{name} ({note})"));
             let code = code_of(order, card.map_or(Printable::Ticket(ticket.id), |card| Printable::card(card)))?;
             Some(PassAdmission { code, place: ticket.place, kind })

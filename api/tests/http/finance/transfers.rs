@@ -227,7 +227,8 @@ async fn a_voucher_is_bought_spent_and_refunded_to_and_its_code_cannot_be_guesse
     let credited = |code, amount| json!({ "code": code, "amount": { "amount": amount, "currency": "EUR" } });
     assert_eq!(refunded["refunds"][0]["credited"], json!([credited(code, 1_350), credited(own, 3_300)]));
     let text = shop.last_email(&rest).text;
-    assert!(text.contains(&format!("€13.50 on the gift voucher {code}")) && text.contains(own), "{text}");
+    assert!(text.contains(&format!("€13.50 on the gift voucher {code}")), "{text}");
+    assert!(text.contains(&format!("€33.00 to your credit {own}")), "{text}");
 
     let balance = async |code: &str| {
         shop.node.buyer("POST", "/api/v1/gift-balance", &json!({ "organization": organization, "code": code })).await

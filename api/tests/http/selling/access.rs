@@ -68,3 +68,13 @@ async fn the_email_the_calendar_and_the_door_name_the_space() {
         listed["tickets"].as_array().unwrap().iter().map(|ticket| ticket["attributes"].clone()).collect();
     assert_eq!(attributes, json!([["companion"], ["wheelchair"], null, null]));
 }
+
+#[tokio::test]
+async fn the_email_and_the_calendar_name_a_restricted_view() {
+    let node = Node::start().await;
+    crate::messages::mailings::sell(&node, &Fixture::build(&node).await, &["2-1", "2-2"], "ada").await;
+    let email = node.email(&newest_message(&node)).unwrap();
+    for text in [email.text, email.html, email.calendar.unwrap().replace("\r\n ", "")] {
+        assert!(text.contains("Seat 1 (restricted view)") && !text.contains("Seat 2 (restricted"), "{text}");
+    }
+}

@@ -54,6 +54,12 @@ async fn mail(node: &Node, subject: &str) -> String {
     notices(node, subject).await.pop().unwrap_or_else(|| panic!("no e-mail about {subject}")).1
 }
 
+fn has_heading(node: &Node, heading: &str) -> bool {
+    let messages: Vec<_> = node.cluster.state().messages_before(None).cloned().collect();
+    let heading = format!(">{heading}</h1>");
+    messages.iter().filter_map(|message| node.email(message)).any(|email| email.html.contains(&heading))
+}
+
 #[tokio::test]
 async fn a_basket_is_priced_sold_confirmed_and_reported() {
     let bar = Bar::start().await;
@@ -142,6 +148,7 @@ async fn a_donation_by_itself_or_instead_of_a_refund_gets_a_receipt() {
         .await
         .expect(200);
     assert!(mail(node, "donation of €25.00").await.contains("Donation: Roof"));
+    assert!(has_heading(node, "Donation: Roof"));
 
     let (order, _) = bar.buy().await;
     let (path, donate) = (format!("orders/{}/refunds", id(&order)), json!({"donate_to": bar.fund}));
@@ -170,6 +177,7 @@ async fn the_desk_sells_a_gift_voucher_together_with_tickets() {
     let gift = &order["lines"][0]["gift"];
     assert_eq!(json!([gift["balance"]["amount"], gift["withdrawal"], order["gift"]]), json!([2_000, null, null]));
     assert!(mail(node, "gift voucher for €20.00").await.contains(gift["code"].as_str().unwrap()));
+    assert!(has_heading(node, "Gift voucher"));
     let receipt = get(node, &format!("orders/{}/receipts", id(&order))).await["items"][0].take();
     assert_eq!(json!([receipt["total"], receipt["other_lines"][0]["gross"]]), json!([6_650, 2_000]));
     let customer = get(node, &format!("customers/{}", order["customer"].as_str().unwrap())).await;
