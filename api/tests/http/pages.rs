@@ -331,3 +331,18 @@ async fn the_programme_advertises_what_an_adult_can_still_get() {
     assert!(next.contains("1 March") && next.contains("20"), "{next}");
     assert!(content(&html).contains("Sold out"));
 }
+
+#[tokio::test]
+async fn the_programme_leads_with_an_event_in_the_visitors_language() {
+    let node = node_with_search_index().await;
+    let picture = id(&upload(&node, &node.key, "", "image/png", png(400, 300, 9)).await.expect(201));
+    for (title, language) in [("Lügen", "de"), ("Lies", "en-GB")] {
+        let details = json!({"title": title, "languages": [language], "images": [{"image": picture, "alt": "Poster"}]});
+        change_event(&node, &Fixture::build(&node).await, &details).await;
+    }
+    node.buyer("GET", "/api/v1/search?consistency=linearizable", &Value::Null).await.expect(200);
+    for (language, first, second) in [("en", ">Lies<", ">Lügen<"), ("de", ">Lügen<", ">Lies<")] {
+        let home = page(&node, "/", language).await;
+        assert!(content(&home).find(first).unwrap() < content(&home).find(second).unwrap(), "{home}");
+    }
+}

@@ -97,7 +97,7 @@ pub(crate) struct HitJson {
     #[schema(value_type = Vec<String>)]
     tags: Vec<Box<str>>,
     #[schema(value_type = Vec<String>)]
-    languages: Vec<Box<str>>,
+    pub(crate) languages: Vec<Box<str>>,
     /// Matching showtimes, earliest first, up to ten.
     showtimes: Vec<ShowtimeJson>,
     /// Number of matching showtimes, including those not listed in `showtimes`.

@@ -98,12 +98,17 @@ pub(super) fn srcset(state: &State, image: &EventImage) -> String {
     files.map(|(url, width)| format!("{} {width}w", url.replace(".jpg", ".webp"))).collect::<Vec<_>>().join(", ")
 }
 
-/// The first hit with a picture, which leads the programme, and that picture.
-pub(super) fn lead_event<'a>(state: &'a State, hits: &'a [HitJson]) -> Option<(&'a HitJson, &'a EventImage)> {
-    hits.iter().find_map(|hit| {
+/// The hit that leads the programme, and its picture: the first that has one, if possible in the visitor's language.
+pub(super) fn lead_event<'a>(
+    state: &'a State,
+    hits: &'a [HitJson],
+    language: &str,
+) -> Option<(&'a HitJson, &'a EventImage)> {
+    let pictured = hits.iter().filter_map(|hit| {
         let image = state.event(hit.id)?.details.images.first()?;
         state.image(image.image).is_some().then_some((hit, image))
-    })
+    });
+    pictured.min_by_key(|(hit, _)| !hit.languages.iter().any(|tag| tag.split('-').next() == Some(language)))
 }
 
 fn next_venue<'a>(state: &'a State, hit: &HitJson) -> Option<&'a Venue> {
@@ -353,7 +358,7 @@ impl Renderer {
     ) -> Prerendered {
         let title = |hit: &HitJson| state.event(hit.id).map(|event| event.details.title.clone()).unwrap_or_default();
         let poster = organization.and_then(|organization| organization.brand.poster.as_ref()).filter(|_| !is_filtered);
-        let lead = lead_event(state, hits).filter(|_| !is_filtered && poster.is_none());
+        let lead = lead_event(state, hits, self.language()).filter(|_| !is_filtered && poster.is_none());
         let venues = || hits.iter().filter_map(|hit| next_venue(state, hit));
         // An organization's own programme leaves out what never differs, as `ui/src/pages/Browse.svelte` does.
         let name_of: fn(&Venue) -> Option<String> =

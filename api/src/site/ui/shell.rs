@@ -161,7 +161,9 @@ async fn add_programme(app: &App, request: &Parts, content: &mut PageContent) {
     let page = renderer.programme(&state, organization.as_deref(), &results.items, is_filtered);
     content.set_body(&page, renderer.language());
     let poster = organization.as_ref().and_then(|organization| organization.brand.poster.as_ref());
-    let Some(image) = poster.or_else(|| prerender::lead_event(&state, &results.items).map(|(_, image)| image)) else {
+    let Some(image) =
+        poster.or_else(|| prerender::lead_event(&state, &results.items, renderer.language()).map(|(_, image)| image))
+    else {
         return;
     };
     if let Some(path) = images::preview_url(image, &state) {
