@@ -279,7 +279,12 @@ async fn subscribers_and_members_move_to_another_usher() {
     assert_eq!(imported["rows"].as_array().unwrap().len(), 2, "{imported}");
     crate::messages::mailings::tick(&old).await;
     let imported = old.staff("POST", &format!("/api/v1/{package}/subscriber-imports"), &subscribers).await.expect(200);
-    assert_eq!([&imported["kept"], &imported["renewed"]], [1, 1]);
+    assert_eq!([&imported["kept"], &imported["renewed"], &imported["issuing"], &imported["not_issued"]], [1, 1, 0, 0]);
+    let further = json!({"households": true, "preview": true, "subscribers": [{"details": person("Tom"), "place": "1-4"},
+        {"details": person("Meg"), "place": "1-5"}, {"details": person("Wyn"), "place": "1-6"}, {"details": person("Wyn"), "place": "1-7"}]});
+    let preview = old.staff("POST", &format!("/api/v1/{package}/subscriber-imports"), &further).await.expect(200);
+    let added: Value = preview["rows"].as_array().unwrap().iter().map(|row| row["added"].clone()).collect();
+    assert_eq!(added, json!([true, true, null, null]));
     let member =
         |name: &str, number: &str| json!({"details": person(name), "number": number, "valid_until": "2099-03-31"});
     let members = json!({"households": true, "members": [member("Meg", "F-0457"), member("Tom", "F-0458"), member("Wyn", "F-0459")]});
@@ -302,6 +307,7 @@ async fn subscribers_and_members_move_to_another_usher() {
     }
 
     let (new, _, [package, scheme]) = open_house().await;
+    import_list(&new, "customer-imports", "customers", &files, |_| json!({})).await;
     import_list(&new, &format!("{package}/subscriber-imports"), "subscribers", &files, |row| {
         json!({"place": row["place"], "ticket_type": row["ticket_type"], "since": row["since"], "paid": row["paid"] == "yes"})
     })
@@ -316,6 +322,11 @@ async fn subscribers_and_members_move_to_another_usher() {
     .await;
     let moved = export(&new).await;
     assert_eq!(counts(&moved), counts(&files));
+    let people = |files: &Files| {
+        let person = |row: &BTreeMap<String, String>| [row["name"].clone(), row["email"].clone()];
+        rows(files, "customers.csv").iter().map(person).collect::<std::collections::BTreeSet<_>>()
+    };
+    assert_eq!(people(&moved), people(&files));
     for name in ["subscribers.csv", "members.csv"] {
         let lines = |files: &Files| std::collections::BTreeSet::from_iter(rows(files, name));
         assert_eq!(lines(&moved), lines(&files));

@@ -159,12 +159,13 @@ struct ImportJson {
     showtimes: Vec<ShowtimeJson>,
 }
 
-/// Buyers of imported orders.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = Imports)]
 struct ImportsJson {
     /// The number of buyers who have not been sent their new tickets yet.
     untold: usize,
+    /// The number of tickets that have been imported as sold.
+    tickets: usize,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -311,8 +312,8 @@ pub(crate) async fn create(
 }
 
 #[utoipa::path(get, path = "/api/v1/organizations/{organization}/imports", tag = "Holds and orders",
-    summary = "Count imported buyers without new tickets",
-    responses((status = 200, description = "The number of buyers", body = ImportsJson)))]
+    summary = "Count imported tickets, and buyers without new ones",
+    responses((status = 200, description = "The numbers", body = ImportsJson)))]
 pub(crate) async fn read(
     AxumState(app): AxumState<App>,
     Id(organization): Id<OrganizationId>,
@@ -320,7 +321,10 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     request.caller.authorized()?.must_work_for(organization)?;
     let state = app.read(request.consistency(Consistency::Linearizable)?).await?;
-    state.ok(&ImportsJson { untold: state.unnotified_buyers(organization) })
+    state.ok(&ImportsJson {
+        untold: state.unnotified_buyers(organization),
+        tickets: state.imported_tickets(organization),
+    })
 }
 
 #[utoipa::path(post, path = "/api/v1/organizations/{organization}/imports/tickets", tag = "Holds and orders",

@@ -2,22 +2,24 @@
 //! JSON.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use axum::extract::State as AxumState;
 use booking::catalogue::plans::Plan;
 use booking::command::{ImportSubscribers, Payload as _};
 use booking::customers::CustomerDetails;
 use booking::customers::importing::RowOutcome;
-use booking::ids::PackageId;
+use booking::ids::{CustomerId, PackageId};
 use booking::selling::orders::TicketPlace;
+use booking::selling::packages::SeasonTicketState;
 use booking::selling::packages::renewal::{self, ImportedSubscriber};
-use booking::{Added, Reply, limits};
+use booking::{Added, Reply, State, limits};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::rollover::OutcomeJson;
-use super::{await_work, home_plan, on_copy, own_package, refused};
+use super::{WORK_AWAITED, await_work_for, home_plan, on_copy, own_package, refused};
 use crate::app::App;
 use crate::customers::import::{PREVIEWED_MAX, RowJson};
 use crate::customers::view::DetailsJson;
@@ -28,6 +30,9 @@ use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::LargeWriteRequest;
 use crate::selling::imports::seats::SeatIndex;
+
+/// How long the last batch waits for the season tickets of those who have paid.
+const ISSUING_AWAITED: Duration = Duration::from_secs(20);
 
 /// One seat. The rows of one customer make a party.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -82,8 +87,23 @@ pub(crate) struct ImportBody {
 struct ResultJson {
     /// In the order of the request.
     rows: Vec<RowJson>,
+    /// The seats of subscribers who have paid whose season tickets are still to come.
+    issuing: usize,
+    /// Those that could not be given season tickets. Importing again tries once more.
+    not_issued: usize,
     #[serde(flatten)]
     outcome: OutcomeJson,
+}
+
+fn has_seat(state: &State, customer: CustomerId, package: PackageId) -> bool {
+    let rights = state.rights_of_customer(customer).filter(|right| right.package == package);
+    let mut season_tickets = state.season_tickets_of_customer(customer).filter(|one| one.seat.package == package);
+    rights.filter(|right| right.state.is_undecided()).any(|right| !right.seats.is_empty())
+        || season_tickets.any(|one| one.state == SeasonTicketState::Active)
+}
+
+fn seats_without_tickets(state: &State, package: PackageId) -> usize {
+    state.rights_in(package).filter(|right| right.is_paid_elsewhere.is_some()).map(|right| right.seats.len()).sum()
 }
 
 /// Noon in UTC, which is the same day nearly everywhere. Days before 1970 count as its first.
@@ -169,7 +189,7 @@ pub(crate) async fn create(
     let batch = |rows: &[_], is_last| ImportSubscribers { organization, package, plan, rows: rows.to_vec(), is_last };
     let batches = rows.chunks(limits::IMPORTED_SUBSCRIBERS_MAX).map(|rows| batch(rows, false));
     let batches: Vec<_> = batches.chain((!more).then(|| batch(&[], true))).collect();
-    let mut outcomes: Vec<RowOutcome> = Vec::new();
+    let (before, mut outcomes) = (app.cluster.detach(), Vec::<RowOutcome>::new());
     if !preview {
         // A row that is sent again changes nothing, so the batches need no key of the caller's.
         for batch in batches.iter().cloned() {
@@ -179,7 +199,8 @@ pub(crate) async fn create(
             app.catch_up(written.index).await?;
             outcomes.extend(written.reply);
         }
-        await_work(&app, package).await;
+        let is_issuing = seats_without_tickets(&app.cluster.state(), package) > 0;
+        await_work_for(&app, package, if is_issuing { ISSUING_AWAITED } else { WORK_AWAITED }).await;
     }
     let result = on_copy(&app, move |copy, at| {
         let commands = batches.into_iter().map(ImportSubscribers::into_command);
@@ -188,9 +209,16 @@ pub(crate) async fn create(
                 outcomes.extend(batch);
             }
         }
-        let mut outcomes = outcomes.iter().map(|outcome| RowJson::new(outcome, preview));
+        let mut outcomes = outcomes.iter().map(|outcome| {
+            let mut row = RowJson::new(outcome, preview);
+            row.added =
+                matches!(outcome, RowOutcome::Created(id) if has_seat(before.state(), *id, package)).then_some(true);
+            row
+        });
         let rows = refusals.into_iter().filter_map(|refusal| refusal.or_else(|| outcomes.next())).collect();
-        Ok(ResultJson { rows, outcome: OutcomeJson::new(copy, package, true, at.1)? })
+        let seats = seats_without_tickets(copy, package);
+        let (issuing, not_issued) = if more || copy.is_renewal_busy(package) { (seats, 0) } else { (0, seats) };
+        Ok(ResultJson { rows, issuing, not_issued, outcome: OutcomeJson::new(copy, package, true, at.1)? })
     });
     ApiResponse::ok(&result.await?)
 }

@@ -58,7 +58,11 @@ fn home_plan(state: &State, package: &Package, now_ms: u64) -> Result<Arc<Plan>,
 }
 
 async fn await_work(app: &App, package: PackageId) {
-    let until = tokio::time::Instant::now() + WORK_AWAITED;
+    await_work_for(app, package, WORK_AWAITED).await;
+}
+
+async fn await_work_for(app: &App, package: PackageId, most: Duration) {
+    let until = tokio::time::Instant::now() + most;
     loop {
         let index = app.cluster.applied();
         let left = until.saturating_duration_since(tokio::time::Instant::now());

@@ -299,6 +299,11 @@ impl State {
         self.imports.all.index().unnotified.contains(&(order.organization, order.id))
     }
 
+    /// The number of tickets that were imported as sold, without those of subscribers.
+    pub fn imported_tickets(&self, organization: OrganizationId) -> usize {
+        self.imports.all.index().by_code.range((organization, 0)..=(organization, u128::MAX)).count()
+    }
+
     /// The number of imported orders whose new tickets could be sent but have not been yet.
     pub fn unnotified_buyers(&self, organization: OrganizationId) -> usize {
         let orders = self.imports.all.index().unnotified(organization).filter_map(|id| self.order_in_memory(id));

@@ -1,5 +1,7 @@
 //! The house's continuing package of all dates: its sale, its renewal and its cancellation.
 
+use std::sync::Arc;
+
 use booking::command::rejection::Resource;
 use booking::command::{
     Access, CancelSubscription, ChangeRenewal, CreatePackage, HoldPackage, HoldRight, ImportSubscribers, Overrides,
@@ -10,7 +12,7 @@ use booking::ids::{HoldId, OrderId, PackageId, RefundId, SeasonTicketId, TicketI
 use booking::limits::DAY_MS;
 use booking::selling::door::Holder;
 use booking::selling::orders::{Order, TicketPlace};
-use booking::selling::packages::renewal::{ImportedSubscriber, RenewalTerms};
+use booking::selling::packages::renewal::{ImportedSubscriber, RenewalTerms, RightState, SeatRight};
 use booking::selling::packages::{PackageDetails, PackagePrice};
 use booking::{Actor, Added, Rejection};
 use seeded::Rng;
@@ -46,8 +48,8 @@ impl House {
         self.apply(CLERK, ChangeRenewal { organization: SHOP, package: PACKAGE, change }).unwrap();
     }
 
-    /// Gives the customer a right to the wanted seats, and holds it.
-    fn hold_right(&mut self, by: Actor, customer: usize, wanted: &PlaceHold) -> Result<(), Rejection> {
+    /// Gives the customer a right to the wanted seats.
+    fn import(&mut self, customer: usize, wanted: &PlaceHold, is_paid: bool) -> Result<Arc<SeatRight>, Rejection> {
         let (buyer, since_ms) = (buyer(customer), Some(u64::from(self.next_seat)));
         let details = CustomerDetails { name: buyer.name, emails: [buyer.email].into(), ..CustomerDetails::default() };
         let row = |seat: &u32| {
@@ -60,15 +62,14 @@ impl House {
                 since_ms,
                 language: None,
                 is_by_name: Added(None),
-                is_paid: Added(None),
+                is_paid: Added(is_paid.then_some(())),
             }
         };
         let rows = wanted.seats.iter().map(row).collect();
         self.apply(CLERK, ImportSubscribers { organization: SHOP, package: PACKAGE, plan: PLAN, rows, is_last: true })?;
         self.office.advance(0);
         let right = self.state().rights_in(PACKAGE).find(|right| Some(right.since_ms) == since_ms);
-        let right = right.ok_or(Rejection::NotFound(Resource::SeatRight))?.id;
-        self.apply(by, HoldRight { id: wanted.id, right, organization: (by == CLERK).then_some(SHOP) })
+        right.cloned().ok_or(Rejection::NotFound(Resource::SeatRight))
     }
 }
 
@@ -112,7 +113,7 @@ impl Story {
         Ok(())
     }
 
-    /// Sells or renews one or two season tickets, online or at the desk, and sometimes a single ticket with them.
+    /// Sells, renews or imports one or two season tickets, online or at the desk, and sometimes a single ticket with them.
     pub(super) fn subscribe(&mut self, rng: &mut Rng) -> Result<OrderId, Rejection> {
         let (customer, by, seats) = (rng.index(CUSTOMERS), rng.choose(&[Actor::Buyer, CLERK]), 1 + rng.index(2));
         self.house.voucher = rng.one_in(4).then(|| self.some_voucher(rng)).flatten();
@@ -125,17 +126,24 @@ impl Story {
             wanted = wanted.with_access(Access::Staff { organization: SHOP, overrides: Overrides::default() });
         }
         let mut holds = vec![wanted.id];
-        if is_renewal {
-            self.house.hold_right(by, customer, &wanted)?;
+        let is_paid = is_renewal && rng.one_in(3);
+        let right = is_renewal.then(|| self.house.import(customer, &wanted, is_paid)).transpose()?;
+        let imported =
+            right.as_ref().and_then(|right| if let RightState::Kept(id) = right.state { Some(id) } else { None });
+        if imported.is_some() {
+            self.house.voucher = None;
+        } else if let Some(right) = right {
+            self.house
+                .apply(by, HoldRight { id: wanted.id, right: right.id, organization: (by == CLERK).then_some(SHOP) })?;
         } else {
             self.house.apply(by, HoldPackage { package: PACKAGE, wanted })?;
         }
-        if rng.one_in(3) {
+        if imported.is_none() && rng.one_in(3) {
             let single = self.house.wanted(rng.index(DATES), &random_kinds(rng, 1, None), None);
             holds.push(self.house.hold(by, single)?);
         }
         let singles = holds.len() - 1;
-        let id = self.house.order(by, customer, holds, None)?;
+        let id = imported.map_or_else(|| self.house.order(by, customer, holds, None), Ok)?;
 
         let (order, evenings) = (self.house.office.latest(id), seats * (DATES - self.cancelled.len()));
         let count = order.tickets.len();

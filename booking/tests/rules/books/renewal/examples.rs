@@ -434,7 +434,7 @@ fn a_right_follows_what_happens_to_last_seasons_order_and_customer() {
     assert_eq!(theatre.rights().len(), 0, "rights do not stay for ever");
 }
 
-fn paid(name: &str, seat: u32, since_ms: u64) -> ImportedSubscriber {
+pub(super) fn paid(name: &str, seat: u32, since_ms: u64) -> ImportedSubscriber {
     ImportedSubscriber { is_paid: Added(Some(())), ..row(name, seat, since_ms) }
 }
 

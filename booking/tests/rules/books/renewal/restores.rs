@@ -8,8 +8,8 @@ use booking::command::LostSaleDecision::{Dismiss, Restore};
 use booking::command::rejection::Conflict;
 use booking::command::{
     ActivateMembership, CancelSubscription, ChangeMembership, ChangeRenewal, EraseCustomer, HoldPackage,
-    LostChangeDecision, MarkRestored, MembershipChange, NewLines, NewMembership, OpenSales, Pay, PlaceOrder,
-    RenewalChange, ReplaceCard,
+    ImportSubscribers, LostChangeDecision, MarkRestored, MembershipChange, NewLines, NewMembership, OpenSales, Pay,
+    PlaceOrder, RenewalChange, ReplaceCard,
 };
 use booking::finance::lost_sales::sources::CapturedPayment;
 use booking::finance::lost_sales::{LostOrder, LostSale};
@@ -27,8 +27,8 @@ use booking::{Added, Payload as _, State};
 use itertools::Itertools as _;
 use seeded::Rng;
 
-use super::examples::{between_seasons, in_renewal};
-use super::{ANSWER_MS, OFFER_MS, SWAPS_MS, Theatre, email, package, wish};
+use super::examples::{between_seasons, in_renewal, paid};
+use super::{ANSWER_MS, HALL, OFFER_MS, SWAPS_MS, Theatre, email, package, wish};
 use crate::books::memberships::FRIENDS;
 use crate::fixture::{SHOP, plain_order};
 use crate::random::env_number;
@@ -167,6 +167,20 @@ fn swapped() -> (Old, usize, OrderId) {
     old.theatre.run_swaps();
     let order = old.renew(&old.theatre.right("ada"), true).unwrap().id;
     (old, moment, order)
+}
+
+#[test]
+fn subscribers_who_have_paid_elsewhere_are_imported_only_once_sales_are_open() {
+    let (old, moment, _) = swapped();
+    let mut new = old.restore(moment, false);
+    let rows = vec![paid("eve", 5, 700)];
+    let import =
+        ImportSubscribers { organization: SHOP, package: package(1), plan: HALL, rows: rows.clone(), is_last: true };
+    assert_eq!(new.apply(import).map(drop), Err(Conflict::SalesClosed.into()));
+    new.restore_all();
+    new.open_sales();
+    new.import(rows);
+    assert!(matches!(new.state_of("eve").0, RightState::Kept(_)));
 }
 
 #[test]
