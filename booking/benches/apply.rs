@@ -108,7 +108,7 @@ fn best() {
     };
     let showtime = fixture.state.showtime(id).cloned().unwrap();
     let inventory = fixture.state.inventory(id).cloned().unwrap();
-    let pick = || best_available::pick(&inventory, &showtime, &criteria, &[]);
+    let pick = || best_available::pick(&inventory, &showtime, &criteria, &[], booking::RULES_VERSION);
     measure("best available, 4 of 20,000 seats: pick", || (), |()| pick());
     let picked = pick();
     let mut n = 0;

@@ -67,7 +67,13 @@ fn sell_out(at_random: bool) -> Vec<Vec<Duration>> {
             let (inventory, showtime) = (fixture.state.inventory(id).unwrap(), fixture.state.showtime(id).unwrap());
             if !at_random || n % MEASURED_EVERY == 0 {
                 let began = Instant::now();
-                let picked = black_box(best_available::pick(inventory, showtime, black_box(&criteria), &[]));
+                let picked = black_box(best_available::pick(
+                    inventory,
+                    showtime,
+                    black_box(&criteria),
+                    &[],
+                    booking::RULES_VERSION,
+                ));
                 times[(sold * 10 / SEATS).min(9) as usize].push(began.elapsed());
                 if at_random { Vec::new() } else { picked }
             } else {

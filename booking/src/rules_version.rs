@@ -206,3 +206,7 @@ pub const RENEWED_ONCE: u32 = 12;
 /// Subscribers who have paid elsewhere are imported with their season tickets, and an import that is repeated undoes
 /// nothing that staff have done since.
 pub const MOVING_IN: u32 = 12;
+/// A hold can be extended ten times while nobody is waiting.
+pub const MORE_TIME: u32 = 12;
+/// The best seats have a restricted view only if no others will do.
+pub const CLEAR_VIEW: u32 = 12;

@@ -1,7 +1,7 @@
 //! The geometry that the seat search needs: the runs of seats by distance from the focal point, and the order of the
 //! rows. Derived from the plan and never stored.
 
-use crate::catalogue::plans::{Plan, Run, attribute};
+use crate::catalogue::plans::{Plan, Run, Seat, attribute};
 
 /// The runs of a plan, indexed by distance and by row.
 #[derive(Debug)]
@@ -14,6 +14,7 @@ pub(crate) struct Layout {
     ranks: Vec<u32>,
     /// The numbers of the wheelchair spaces and companion seats.
     pub(crate) accessible_seats: Vec<u32>,
+    pub(crate) has_restricted_view: bool,
 }
 
 impl Layout {
@@ -39,7 +40,13 @@ impl Layout {
         let seats = (0_u32..).zip(&plan.seats);
         let accessible =
             seats.filter(|(_, seat)| seat.attributes & (attribute::WHEELCHAIR | attribute::COMPANION) != 0);
-        Self { by_distance, ranks, accessible_seats: accessible.map(|(number, _)| number).collect() }
+        let accessible_seats = accessible.map(|(number, _)| number).collect();
+        Self {
+            by_distance,
+            ranks,
+            accessible_seats,
+            has_restricted_view: plan.seats.iter().any(Seat::has_restricted_view),
+        }
     }
 
     /// The runs of adjacent seats, nearest to the focal point first, each with the squared distance of its nearest

@@ -59,6 +59,10 @@ impl Seat {
         self.attributes & attribute::WHEELCHAIR != 0
     }
 
+    pub const fn has_restricted_view(&self) -> bool {
+        self.attributes & attribute::RESTRICTED_VIEW != 0
+    }
+
     /// The names of the seat's attributes, from [`attribute::NAMES`].
     pub fn attribute_names(&self) -> impl Iterator<Item = &'static str> {
         let bits = self.attributes;

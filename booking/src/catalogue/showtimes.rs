@@ -45,7 +45,7 @@ pub(crate) fn plan_of(
     plan.cloned().ok_or(Rejection::NotFound(Resource::Plan))
 }
 
-fn check(d: &ShowtimeDetails) -> Result<(), Rejection> {
+fn check(state: &State, d: &ShowtimeDetails) -> Result<(), Rejection> {
     zone(&d.zone)?;
     check_show_period(d.starts_at_ms, d.ends_at_ms)?;
     check_sale_period(d.on_sale_from_ms, d.on_sale_until_ms)?;
@@ -54,7 +54,8 @@ fn check(d: &ShowtimeDetails) -> Result<(), Rejection> {
     text::between("hold_ttl_seconds", d.hold_ttl_ms / 1_000, min, max)?;
     let (min, max) = (limits::PAYMENT_TIME_MIN_MS / 1_000, limits::PAYMENT_TIME_MAX_MS / 1_000);
     text::between("payment_time_seconds", d.payment_time_ms / 1_000, min, max)?;
-    text::between("max_extensions", d.max_extensions, 0, limits::EXTENSIONS_MAX)?;
+    let max = if state.follows(rules_version::MORE_TIME) { limits::EXTENSIONS } else { limits::GRANTED_EXTENSIONS_MAX };
+    text::between("max_extensions", d.max_extensions, 0, max)?;
     text::between("orphan_rule_until_percent", u32::from(d.orphan_rule_until_percent), 0, 100)?;
     text::between("max_places_per_buyer", d.max_places_per_buyer.unwrap_or(1), 1, limits::PLACES_PER_BUYER_MAX)?;
     text::between("max_places_per_order", d.max_places_per_order, 1, limits::PLACES_PER_ORDER_MAX)
@@ -144,7 +145,7 @@ impl ValidatedShowtime {
                 }
             }
         };
-        check(details)?;
+        check(state, details)?;
         presales::check(state, owner, details.presales(), &[], details.on_sale_from_ms)?;
         let tier_of_category = check_prices(&details.prices, &plan)?;
         let details = ShowtimeDetails { plan: plan.id, ..details.clone() };
@@ -278,7 +279,7 @@ pub(super) fn check_update(
     may_reinstate: bool,
 ) -> Result<CheckedUpdate, Rejection> {
     let (was, plan) = (showtime.details.state, plan_of(state, details, showtime.organization)?);
-    check(details)?;
+    check(state, details)?;
     presales::check(
         state,
         showtime.organization,

@@ -98,11 +98,14 @@ pub const VOUCHER_USES_MAX: u32 = 1_000_000;
 pub const HOLD_TTL_MS: u64 = 300_000;
 pub const HOLD_TTL_MIN_MS: u64 = 30_000;
 pub const HOLD_TTL_MAX_MS: u64 = 7_200_000;
-/// Default number of times that a hold can be extended; a showtime can override it.
-pub const EXTENSIONS: u8 = 1;
-/// Most extensions a showtime may allow.
-pub const EXTENSIONS_MAX: u8 = 3;
-/// A hold can be extended until this long after it was placed, or until its TTL if that is longer.
+/// The default and the highest number of times that a hold can be extended, as WCAG 2.2.1 asks. Only the first is
+/// granted while others are waiting for places.
+pub const EXTENSIONS: u8 = 10;
+/// Each of the others must gain this much time, or a fifth of the hold's TTL if that is less.
+pub const EXTENSION_GAIN_MIN_MS: u64 = 60_000;
+/// A showtime that allows at most this many extensions grants them all without these conditions.
+pub const GRANTED_EXTENSIONS_MAX: u8 = 3;
+/// Those extensions end this long after the hold was placed, or at its TTL if that is longer.
 pub const EXTENDED_UNTIL_MS: u64 = 1_800_000;
 /// Default limit of places per order; a showtime can override it.
 pub const PLACES_PER_ORDER: u32 = 10;

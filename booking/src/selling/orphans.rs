@@ -9,7 +9,7 @@ use crate::selling::inventory::Inventory;
 
 /// Rejects the seats if taking them creates a new orphan seat and there is an alternative that does not: the same
 /// number of adjacent seats in the same run, or anywhere in the same price tier.
-pub(crate) fn check(inventory: &Inventory, showtime: &Showtime, seats: &[u32]) -> Result<(), Rejection> {
+pub(crate) fn check(inventory: &Inventory, showtime: &Showtime, seats: &[u32], rules: u32) -> Result<(), Rejection> {
     let rule = showtime.details.orphan_rule;
     if !inventory.orphan_rule_applies(showtime) || leaves_no_orphan(inventory, rule, seats) {
         return Ok(());
@@ -17,15 +17,15 @@ pub(crate) fn check(inventory: &Inventory, showtime: &Showtime, seats: &[u32]) -
     let mut sorted = seats.to_vec();
     sorted.sort_unstable();
     let shifted = suggest_shift(inventory, rule, &sorted);
-    let suggestion = if shifted.is_empty() { suggest_elsewhere(inventory, showtime, &sorted) } else { shifted };
+    let suggestion = if shifted.is_empty() { suggest_elsewhere(inventory, showtime, &sorted, rules) } else { shifted };
     if suggestion.is_empty() { Ok(()) } else { Err(Rejection::OrphanSeat { suggestion }) }
 }
 
 /// Finds the same number of adjacent seats in the same price tier that leave no orphan. Empty if there are none.
-fn suggest_elsewhere(inventory: &Inventory, showtime: &Showtime, sorted: &[u32]) -> Vec<u32> {
+fn suggest_elsewhere(inventory: &Inventory, showtime: &Showtime, sorted: &[u32], rules: u32) -> Vec<u32> {
     let seat = sorted.first().and_then(|first| inventory.plan().seats.get(*first as usize));
     let Some((_, tier)) = seat.and_then(|seat| showtime.tier_of(seat.category)) else { return Vec::new() };
-    best_available::side_by_side(inventory, showtime, sorted.len() as u32, &tier.id)
+    best_available::side_by_side(inventory, showtime, sorted.len() as u32, &tier.id, rules)
 }
 
 /// Whether taking the seats creates no new orphan seat.

@@ -77,7 +77,8 @@ fn best_available_matches_brute_force() {
             }
             let (inventory, showtime) = (fixture.state.inventory(id).unwrap(), fixture.state.showtime(id).unwrap());
             for quantity in 1..=5 {
-                let picked = best_available::pick(inventory, showtime, &criteria(quantity, 0), &[]);
+                let picked =
+                    best_available::pick(inventory, showtime, &criteria(quantity, 0), &[], booking::RULES_VERSION);
                 let (side_by_side, rows) = best_available::quality(inventory.plan(), &picked);
                 let without_orphans =
                     (rule != OrphanRule::Off).then(|| brute_force(inventory, quantity, false)).flatten();
@@ -102,12 +103,23 @@ fn simultaneous_buyers_get_disjoint_seats() {
     let (fixture, id) = setup(60);
     let (inventory, showtime) = (fixture.state.inventory(id).unwrap(), fixture.state.showtime(id).unwrap());
     for quantity in 1..=4 {
-        let pick = |spread| best_available::pick(inventory, showtime, &criteria(quantity, spread), &[]);
+        let pick = |spread| {
+            best_available::pick(inventory, showtime, &criteria(quantity, spread), &[], booking::RULES_VERSION)
+        };
         let picks: BTreeSet<Vec<u32>> = (1..=16).map(pick).collect();
         let seats: BTreeSet<u32> = picks.iter().flatten().copied().collect();
         assert_eq!(seats.len(), picks.len() * quantity as usize, "two choices share a seat: {picks:?}");
         assert!(picks.len() >= 5, "{quantity}: {picks:?}");
         assert!(picks.contains(&pick(0)), "the very best is one of them");
     }
-    assert!(best_available::pick(inventory, showtime, &criteria(limits::GROUP_PLACES_MAX + 1, 0), &[]).is_empty());
+    assert!(
+        best_available::pick(
+            inventory,
+            showtime,
+            &criteria(limits::GROUP_PLACES_MAX + 1, 0),
+            &[],
+            booking::RULES_VERSION
+        )
+        .is_empty()
+    );
 }

@@ -8,8 +8,8 @@ use booking::catalogue::ShowtimeDetails;
 use booking::catalogue::prices::calculation::Discount;
 use booking::command::rejection::Conflict;
 use booking::command::{
-    Access, CancelOrder, CreateVouchers, DeleteShowtime, JoinQueue, Joiner, MoveQueue, Pay, PlaceHold, ReleaseHold,
-    SetQueue, UpdateShowtime,
+    Access, CancelOrder, CreateVouchers, DeleteShowtime, ExtendHold, JoinQueue, Joiner, MoveQueue, Pay, PlaceHold,
+    ReleaseHold, SetQueue, UpdateShowtime,
 };
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId, PlanId, RefundId, ShowtimeId, VenueId};
 use booking::selling::orders::Buyer;
@@ -405,4 +405,22 @@ fn a_presale_moves_only_the_members_line_and_keeps_the_seed_secret() {
     assert_eq!((counts(&room), room.phase()), ([(0, 0), (2, 3)], Phase::Gathering));
     room.advance(MINUTE);
     assert_eq!((counts(&room), room.queue().drawn_at_ms), ([(2, 2), (2, 3)], Some(OPENS_MS)));
+}
+
+#[test]
+fn a_hold_gets_further_extensions_only_while_nobody_queues() {
+    let mut room = QueueFixture::new(|_| {});
+    room.update_showtime(|details| details.max_extensions = 10);
+    room.join_many(1..2);
+    room.advance_to_opening();
+    room.advance(2_000);
+    let extend = ExtendHold { id: HoldId(room.hold(0, 2).unwrap()), organization: None };
+    let extend = |room: &mut QueueFixture| {
+        room.advance(4 * MINUTE);
+        room.apply(extend.clone().into_command()).map(drop)
+    };
+    assert_eq!([extend(&mut room), extend(&mut room)], [Ok(()), Ok(())]);
+    room.update_settings(|settings| settings.is_paused = true);
+    room.join_many(2..3);
+    assert_eq!(extend(&mut room), Err(Conflict::OthersWaiting.into()));
 }

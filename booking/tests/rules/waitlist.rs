@@ -1,9 +1,10 @@
 //! Waitlists: who is offered seats that become free, and who is not.
 
 use booking::catalogue::plans::{Plan, attribute};
+use booking::command::rejection::Conflict;
 use booking::command::{
-    BlockPlaces, ChangeContact, ChangeEntry, ContactChange, DelayOffer, JoinWaitlist, LeaveWaitlist, OfferSeats,
-    RefundOrder, ReleaseHold, SetWaitlist, UnblockPlaces,
+    BlockPlaces, ChangeContact, ChangeEntry, ContactChange, DelayOffer, ExtendHold, JoinWaitlist, LeaveWaitlist,
+    OfferSeats, RefundOrder, ReleaseHold, SetWaitlist, UnblockPlaces, UpdateShowtime,
 };
 use booking::ids::{BlockId, EntryId, HoldId, OrderId, PlanId, RefundId, ShowtimeId, VenueId};
 use booking::messages::MessageKind;
@@ -434,4 +435,21 @@ fn no_offer_is_delayed_beyond_the_end_of_sales() {
     refund_seats(&mut fixture, &[0]);
     fixture.must(Command::DelayOffer(DelayOffer { entry: EntryId(1), notified_at_ms: SHOW_START_MS - 60 * MINUTE }));
     assert_eq!(offer_deadlines(&fixture, 1).0, SHOW_START_MS);
+}
+
+#[test]
+fn a_hold_is_extended_only_once_while_somebody_is_on_the_waitlist() {
+    let mut fixture = Fixture::new();
+    let id = fixture.open(1, &small_plan());
+    let showtime = fixture.state.showtime(id).unwrap();
+    let (expected, mut details) = (showtime.version, showtime.details.clone());
+    details.max_extensions = 10;
+    fixture.must(Command::UpdateShowtime(UpdateShowtime { organization: SHOP, id, expected, details }.into()));
+    fixture.must(place_hold(1, id, PLAN, &[4]));
+    join(&mut fixture, 1, id, Preferences { together: true, ..preferences(6) });
+    let mut extend = || {
+        fixture.now_ms += 240_000;
+        fixture.apply(Command::ExtendHold(ExtendHold { id: HoldId(1), organization: None }), None).reply.map(drop)
+    };
+    assert_eq!([extend(), extend()], [Ok(()), Err(Conflict::OthersWaiting.into())]);
 }

@@ -2400,7 +2400,7 @@ export interface paths {
         put?: never;
         /**
          * Extend a hold
-         * @description By the showtime's usual hold time, starting now.
+         * @description By the showtime's usual hold time, starting now. By default, further extensions are granted while they gain a minute and nobody is waiting for places.
          */
         post: operations["post_holds_hold_extend"];
         delete?: never;
@@ -3880,7 +3880,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Count imported buyers without new tickets */
+        /** Count imported tickets, and buyers without new ones */
         get: operations["get_organizations_organization_imports"];
         put?: never;
         /**
@@ -9107,6 +9107,8 @@ export interface components {
             rows: components["schemas"]["CustomerImportRow"][];
         };
         CustomerImportRow: {
+            /** @description `true` if a subscriber who had a seat in the package before this request gets another; otherwise absent. */
+            added?: boolean | null;
             /** @description Absent in a preview. */
             customer?: string | null;
             /** @description Why the row was refused. */
@@ -10645,7 +10647,10 @@ export interface components {
         Hold: {
             areas?: components["schemas"]["PricedArea"][];
             expires_at: components["schemas"]["Time"];
-            /** Format: int32 */
+            /**
+             * Format: int32
+             * @description Those that can be had now. Read the hold again shortly before it expires: another may be possible by then.
+             */
             extensions_left: number;
             extras?: components["schemas"]["OrderLine"][];
             id: string;
@@ -10825,8 +10830,9 @@ export interface components {
             /** @description Its name or ID. By default the tier's usual type. */
             ticket_type?: string;
         };
-        /** @description Buyers of imported orders. */
         Imports: {
+            /** @description The number of tickets that have been imported as sold. */
+            tickets: number;
             /** @description The number of buyers who have not been sent their new tickets yet. */
             untold: number;
         };
@@ -14583,6 +14589,7 @@ export interface components {
              * @example 2026-12-24T19:30:00+01:00
              */
             local_starts_at: string;
+            /** @description How often a hold can be extended; by default 10. Above 3, only the first is granted while others are waiting. */
             max_extensions?: number;
             /**
              * Format: int32
@@ -14630,6 +14637,7 @@ export interface components {
             /** @description In addition to the fees of the price tiers. */
             fees?: components["schemas"]["Fee"][];
             hold_ttl_seconds?: number;
+            /** @description How often a hold can be extended; by default 10. Above 3, only the first is granted while others are waiting. */
             max_extensions?: number;
             /**
              * Format: int32
@@ -14896,6 +14904,10 @@ export interface components {
             subscribers: components["schemas"]["ImportedSubscriber"][];
         };
         SubscriberImportResult: components["schemas"]["RolloverOutcome"] & {
+            /** @description The seats of subscribers who have paid whose season tickets are still to come. */
+            issuing: number;
+            /** @description Those that could not be given season tickets. Importing again tries once more. */
+            not_issued: number;
             /** @description In the order of the request. */
             rows: components["schemas"]["CustomerImportRow"][];
         };
@@ -23469,7 +23481,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The number of buyers */
+            /** @description The numbers */
             200: {
                 headers: {
                     [name: string]: unknown;

@@ -12,13 +12,13 @@ const showtime = {
   price_tiers: ['A', 'B'].map((id) => ({ id, name: id, categories: [id] })),
   prices: ['A', 'B'].map((tier) => ({ tier, from: price, to: price, ticket_types: [{ price, total: price, further: price }] })),
 } as unknown as Schemas['Showtime'];
-/** The last row has a wheelchair place with a companion's seat beside it; the last two rows have another price. */
+/** The last row has a wheelchair place with a companion's seat beside it, and a restricted view in its middle; the last two rows have another price. */
 const geometry = {
   name: 'House', size: { x: 80, y: 80 }, focal_point: { x: 35, y: -10 }, areas: [],
   categories: [{ name: 'A', color: '#000000' }, { name: 'B', color: '#000000' }],
   sections: [{ id: 's', name: 'Stalls' }],
   rows: Array.from({ length: ROWS }, (_, row) => ({ section: 0, label: String(row + 1), first: row * SEATS, len: SEATS })),
-  places: Array.from({ length: ROWS * SEATS }, (_, i) => ({ id: String(i), label: String(i), number: String(i % SEATS), row: Math.floor(i / SEATS), x: (i % SEATS) * 10, y: Math.floor(i / SEATS) * 10, category: i < 16 ? 0 : 1, attributes: i === 24 ? ['wheelchair'] : i === 25 ? ['companion'] : [] })),
+  places: Array.from({ length: ROWS * SEATS }, (_, i) => ({ id: String(i), label: String(i), number: String(i % SEATS), row: Math.floor(i / SEATS), x: (i % SEATS) * 10, y: Math.floor(i / SEATS) * 10, category: i < 16 ? 0 : 1, attributes: i === 24 ? ['wheelchair'] : i === 25 ? ['companion'] : i === 27 || i === 28 ? ['restricted_view'] : [] })),
   runs: Array.from({ length: ROWS }, (_, row) => [row * SEATS, SEATS]),
 } as unknown as Schemas['Geometry'];
 const house = (...taken: number[]): House => {

@@ -1,6 +1,6 @@
 //! The best seats that are left, for the page to propose before anything is held: side by side and nearest the stage, else in as
 //! few parts as can be. The server chooses by the same rules (`booking/src/best_available`) and has the last word.
-import { COMPANION, HELD, type House, WHEELCHAIR } from './house';
+import { COMPANION, HELD, type House, RESTRICTED, WHEELCHAIR } from './house';
 
 export type Wanted = { quantity: number; /** So many of them for wheelchairs. */ chairs: number; /** Prices that will do; all if empty. */ tiers: ReadonlySet<number> };
 type Window = { first: number; far: number; isRowEnd: boolean };
@@ -17,10 +17,10 @@ export function bestSeats(house: House, { quantity, chairs, tiers }: Wanted, spr
   /** The seat beside a wheelchair space may be in another tier. */
   const isCompanion = (i: number) => chairs > 0 && ((house.attributes[i] as number) & COMPANION) !== 0;
   const isGood = (i: number) => house.isFree(i) && !taken.has(i) && (tiers.size === 0 || tiers.has(house.tier[i] as number) || isCompanion(i));
-  const isKept = (i: number) => ((house.attributes[i] as number) & (WHEELCHAIR | COMPANION)) !== 0;
+  const kept = chairs ? 0 : WHEELCHAIR | COMPANION;
 
   /** All places for so many side by side, without those that leave a single seat over if there are others. */
-  function windows(size: number, wheelchairs: number, [x, y]: readonly [number, number]): Window[] {
+  function windows(size: number, wheelchairs: number, [x, y]: readonly [number, number], avoided: number): Window[] {
     const [good, lonely]: [Window[], Window[]] = [[], []];
     for (const [start = 0, length = 0] of house.runs) {
       const end = start + length;
@@ -30,7 +30,7 @@ export function bestSeats(house: House, { quantity, chairs, tiers }: Wanted, spr
       const far2 = (i: number) => ((house.x[i] as number) - x) ** 2 + ((house.y[i] as number) - y) ** 2;
       const chair = (i: number) => (house.attributes[i] as number) & WHEELCHAIR;
       for (let i = start; i < end; i++) {
-        if (!isGood(i) || (!chairs && isKept(i))) {
+        if (!isGood(i) || (house.attributes[i] as number) & avoided) {
           [since, far, found] = [i + 1, 0, 0];
           continue;
         }
@@ -52,7 +52,8 @@ export function bestSeats(house: House, { quantity, chairs, tiers }: Wanted, spr
     let at = house.focal;
     for (let part = 0; part < parts; part++) {
       const size = Math.floor(quantity / parts) + (part < quantity % parts ? 1 : 0);
-      const all = windows(size, part ? 0 : chairs, at);
+      const clear = windows(size, part ? 0 : chairs, at, kept | RESTRICTED);
+      const all = clear.length ? clear : windows(size, part ? 0 : chairs, at, kept);
       const nearest = all.reduce<Window | undefined>((least, one) => (least && least.far <= one.far ? least : one), undefined);
       if (!nearest) break;
       const most = part ? nearest.far : (Math.sqrt(nearest.far) + slack) ** 2;

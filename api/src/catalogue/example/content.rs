@@ -172,7 +172,7 @@ impl ExampleBuilder<'_> {
             on_sale_from_ms: None,
             on_sale_until_ms: None,
             hold_ttl_ms: limits::HOLD_TTL_MS,
-            max_extensions: limits::EXTENSIONS,
+            max_extensions: self.app.cluster.state().usual_extensions(),
             payment_time_ms: limits::PAYMENT_TIME_MS,
             max_places_per_order: limits::PLACES_PER_ORDER,
             max_places_per_buyer: None,

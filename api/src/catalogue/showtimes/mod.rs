@@ -110,9 +110,10 @@ pub(crate) struct ShowtimeBody {
     #[serde(default = "hold_ttl")]
     #[schema(minimum = 30, maximum = 7200)]
     hold_ttl_seconds: u32,
-    #[serde(default = "extensions")]
-    #[schema(maximum = 3)]
-    max_extensions: u8,
+    /// How often a hold can be extended; by default 10. Above 3, only the first is granted while others are waiting.
+    #[serde(default)]
+    #[schema(value_type = u8, required = false, maximum = 10)]
+    max_extensions: Option<u8>,
     /// Time for payment, during which the seats are kept.
     #[serde(default = "payment_time")]
     #[schema(minimum = 10, maximum = 7200)]
@@ -153,9 +154,6 @@ const fn hold_ttl() -> u32 {
 }
 const fn payment_time() -> u32 {
     (limits::PAYMENT_TIME_MS / 1_000) as u32
-}
-const fn extensions() -> u8 {
-    limits::EXTENSIONS
 }
 const fn orphan_rule_until() -> u8 {
     limits::ORPHAN_RULE_UNTIL_PERCENT
@@ -225,7 +223,7 @@ impl ShowtimeBody {
             presales: PresaleJson::all(state, d.presales()),
             on_sale_until: d.on_sale_until_ms.map(Time),
             hold_ttl_seconds: (d.hold_ttl_ms / 1_000) as u32,
-            max_extensions: d.max_extensions,
+            max_extensions: Some(d.max_extensions),
             payment_time_seconds: (d.payment_time_ms / 1_000) as u32,
             max_places_per_order: d.max_places_per_order,
             max_places_per_buyer: d.max_places_per_buyer,
@@ -299,7 +297,7 @@ impl ShowtimeBody {
             on_sale_from_ms: self.on_sale_from.map(|t| t.0),
             on_sale_until_ms: self.on_sale_until.map(|t| t.0),
             hold_ttl_ms: u64::from(self.hold_ttl_seconds) * 1_000,
-            max_extensions: self.max_extensions,
+            max_extensions: self.max_extensions.unwrap_or_else(|| state.usual_extensions()),
             payment_time_ms: u64::from(self.payment_time_seconds) * 1_000,
             max_places_per_order: self.max_places_per_order,
             max_places_per_buyer: self.max_places_per_buyer,

@@ -271,7 +271,7 @@ fn pick_best_seats(
     showtime_view: &ShowtimeView,
     body: &BestBody,
     already_chosen: &[u32],
-    places_max: u32,
+    (places_max, rules): (u32, u32),
 ) -> Result<BestAvailable, Problem> {
     let section = match &body.section {
         None => None,
@@ -297,7 +297,7 @@ fn pick_best_seats(
     };
     // Skip the search for a quantity that the rules will reject anyway.
     if quantity <= places_max && quantity > 0 {
-        criteria.pick = best_available::pick(inventory, &showtime_view.showtime, &criteria, already_chosen);
+        criteria.pick = best_available::pick(inventory, &showtime_view.showtime, &criteria, already_chosen, rules);
     }
     Ok(criteria)
 }
@@ -335,7 +335,10 @@ pub(crate) fn hold_command(
     });
     let areas = areas.collect();
     let best = match (&body.best_available, inventory) {
-        (Some(best), Some(inventory)) => Some(pick_best_seats(&inventory, showtime_view, best, &seats, places_max)?),
+        (Some(best), Some(inventory)) => {
+            let rules = app.cluster.state().meta().rules_version;
+            Some(pick_best_seats(&inventory, showtime_view, best, &seats, (places_max, rules))?)
+        }
         _ => None,
     };
     let id = if let HoldPermission::Proved(id) = permission { id } else { app.mint(HoldId::mint) };
@@ -451,7 +454,8 @@ async fn showtime_view_for(app: &App, hold: &Hold, result: &CommandResult<Arc<Ho
 }
 
 #[utoipa::path(post, path = "/api/v1/holds/{hold}/extend", tag = "Holds and orders", summary = "Extend a hold",
-    description = "By the showtime's usual hold time, starting now.",
+    description = "By the showtime's usual hold time, starting now. By default, further extensions are granted \
+        while they gain a minute and nobody is waiting for places.",
     responses((status = 200, description = "The hold", body = HoldJson)))]
 pub(crate) async fn extend(
     AxumState(app): AxumState<App>,
@@ -493,15 +497,17 @@ pub(crate) async fn read(
     let caller = &request.caller;
     let staff_organization = caller.organization_with(&[Scope::Read, Scope::Sell]);
     let has_token = caller.has_hold_token(&app, id);
-    let (hold, showtime_view, now_ms, index) = {
+    let (hold, showtime_view, now_ms, can_extend, index) = {
         let state = app.read(request.consistency(Consistency::Linearizable)?).await?;
         let hold = state.hold(id).filter(|h| has_token || staff_organization == Some(h.organization));
         let hold = hold.ok_or_else(|| Kind::NotFound.problem())?.clone();
         let showtime_view =
             ShowtimeView::for_places(&state, hold.showtime, &hold.places).ok_or_else(|| Kind::NotFound.problem())?;
         let now_ms = display_time_ms(&app, state.now_ms(), &hold);
-        (hold, showtime_view, now_ms, state.index())
+        let can_extend = state.check_extension(&hold, &showtime_view.showtime.details, now_ms).is_ok();
+        (hold, showtime_view, now_ms, can_extend, state.index())
     };
-    Ok(ApiResponse::ok(&hold_json(&showtime_view, &hold, Some(now_ms), None).with_package(&app, &hold))?
-        .at_index(index))
+    let mut json = hold_json(&showtime_view, &hold, Some(now_ms), None).with_package(&app, &hold);
+    json.extensions_left = if can_extend { json.extensions_left.max(1) } else { 0 };
+    Ok(ApiResponse::ok(&json)?.at_index(index))
 }

@@ -61,7 +61,8 @@ pub(crate) struct HoldJson<'a> {
     /// Cluster time, to compare with `expires_at`.
     #[serde(skip_serializing_if = "Option::is_none")]
     now: Option<Time>,
-    extensions_left: u8,
+    /// Those that can be had now. Read the hold again shortly before it expires: another may be possible by then.
+    pub(super) extensions_left: u8,
     /// The order created from this hold.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
@@ -137,7 +138,7 @@ pub(crate) fn hold_json<'a>(
         total: MoneyJson::new(hold.places.total() + lines::total(hold.extras()), hold.places.currency),
         expires_at: Time(hold.expires_at_ms),
         now: now_ms.map(Time),
-        extensions_left: hold.extensions_left,
+        extensions_left: hold.granted_extensions(&showtime_view.showtime.details),
         order,
         package: None,
     }

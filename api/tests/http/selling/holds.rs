@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use raft::ManualClock;
+use raft::{Clock as _, ManualClock, SystemClock};
 use serde_json::{Value, json};
 
 use crate::support::{Fixture, Node, TestResponse, id};
@@ -246,4 +246,29 @@ async fn a_hold_read_as_expired_cannot_be_sold() {
     let sold = node.staff("POST", "/api/v1/orders", &order).await;
     assert_eq!(read["state"] == "active", sold.status == 201, "{read}\n{}", sold.json());
     assert!(read["state"] != "active" || read["now"].as_str() < read["expires_at"].as_str(), "{read}");
+}
+
+#[tokio::test]
+async fn more_time_is_offered_when_it_gains_something_and_the_house_is_not_kept_off_sale() {
+    let clock = Arc::new(ManualClock::new(SystemClock.wall_ms()));
+    let node = Node::start_at(clock.clone()).await;
+    let fixture = Fixture::build(&node).await;
+    let hold = node.buyer("POST", &fixture.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
+    let (path, token) = (format!("/api/v1/holds/{}", id(&hold)), hold["token"].as_str().unwrap());
+    let left = async || node.with_token(token, "GET", &path, &Value::Null).await.expect(200)["extensions_left"].clone();
+    let extend = async || node.with_token(token, "POST", &format!("{path}/extend"), &Value::Null).await;
+    for _ in 0..3 {
+        clock.advance(240_000);
+        assert_eq!(left().await, 1);
+        extend().await.expect(200);
+        assert_eq!(left().await, 0);
+    }
+    clock.advance(240_000);
+    for _ in 0..4 {
+        node.buyer("POST", &fixture.holds_path(), &json!({"areas": [{"area": "GA", "quantity": 10}]}))
+            .await
+            .expect(201);
+    }
+    assert_eq!(left().await, 0);
+    assert_eq!(extend().await.expect(409)["reason"], "others-waiting");
 }

@@ -52,9 +52,11 @@ async fn a_hold_costs_what_the_price_editors_show() {
 }
 
 /// Four rows of eight. The last two have another price, and the last begins with a wheelchair space and its companion.
+/// The two seats in its middle have a restricted view.
 fn plan_of_best_cases() -> Value {
     let seat = |number: u32| {
-        let attributes = [(24, "wheelchair"), (25, "companion")].into_iter().filter(|(seat, _)| *seat == number);
+        let attributes = [(24, "wheelchair"), (25, "companion"), (27, "restricted_view"), (28, "restricted_view")];
+        let attributes = attributes.into_iter().filter(|(seat, _)| *seat == number);
         json!({
             "seat_guid": number.to_string(), "seat_number": (number % 8 + 1).to_string(),
             "category": if number < 16 { "A" } else { "B" },
@@ -100,7 +102,7 @@ async fn the_best_seats_are_those_that_the_seat_map_proposes() {
         };
         let (state, show) = (node.cluster.state(), show.parse().unwrap());
         let (inventory, showtime) = state.inventory(show).zip(state.showtime(show)).unwrap();
-        let mut picked = best_available::pick(inventory, showtime, &criteria, &[]);
+        let mut picked = best_available::pick(inventory, showtime, &criteria, &[], booking::RULES_VERSION);
         picked.sort_unstable();
         assert_eq!(json!(picked), case["seats"], "{}", case["name"]);
     }

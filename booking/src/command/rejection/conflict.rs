@@ -317,4 +317,6 @@ reasons! {
     TooManyTerminations => "too many notices have been sent: write to the organization instead",
     LostChangeNotRepeatable => "this cannot be done with the lost change as it stands now",
     RolloverAwaitsLostSales => "a restore has lost sales of this package: restore or refund them first",
+    ExtensionTooEarly => "the hold has just been extended",
+    OthersWaiting => "the hold cannot be extended again while others are waiting for places",
 }

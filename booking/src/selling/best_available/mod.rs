@@ -3,7 +3,8 @@
 //!
 //! The strategies, in order of preference: side by side without leaving an orphan seat (if the showtime has an orphan
 //! rule), side by side regardless (`together`), split over consecutive rows (`rows`), and the nearest free seats
-//! (`scattered`). The orphan rule for seats that a buyer chooses is in `orphans`.
+//! (`scattered`). A restricted view is better than sitting apart, and worse than anything else. The orphan rule for
+//! seats that a buyer chooses is in `orphans`.
 
 mod rows;
 mod scattered;
@@ -18,9 +19,9 @@ use crate::catalogue::plans::{Plan, Point, Run, Seat, attribute};
 use crate::catalogue::{OrphanRule, Showtime};
 use crate::command::BestAvailable;
 use crate::command::rejection::{Rejection, Resource};
-use crate::limits;
 use crate::selling::inventory::Inventory;
 use crate::selling::waitlist::Preferences;
+use crate::{limits, rules_version};
 
 /// The seats for a hold: the node's pick if all of it is still free and suitable, otherwise the best seats that are
 /// free now. `excluded` are the seats that the same hold requests explicitly.
@@ -29,12 +30,16 @@ pub(crate) fn choose(
     showtime: &Showtime,
     criteria: &BestAvailable,
     excluded: &[u32],
+    rules: u32,
 ) -> Result<Vec<u32>, Rejection> {
-    let search = Search::new(inventory, showtime, criteria, excluded)?;
+    let mut search = Search::new(inventory, showtime, criteria, excluded)?;
     if search.is_valid_pick(&criteria.pick) {
         return Ok(criteria.pick.clone());
     }
-    search.best().ok_or_else(|| Rejection::NotEnoughPlaces { wanted: criteria.quantity, free: search.free_count() })
+    search
+        .with_rules(rules)
+        .best()
+        .ok_or_else(|| Rejection::NotEnoughPlaces { wanted: criteria.quantity, free: search.free_count() })
 }
 
 /// Whether [`choose`] would take the node's pick, and so look at no other seat.
@@ -48,12 +53,27 @@ pub(crate) fn is_pick_valid(
 }
 
 /// The best seats in this node's copy of the state, for `BestAvailable::pick`. Empty if there are none.
-pub fn pick(inventory: &Inventory, showtime: &Showtime, criteria: &BestAvailable, excluded: &[u32]) -> Vec<u32> {
-    Search::new(inventory, showtime, criteria, excluded).ok().and_then(|s| s.best()).unwrap_or_default()
+pub fn pick(
+    inventory: &Inventory,
+    showtime: &Showtime,
+    criteria: &BestAvailable,
+    excluded: &[u32],
+    rules: u32,
+) -> Vec<u32> {
+    Search::new(inventory, showtime, criteria, excluded)
+        .ok()
+        .and_then(|mut s| s.with_rules(rules).best())
+        .unwrap_or_default()
 }
 
 /// Finds `quantity` adjacent seats of a tier that satisfy the orphan rule. Empty if there are none.
-pub(crate) fn side_by_side(inventory: &Inventory, showtime: &Showtime, quantity: u32, tier: &str) -> Vec<u32> {
+pub(crate) fn side_by_side(
+    inventory: &Inventory,
+    showtime: &Showtime,
+    quantity: u32,
+    tier: &str,
+    rules: u32,
+) -> Vec<u32> {
     let criteria = BestAvailable {
         quantity,
         tier: Some(tier.into()),
@@ -64,7 +84,8 @@ pub(crate) fn side_by_side(inventory: &Inventory, showtime: &Showtime, quantity:
         types: Vec::new(),
     };
     let search = Search::new(inventory, showtime, &criteria, &[]);
-    search.ok().and_then(|search| search.together(showtime.details.orphan_rule)).unwrap_or_default()
+    let together = |search: &Search<'_>| search.together(showtime.details.orphan_rule);
+    search.ok().and_then(|mut search| search.with_rules(rules).clear_view_first(together)).unwrap_or_default()
 }
 
 /// The best seats for a waitlist entry. `tiers` says for each price tier whether it is acceptable.
@@ -75,7 +96,8 @@ pub(crate) fn best_for_preferences(
     tiers: &[bool],
 ) -> Option<Vec<u32>> {
     let criteria = criteria_from_preferences(preferences);
-    let search = Search::new(inventory, showtime, &criteria, &[]).ok()?.with_preferences(showtime, preferences, tiers);
+    let mut search =
+        Search::new(inventory, showtime, &criteria, &[]).ok()?.with_preferences(showtime, preferences, tiers);
     if search.count_up_to(preferences.quantity) < preferences.quantity {
         return None;
     }
@@ -139,6 +161,14 @@ impl Window {
     }
 }
 
+/// How a search treats seats with a restricted view.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum RestrictedView {
+    Equal,
+    Last,
+    Never,
+}
+
 struct Search<'a> {
     inventory: &'a Inventory,
     criteria: &'a BestAvailable,
@@ -150,6 +180,7 @@ struct Search<'a> {
     sections: Vec<bool>,
     /// Whether wheelchair and companion seats are reserved for buyers who ask for them, even if nothing else is left.
     strict: bool,
+    restricted_view: RestrictedView,
 }
 
 impl<'a> Search<'a> {
@@ -179,7 +210,33 @@ impl<'a> Search<'a> {
         };
         let categories = (0..plan.categories.len() as u16).map(is_eligible).collect();
         let rule = if inventory.orphan_rule_applies(showtime) { showtime.details.orphan_rule } else { OrphanRule::Off };
-        Ok(Self { inventory, criteria, excluded, rule, categories, sections: Vec::new(), strict: false })
+        Ok(Self {
+            inventory,
+            criteria,
+            excluded,
+            rule,
+            categories,
+            sections: Vec::new(),
+            strict: false,
+            restricted_view: RestrictedView::Equal,
+        })
+    }
+
+    fn with_rules(&mut self, rules: u32) -> &mut Self {
+        if rules >= rules_version::CLEAR_VIEW && self.inventory.has_restricted_view() {
+            self.restricted_view = RestrictedView::Last;
+        }
+        self
+    }
+
+    fn clear_view_first(&mut self, find: impl Fn(&Self) -> Option<Vec<u32>>) -> Option<Vec<u32>> {
+        if self.restricted_view != RestrictedView::Last {
+            return find(self);
+        }
+        self.restricted_view = RestrictedView::Never;
+        let found = find(self);
+        self.restricted_view = RestrictedView::Last;
+        found.or_else(|| find(self))
     }
 
     /// Restricts the search to the tiers and sections that match the preferences.
@@ -211,6 +268,7 @@ impl<'a> Search<'a> {
         self.categories.get(usize::from(seat.category)).copied().unwrap_or(false)
             && !self.excluded.contains(&number)
             && self.criteria.section.is_none_or(|s| s == self.plan().section_of(seat))
+            && !(self.restricted_view == RestrictedView::Never && seat.has_restricted_view())
             && !(self.strict && self.is_reserved_for_access(seat))
             && (self.sections.is_empty() || self.sections.get(usize::from(self.plan().section_of(seat))) == Some(&true))
     }
@@ -253,17 +311,17 @@ impl<'a> Search<'a> {
     }
 
     /// Tries the strategies in the order that the module describes. Ties go to the lower seat number.
-    fn best(&self) -> Option<Vec<u32>> {
+    fn best(&mut self) -> Option<Vec<u32>> {
         let bounds = 1..=limits::GROUP_PLACES_MAX;
         // A node calls this before proposing the hold, so the quantities have not been validated yet.
         if !bounds.contains(&self.criteria.quantity) || self.criteria.accessible > self.criteria.quantity {
             return None;
         }
-        let without_orphans = if self.rule == OrphanRule::Off { None } else { self.together(self.rule) };
-        without_orphans
-            .or_else(|| self.together(OrphanRule::Off))
-            .or_else(|| self.over_rows())
-            .or_else(|| self.scattered())
+        let together = |search: &Self| {
+            let without_orphans = if search.rule == OrphanRule::Off { None } else { search.together(search.rule) };
+            without_orphans.or_else(|| search.together(OrphanRule::Off))
+        };
+        self.clear_view_first(together).or_else(|| self.clear_view_first(Self::over_rows)).or_else(|| self.scattered())
     }
 
     /// Calls `found` with each stretch of adjacent seats in a run that are free and eligible.

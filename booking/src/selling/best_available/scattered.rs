@@ -1,7 +1,7 @@
 //! The fallback when no seats are adjacent: the nearest free seats, wherever they are. Companions sit as near the
 //! wheelchair seats as possible.
 
-use super::Search;
+use super::{RestrictedView, Search};
 use crate::catalogue::plans::{Point, Run, attribute};
 
 /// The sort key of a free seat: penalty, squared distance, seat number.
@@ -31,7 +31,8 @@ impl Search<'_> {
                 .filter(|seat| self.fits(number, seat) && seat.is_wheelchair_space() == wheelchairs)?;
             let companion = seat.attributes & attribute::COMPANION != 0;
             // Companion seats rank first if the party includes a wheelchair user, and last otherwise.
-            let penalty = u8::from(companion != (self.criteria.accessible > 0));
+            let is_restricted = self.restricted_view == RestrictedView::Last && seat.has_restricted_view();
+            let penalty = 2 * u8::from(companion != (self.criteria.accessible > 0)) + u8::from(is_restricted);
             Some((penalty, seat.at.distance_squared(around), number))
         };
         let mut fitting: Vec<SortKey> = self.inventory.free_stretches(all).flatten().filter_map(ranked).collect();

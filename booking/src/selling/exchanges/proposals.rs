@@ -139,7 +139,8 @@ impl<'a> ExchangeSearch<'a> {
             let (quantity, tier) = (group.len() as u32, tier.map(Box::from));
             let (pick, types) = Default::default();
             let criteria = BestAvailable { quantity, tier, section: None, accessible, spread: 0, pick, types };
-            let mut picked = best_available::pick(inventory, showtime, &criteria, &taken);
+            let mut picked =
+                best_available::pick(inventory, showtime, &criteria, &taken, self.state.meta().rules_version);
             picked.sort_by_key(|seat| !inventory.plan().is_wheelchair_space(TicketPlace::Seat(*seat)));
             for (nth, place) in group.into_iter().enumerate() {
                 *place = picked.get(nth).copied().map(TicketPlace::Seat);

@@ -243,7 +243,7 @@ impl Chooser<'_> {
         check_seats(self.inventory, &seats, |owner| self.block().is_some_and(|block| block.serial == owner))?;
         let areas = self.check_areas(&c.areas)?;
         if let Some(criteria) = &c.best {
-            let mut picked = best_available::choose(self.inventory, self.showtime, criteria, &seats)?;
+            let mut picked = best_available::choose(self.inventory, self.showtime, criteria, &seats, self.rules)?;
             self.sort_for_companions(criteria, &mut picked);
             seats.extend(picked);
         }
@@ -265,7 +265,7 @@ impl Chooser<'_> {
         }
         // Only explicitly chosen seats are checked; best available applies the orphan rule itself.
         if !self.is_staff && !self.previous.is_some_and(|previous| previous.has_exactly(&c.seats)) {
-            orphans::check(self.inventory, self.showtime, &c.seats)?;
+            orphans::check(self.inventory, self.showtime, &c.seats, self.rules)?;
         }
         Ok(Choice { places, from_block: self.places_from_block(&seats, &areas), replaces: None })
     }

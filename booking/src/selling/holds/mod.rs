@@ -1,6 +1,6 @@
-//! Holds: places kept for a buyer until a deadline. This file places, extends and releases them. `choice` validates and
-//! prices the requested places, `change` replaces those of an active hold, `expiry` ends those that are due, and
-//! `on_sale` says who may hold any.
+//! Holds: places kept for a buyer until a deadline. This file places and releases them. `choice` validates and prices
+//! the requested places, `change` replaces those of an active hold, `extending` gives it more time, `expiry` ends those
+//! that are due, and `on_sale` says who may hold any.
 
 use std::sync::Arc;
 
@@ -10,10 +10,10 @@ use serde::{Deserialize, Serialize};
 use crate::catalogue::plan_migration::Renumbering;
 use crate::catalogue::prices::places::PricedPlaces;
 use crate::catalogue::prices::quotas::TypeCounts;
-use crate::catalogue::{Showtime, ShowtimeState, blocks};
+use crate::catalogue::{Showtime, blocks};
 use crate::command::change::Change;
 use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
-use crate::command::{Access, Actor, AreaQuantity, ExtendHold, Overrides, PlaceHold, ReleaseHold, Replaced};
+use crate::command::{Access, Actor, AreaQuantity, Overrides, PlaceHold, ReleaseHold, Replaced};
 use crate::identity::api_keys::Scope;
 use crate::ids::{BlockId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use crate::selling::extras;
@@ -38,10 +38,12 @@ use crate::{Added, FIRST_RULES_VERSION, limits, time};
 pub(crate) mod change;
 mod choice;
 mod expiry;
+mod extending;
 mod on_sale;
 
 pub(crate) use choice::{choose_places, price_as_hold};
 pub(crate) use expiry::{expire_due, expire_earliest, next_due, purge_ended};
+pub(crate) use extending::extend;
 pub(crate) use on_sale::{check_earliest_sale, check_on_sale};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -110,7 +112,7 @@ impl Hold {
             placed_at_ms: cx.now_ms,
             expires_at_ms: cx.now_ms + details.hold_ttl_ms,
             extensions_left: details.max_extensions,
-            latest_deadline_ms: cx.now_ms + details.hold_ttl_ms.max(limits::EXTENDED_UNTIL_MS),
+            latest_deadline_ms: cx.now_ms + extending::longest_ms(details),
             ended_at_ms: None,
             idempotency_key: cx.idempotency_key,
             from_block: None,
@@ -447,34 +449,6 @@ pub(crate) fn find(state: &State, id: HoldId, organization: Option<OrganizationI
         return Err(Rejection::NotFound(Resource::Hold));
     }
     Ok(hold)
-}
-
-pub(crate) fn extend(state: &mut State, cx: &mut Context, c: &ExtendHold) -> Result<Arc<Hold>, Rejection> {
-    let showtime = find(state, c.id, c.organization)?.showtime;
-    expire_due(state, cx, showtime);
-    let hold = find(state, c.id, c.organization)?;
-    hold.check_active()?;
-    let current = state.showtime(showtime).ok_or(Rejection::NotFound(Resource::Showtime))?;
-    if current.details.state == ShowtimeState::Cancelled {
-        return Err(Rejection::NotOnSale { from_ms: None });
-    }
-    let ttl_ms = current.details.hold_ttl_ms;
-    let old = hold.expires_at_ms;
-    let new = (cx.now_ms + ttl_ms).min(hold.latest_deadline_ms);
-    if hold.extensions_left == 0 || old >= hold.latest_deadline_ms {
-        return Err(Conflict::NoExtensionLeft.into());
-    }
-    if new <= old {
-        // The deadline would not move (a repeat within the same millisecond, or a shortened TTL), so no extension is
-        // used up.
-        return reply(state, c.id);
-    }
-    for id in hold.other_dates().chain([c.id]) {
-        let hold = reply(state, id)?;
-        set_deadline(state, cx, &hold, new);
-        state.holds.all.update(&mut cx.journal, id, |hold| hold.extensions_left -= 1);
-    }
-    reply(state, c.id)
 }
 
 /// Sets the deadline of an active hold, and extends its idempotency record to match.

@@ -438,6 +438,10 @@ impl Inventory {
         self.layout.runs_by_distance(&self.plan)
     }
 
+    pub(crate) fn has_restricted_view(&self) -> bool {
+        self.layout.has_restricted_view
+    }
+
     /// The position of a run's physical row among the plan's rows. Adjacent rows have consecutive ranks.
     pub(crate) fn rank_of(&self, run: Run) -> Option<u32> {
         self.layout.rank_of(&self.plan, run)

@@ -189,6 +189,10 @@ impl<'a> PackageSeats<'a> {
         inventory
     }
 
+    pub(super) fn rules(&self) -> u32 {
+        self.state.meta().rules_version
+    }
+
     pub(super) fn has_orphan_rule(&self) -> bool {
         self.home_inventory.orphan_rule_applies(self.home)
     }

@@ -23,7 +23,13 @@ fn mark_taken(inventory: &mut Inventory, place: TicketPlace) {
 }
 
 /// Places for `quantity` people, with those of the `spaces` wheelchair users first. Any tier will do without `tier`.
-fn find(free: &Inventory, date: &Date<'_>, tier: Option<&str>, quantity: u32, spaces: u32) -> Option<Vec<TicketPlace>> {
+fn find(
+    free: &Inventory,
+    date: &Date<'_>,
+    tier: Option<&str>,
+    (quantity, spaces): (u32, u32),
+    rules: u32,
+) -> Option<Vec<TicketPlace>> {
     let plan = free.plan();
     let (pick, types) = Default::default();
     let criteria = BestAvailable {
@@ -35,7 +41,7 @@ fn find(free: &Inventory, date: &Date<'_>, tier: Option<&str>, quantity: u32, sp
         pick,
         types,
     };
-    let picked = best_available::pick(free, date.showtime, &criteria, &[]);
+    let picked = best_available::pick(free, date.showtime, &criteria, &[], rules);
     let mut seats: Vec<_> = picked.into_iter().map(TicketPlace::Seat).collect();
     seats.sort_by_key(|seat| !plan.is_wheelchair_space(*seat));
     let found_spaces = seats.iter().filter(|seat| plan.is_wheelchair_space(**seat)).count();
@@ -73,7 +79,7 @@ impl PackageSeats<'_> {
         }
         let is_space = |nth: &usize| party.get(*nth).is_some_and(|one| self.plan().is_wheelchair_space(one.place));
         let (spaces, others): (Vec<usize>, Vec<usize>) = moving.iter().copied().partition(is_space);
-        let find_in = |tier| find(&free, date, tier, moving.len() as u32, spaces.len() as u32);
+        let find_in = |tier| find(&free, date, tier, (moving.len() as u32, spaces.len() as u32), self.rules());
         // A wheelchair space matters more than the price tier.
         let found = find_in(tier).or_else(|| find_in(None).filter(|_| !spaces.is_empty()))?;
         Some(spaces.into_iter().chain(others).zip(found).collect())

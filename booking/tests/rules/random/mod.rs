@@ -142,7 +142,7 @@ impl Generator {
                 best.pick = if self.rng.one_in(4) {
                     self.seats(state, showtime)
                 } else {
-                    best_available::pick(inventory, details, &best, &c.seats)
+                    best_available::pick(inventory, details, &best, &c.seats, state.meta().rules_version)
                 };
             }
             c.best = Some(best);

@@ -421,7 +421,13 @@ impl Runner {
                 let Command::PlaceHold(hold) = self.hold_command(arguments) else { return None };
                 let state = &self.fixture.state;
                 let (inventory, details) = (state.inventory(id).unwrap(), state.showtime(id).unwrap());
-                self.seat_ids(&best_available::pick(inventory, details, &hold.best.unwrap(), &hold.seats))
+                self.seat_ids(&best_available::pick(
+                    inventory,
+                    details,
+                    &hold.best.unwrap(),
+                    &hold.seats,
+                    booking::RULES_VERSION,
+                ))
             }
             _ => return self.query_money(arguments),
         })
@@ -557,4 +563,4 @@ macro_rules! scenarios {
     )*};
 }
 
-scenarios! { prices fees vouchers unlocked holds hold_changes order_discounts expiry best_available rows spread companions areas orphans orphans_elsewhere orders shares reseating blocks idempotency catalogue precedence }
+scenarios! { prices fees vouchers unlocked holds hold_changes order_discounts expiry more_time best_available restricted_view rows spread companions areas orphans orphans_elsewhere orders shares reseating blocks idempotency catalogue precedence }

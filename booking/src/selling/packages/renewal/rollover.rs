@@ -130,7 +130,7 @@ fn find_seats(seating: &Seating<'_>, right: &SeatRight) -> Result<Seated, Obstac
     };
     let tier = right.seats.first().and_then(|seat| seating.home_tier((&seat.tier.0, &seat.tier.1)));
     let ((free, showtime), tier) = (seating.on_offer(), tier.ok_or(Obstacle::NoPrice)?);
-    let best = |tier| best_seats((&free, &showtime), right.size(), (tier, None));
+    let best = |tier| best_seats(seating, (&free, &showtime), right.size(), (tier, None));
     // A wheelchair space matters more than the price tier.
     let seats = best(Some(tier)).or_else(|| best(None).filter(|_| right.size().1 > 0)).ok_or(obstacle)?;
     seating.seat(&seating.members_at(right, &seats.into_iter().map(TicketPlace::Seat).collect_vec()))

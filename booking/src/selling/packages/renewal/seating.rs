@@ -241,13 +241,14 @@ impl<'a> Seating<'a> {
 
 /// The best seats side by side. `None` unless exactly `spaces` of them are wheelchair spaces.
 pub(super) fn best_seats(
+    seating: &Seating<'_>,
     (free, showtime): (&Inventory, &Showtime),
     (quantity, spaces): (u32, u32),
     (tier, section): (Option<Box<str>>, Option<u16>),
 ) -> Option<Vec<u32>> {
     let (pick, types) = Default::default();
     let criteria = BestAvailable { quantity, tier, section, accessible: spaces, spread: 0, pick, types };
-    let seats = best_available::pick(free, showtime, &criteria, &[]);
+    let seats = best_available::pick(free, showtime, &criteria, &[], seating.seats.rules());
     let found = seats.iter().filter(|seat| free.plan().is_wheelchair_space(TicketPlace::Seat(**seat))).count();
     ((seats.len(), found) == (quantity as usize, spaces as usize)).then_some(seats)
 }

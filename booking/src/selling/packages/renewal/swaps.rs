@@ -93,7 +93,12 @@ impl Round<'_> {
         mover.targets.iter().find_map(|(wish, target)| match target {
             Target::Seats(seats) => self.hope_for(nth, *wish, seats),
             Target::Within(tier, section) => {
-                let free = best_seats((&self.free, &self.showtime), mover.right.size(), (tier.clone(), *section));
+                let free = best_seats(
+                    self.seating,
+                    (&self.free, &self.showtime),
+                    mover.right.size(),
+                    (tier.clone(), *section),
+                );
                 let others =
                     self.movers.iter().filter(|other| !other.is_served && other.own.len() == mover.right.seats.len());
                 let held = others
@@ -165,7 +170,7 @@ impl Round<'_> {
             let seats = match target {
                 Target::Seats(seats) => seats.iter().all(|seat| free.is_free(*seat)).then(|| seats.clone()),
                 Target::Within(tier, section) => {
-                    best_seats((&free, &self.showtime), mover.right.size(), (tier.clone(), *section))
+                    best_seats(self.seating, (&free, &self.showtime), mover.right.size(), (tier.clone(), *section))
                 }
             };
             Some((*wish, seats.filter(|seats| self.seating.suit(mover.right, seats))?))

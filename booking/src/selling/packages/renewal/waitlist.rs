@@ -63,7 +63,7 @@ fn seats_for(seating: &Seating<'_>, on_offer: (&Inventory, &Showtime), right: &S
         Some(tier) => Some(seating.home_tier((tier, tier))?),
         None => None,
     };
-    let seats = best_seats(on_offer, (wanted.quantity, wanted.spaces), (tier, None))?;
+    let seats = best_seats(seating, on_offer, (wanted.quantity, wanted.spaces), (tier, None))?;
     seating.seat(&seating.members_at(right, &seats.into_iter().map(TicketPlace::Seat).collect_vec())).ok()
 }
 
