@@ -101,6 +101,39 @@ export const lists = (demo) => ({
     await page.getByRole('heading', { name: 'Import sold tickets' }).waitFor();
   },
 
+  'lists: sold tickets ask about their columns and dates as the other lists do': async () => {
+    const { owner } = await smallHouse(demo, 'Elm Hall');
+    const page = await clerk(demo, '/admin/move-in/tickets', owner);
+    await button(page, 'Download a template').waitFor();
+    await look(page, 'tickets-empty');
+    const lines = [
+      'Order,Event,Date,Buyer name,Attendee name,Guests,Total paid,Status,Notes',
+      'A1,Lear,05/06/2071 19:30,Ann Birch,Bo Carr,2,£30,Paid,Aisle',
+      'A2,Lear,05/06/2071 19:30,Di Eden,Di Eden,1,£15,Moved,',
+    ];
+    await choose(page, lines);
+    await page.getByText('Answer 5 questions about the file').waitFor();
+    await look(page, 'tickets-questions');
+    for (const [name, label] of [
+      [/^Buyer name/, 'Name'],
+      [/^Guests/, 'Number of tickets'],
+      [/05\/06 means/, '6 May'],
+      [/^Moved/, 'Leave these out'],
+    ]) {
+      await page.getByText(/^Answer \d questions? about the file/).waitFor();
+      await menu(page, name).selectOption({ label });
+    }
+    await page.getByText(/^Answer \d questions? about the file/).waitFor({ state: 'detached' });
+    assert.match(await page.locator('[data-sample]').textContent(), /Bo Carr.*Ann Birch.*2071-05-06 19:30.*£30 for 2/s);
+    await look(page, 'tickets-answered');
+
+    await choose(page, ['{"a": 1}']);
+    await page.getByText('This JSON file is damaged').waitFor();
+    // The columns are remembered, so only the date and the status are asked about again.
+    await choose(page, lines);
+    await page.getByText('Answer 2 questions about the file').waitFor();
+  },
+
   'lists: subscribers who have paid and members are exported, and another house imports them without a question':
     async () => {
       async function moveIn(name, lists) {

@@ -2,6 +2,7 @@
 //! are let in.
 import assert from 'node:assert/strict';
 import { fileURLToPath } from 'node:url';
+import { look } from './clerk.mjs';
 import { api, showtimeLike, signIn } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { barriers, DESK, tooWide, visitor } from './visitor.mjs';
@@ -19,12 +20,14 @@ export const moving = (demo) => ({
     await page.goto(`${demo.url}/admin/moving`);
     const take = async (wrong) => {
       await page.locator('input[type=file]').first().setInputFiles(file);
+      await page.locator('[data-sample]').getByText('Zoë Öz', { exact: true }).first().waitFor();
       await page.locator('[data-show]').selectOption(id);
       await page.locator(`[data-told][data-wrong="${wrong}"]`).waitFor();
     };
     await take(1);
     await page.getByText('No such seat').waitFor();
-    assert.deepEqual([await barriers(page), await tooWide(page), page.complaints], [[], '', []]);
+    await look(page, 'tickets-check');
+    assert.deepEqual(page.complaints, []);
     await page.getByLabel(/Leave out the lines/).check();
     await page.getByRole('button', { name: 'Import 2 tickets' }).click();
     await page.locator('[data-done="2"]').waitFor();
@@ -34,7 +37,6 @@ export const moving = (demo) => ({
     const scan = () => api(demo, 'POST', `/api/v1/showtimes/${id}/scans`, { code: code(1), gate: 'North' });
     assert.deepEqual([(await scan()).verdict, (await scan()).verdict], ['admitted', 'already_inside']);
 
-    await page.getByRole('button', { name: 'Import another file' }).click();
     await take(1);
     await page.getByText('Already imported').waitFor();
     assert.equal(await page.locator('[data-told]').getAttribute('data-told'), '0');
@@ -44,36 +46,39 @@ export const moving = (demo) => ({
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     const page = await visitor(DESK);
     await signIn(demo, page);
-    await page.goto(`${demo.url}/admin/moving`);
+    await page.goto(`${demo.url}/admin/move-in/tickets`);
     await page.locator('input[type=file]').setInputFiles(fileURLToPath(new URL('samples/tickets-1904.xlsx', import.meta.url)));
     await page.getByText('2099-01-05 19:30').first().waitFor();
     await page.locator('[data-show]').selectOption(id);
-    await page.locator('[data-told="1"] [data-finding=price]').getByText('#N/A').waitFor();
+    await page.locator('[data-told="1"] li', { hasText: 'Price cannot be read' }).getByText('#N/A').waitFor();
   },
 
   'moving in: hidden lines, unknown statuses and missing prices are asked about, and what is left out is named': async () => {
     const { id } = await showtimeLike(demo, 'Theater am Ufer');
     const page = await visitor(DESK);
     await signIn(demo, page);
-    await page.goto(`${demo.url}/admin/moving`);
+    await page.goto(`${demo.url}/admin/move-in/tickets`);
     await page.locator('input[type=file]').setInputFiles(fileURLToPath(new URL('samples/tickets-hidden.xlsx', import.meta.url)));
     await page.locator('[data-show]').selectOption(id);
     await page.locator('[data-told="4"]').waitFor();
-    for (const [part, text] of [['ignored', 'Notes'], ['hidden-columns', 'Total Paid'], ['sheets', 'Desk']]) await page.locator(`[data-${part}]`).getByText(text).waitFor();
+    for (const [part, text] of [['unused', 'Notes'], ['hidden-columns', 'Total Paid'], ['sheets', 'Desk']]) await page.locator(`[data-${part}]`).getByText(text).waitFor();
     assert.deepEqual([await page.getByText('Every line fits').count(), await barriers(page), await tooWide(page)], [0, [], '']);
-    for (const [question, answer] of [['hidden', 'Import'], ['struck', 'Leave out'], ['status', 'Not sold'], ['unpriced', 'Nothing']]) {
+    for (const [question, answer] of [['hidden', 'Import'], ['struck', 'Leave out'], ['status', 'Leave these out'], ['unpriced', 'Nothing']]) {
       await page.locator('[data-told]').waitFor();
       assert.ok(await page.getByRole('button', { name: /^Import \d/ }).isDisabled());
-      await page.locator(`[data-question=${question}]`).getByLabel(answer).click();
+      if (question === 'status') await page.locator('[data-values="Attendee Status"] select', { hasText: 'Please choose' }).selectOption({ label: answer });
+      else await page.locator(`[data-question=${question}]`).getByLabel(answer).click();
     }
     await page.getByText('These tickets can be imported').waitFor();
     await page.locator('[data-told="5"] [data-question=unpriced] input:checked:focus').waitFor();
     await page.getByRole('button', { name: 'Import 5 tickets' }).click();
     await page.getByRole('button', { name: 'Continue with “Desk”' }).click();
     await page.locator('[data-show]').selectOption(id);
-    for (const text of ['1 ticket in 1 order', '1 column is not read']) await page.getByText(text).waitFor();
+    await page.getByText('1 ticket in 1 order').waitFor();
+    await page.locator('[data-unused]').getByText('Notes', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Import 1 ticket' }).click();
     await page.locator('[data-done="1"]').waitFor();
+    await look(page, 'tickets-done');
     const { items } = await api(demo, 'GET', `/api/v1/orders?showtime=${id}`);
     assert.deepEqual([items.map((order) => order.total.amount), page.complaints], [[5_000, 2_000, 0, 900], []]);
   },
@@ -87,7 +92,7 @@ export const moving = (demo) => ({
     const lines = ['Event,Venue,Date,Code,Row,Seat,Price', 'Lear,Barn,2099-01-05 19:30,L1,A,1,£40', 'Lear,Barn,2099-01-05 19:30,L2,,,£15', 'Lear,Barn,2099-01-06 19:30,,,,'];
     const page = await visitor(DESK);
     await signIn(demo, page, owner);
-    await page.goto(`${demo.url}/admin/moving`);
+    await page.goto(`${demo.url}/admin/move-in/tickets`);
     const take = () => page.locator('input[type=file]').setInputFiles({ name: 'season.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
     const press = (name) => page.getByRole('button', { name }).click();
 
@@ -113,7 +118,6 @@ export const moving = (demo) => ({
     const prices = [4_000, 1_500].map((amount) => ({ amount, currency: 'GBP' }));
     assert.deepEqual(dates, [['2099-01-05T19:30', 'America/New_York', 'draft', 2, prices], ['2099-01-06T19:30', 'America/New_York', 'draft', 0, prices]]);
 
-    await press('Import another file');
     await take();
     await page.locator('[data-told="0"][data-wrong="0"]').waitFor();
     assert.deepEqual([await counts(), page.complaints], [[1, 1, 2], []]);

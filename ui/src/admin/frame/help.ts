@@ -57,6 +57,7 @@ export const HELP: Record<string, string> = {
   marketing: 'guide/customer-lists#choose-how-consent-is-asked',
   privacy: 'guide/personal-data',
   'move-in': 'guide/moving-in',
+  'move-in/tickets': 'guide/importing-sold-tickets',
   moving: 'guide/importing-sold-tickets',
   'gifts/shop': 'guide/gift-voucher-shop',
   'bank/settings': 'guide/bank-account',

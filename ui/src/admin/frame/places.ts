@@ -101,6 +101,7 @@ export const places: Record<string, Place> = {
   marketing: { under: ['settings'], for: ['manage'], load: () => import('../customers/Marketing.svelte') },
   privacy: { under: ['settings'], for: ['manage'], load: () => import('../privacy/Privacy.svelte') },
   'move-in': { under: ['settings'], for: ['manage'], load: () => import('../move-in/MoveIn.svelte') },
+  'move-in/tickets': { under: ['settings'], for: ['manage'], load: () => import('../moving/Moving.svelte') },
   moving: { under: ['settings'], for: ['manage'], load: () => import('../moving/Moving.svelte') },
   'gifts/shop': { under: ['settings'], for: ['manage'], load: () => import('../gifts/Gifts.svelte') },
   'bank/settings': { under: ['settings'], for: ['manage'], load: () => import('../bank/Bank.svelte') },

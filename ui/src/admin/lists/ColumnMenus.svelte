@@ -11,24 +11,32 @@
   import { word as lists } from 'texts:admin-lists';
   import type { Detail } from '../customers/import/headings';
   import { isNegative } from '../customers/import/marketing';
-  import { type Column, type Fields, withMeaning } from './columns';
+  import { readable } from '../moving/when';
+  import { type Column, type Menu } from './columns';
   import { FILTER } from './values';
 
-  /** `menu` is the label of the kind's own fields. */
-  let { kind, menu, columns = $bindable() }: { kind: Fields; menu?: string; columns: Column[] } = $props();
-  const groups = $derived(kind.hasConsents ? (Object.keys(MENU) as (keyof typeof MENU)[]) : ['details' as const]);
+  type Props = { menu: Menu; columns: Column[]; onchoose: (at: number, meaning: string) => void };
+  let { menu, columns, onchoose }: Props = $props();
+  const groups = $derived.by(() => {
+    if (menu.isOwnOnly) return [];
+    return menu.hasConsents ? (Object.keys(MENU) as (keyof typeof MENU)[]) : ['details' as const];
+  });
 
   function choose({ at }: Column, meaning: string): void {
-    if (meaning !== 'unsure') columns = withMeaning(kind, columns, at, meaning);
+    if (meaning !== 'unsure') onchoose(at, meaning);
   }
   function warningOf({ meaning, heading, isUnsure, forbids, asks }: Column): string {
     if (asks)
-      return lists('lists.asks', { meaning: kind.fields[asks]?.label() ?? word(`cus.field.${asks as Detail}`) });
+      return lists('lists.asks', { meaning: menu.fields[asks]?.label() ?? word(`cus.field.${asks as Detail}`) });
     if (forbids && !meaning.startsWith('refusal')) return word('cus.import.column.forbids');
     if (isUnsure) return word('cus.import.column.unsure');
     return meaning.startsWith('consent') && isNegative(heading) ? word('cus.import.column.negative') : '';
   }
 </script>
+
+{#snippet own()}
+  {#each Object.entries(menu.fields) as [one, { label }] (one)}<option value={one}>{label()}</option>{/each}
+{/snippet}
 
 <div class="fields">
   {#each columns as column (column.at)}
@@ -39,11 +47,10 @@
       <select bind:value={() => (isOpen ? 'unsure' : column.meaning), (meaning) => choose(column, meaning)}>
         {#if isOpen}<option value="unsure" disabled>{word('cus.import.column.choose')}</option>{/if}
         <option value="">{moving('moving.column.none')}</option>
-        <option value={FILTER}>{lists('lists.filter')}</option>
-        {#if menu}
-          <optgroup label={menu}>
-            {#each Object.entries(kind.fields) as [one, { label }] (one)}<option value={one}>{label()}</option>{/each}
-          </optgroup>
+        {#if menu.isOwnOnly}{@render own()}
+        {:else}
+          <option value={FILTER}>{lists('lists.filter')}</option>
+          {#if menu.label}<optgroup label={menu.label}>{@render own()}</optgroup>{/if}
         {/if}
         {#each groups.filter((group) => group !== 'consent' || !column.forbids) as group (group)}
           <optgroup label={word(`cus.import.menu.${group}`)}>
@@ -51,7 +58,9 @@
           </optgroup>
         {/each}
       </select>
-      <span class="hint sample">{column.sample}</span>
+      <span class="hint sample">
+        {['date', 'time'].includes(column.meaning) ? readable(column.sample) : column.sample}
+      </span>
       {#if warning}<span class="hint warning">{warning}</span>{/if}
     </label>
   {/each}

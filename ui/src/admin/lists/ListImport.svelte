@@ -5,24 +5,22 @@
   import { word } from 'texts:admin-lists';
   import { Work } from '../../parts/work.svelte';
   import { contactLine } from '../customers/customer';
-  import FileField from '../FileField.svelte';
-  import DataTable from '../kit/DataTable.svelte';
   import { firstIn } from '../moving/when';
-  import { word as moving } from '../moving/words';
   import Refusal from '../Refusal.svelte';
-  import ColumnMenus from './ColumnMenus.svelte';
+  import { nameOf } from './ColumnMenus.svelte';
   import { columnsIn } from './columns';
+  import { PEOPLE } from './file';
+  import FileSteps from './FileSteps.svelte';
   import type { Kind, Link, Row } from './kind';
   import LineNotes from './LineNotes.svelte';
-  import { ACCEPTED, ListFile } from './list-file.svelte';
+  import { ListFile } from './list-file.svelte';
   import { notesOf } from './notes';
   import { rowsIn } from './read';
   import type { Run } from './run.svelte';
-  import SheetFields from './SheetFields.svelte';
-  import { saveTemplate } from './template';
+  import Samples from './Samples.svelte';
   import Unused from './Unused.svelte';
   import ValueMenus from './ValueMenus.svelte';
-  import { mappingsOf, openValues, type Value, valuesOf } from './values';
+  import { FILTER, mappingsOf, openValues, type Value, valuesOf } from './values';
 
   type Props = {
     kind: Kind<R, T>;
@@ -35,16 +33,20 @@
     ondone?: () => Promise<void>;
   };
   let { kind, options, findings, next, ondone }: Props = $props();
-  const SAMPLES = 3;
   const work = new Work();
-  const list = new ListFile((lines, header) => columnsIn(kind, lines, header));
-  const { lines, header } = $derived(list);
+  const list = new ListFile(
+    PEOPLE,
+    () => ({ ...kind, label: words.menu }),
+    (lines, header) => columnsIn(kind, lines, header),
+  );
+  const { lines, header, columns } = $derived(list);
   const words = $derived(kind.words());
   const targets = $derived(kind.fields.target?.choices);
   let run: T | undefined = $state.raw();
+  /** Whether people of different names at one e-mail address become a household instead of one customer. */
+  let households = $state(true);
 
   // Staff may correct these guesses, until they choose another file.
-  let columns = $derived(columnsIn(kind, lines, header));
   let answers: Record<string, string> = $derived(lines && {});
   let target = $derived(targets?.length === 1 ? targets[0]?.id : undefined);
   const dateColumn = $derived(columns.find(({ meaning }) => kind.fields[meaning]?.days));
@@ -52,8 +54,7 @@
   const asksFirst = $derived(
     !firstIn(dates) && dates.some((text) => (kind.fields[dateColumn?.meaning ?? '']?.days?.(text).length ?? 0) > 1),
   );
-  let chosenFirst: { first?: 'day' | 'month' } = $derived(lines && {});
-  const first = $derived(firstIn(dates) ?? chosenFirst.first ?? 'day');
+  const first = $derived(firstIn(dates) ?? list.first ?? 'day');
 
   const has = (wanted: string) => columns.some(({ meaning }) => meaning === wanted);
   const mappings = $derived(mappingsOf(kind, { lines, header, columns, answers }));
@@ -63,111 +64,69 @@
     columns.some(({ asks }) => asks) ||
       openValues(mappings).length > 0 ||
       (asksTarget && !target) ||
-      (asksFirst && !chosenFirst.first),
+      (asksFirst && !list.first),
   );
-  const samples = $derived(
-    rows
-      .filter(({ refused }) => !refused)
-      .slice(0, SAMPLES)
-      .map((row, at) => ({ id: String(at), row, cells: lines.find(({ line }) => line === row.line)?.cells ?? [] })),
-  );
+  const accepted = $derived(rows.filter(({ refused }) => !refused));
+  const otherSheets = $derived(list.sheets.filter((_, at) => at !== list.sheet).map(({ name }) => name));
+  const stored = (row: R) => ({
+    name: row.details.name,
+    contact: contactLine({ ...row.details, postal_address: row.details.postal_address.replaceAll('\n', ', ') }),
+    more: [targets?.find(({ id }) => id === row.target)?.name, ...(kind.describe?.(row) ?? [])],
+  });
 
   const forget = () => (run = work.problem = undefined);
   function answer(values: Value[], answer: string): void {
     forget();
     answers = { ...answers, ...Object.fromEntries(values.map(({ key }) => [key, answer])) };
   }
-  function read(reading: () => Promise<void>): void {
-    forget();
-    void work.do(reading);
-  }
   const send = () =>
     work.do(async () => {
       await run?.send();
       if (run?.mode.preview === false) await ondone?.();
     });
-  function start(event: Event, preview: boolean): void {
-    event.preventDefault();
-    run = kind.start(rows, { preview, households: list.households });
+  function start(preview: boolean): void {
+    run = kind.start(rows, { preview, households });
     void send();
   }
 </script>
 
 <svelte:window onbeforeunload={(event) => work.busy && run?.mode.preview === false && event.preventDefault()} />
 <div class="stack">
-  <FileField
-    label={customers('cus.import.file')}
-    accept={ACCEPTED}
-    disabled={work.busy}
-    error={list.error}
-    onchange={({ currentTarget }) => read(() => list.take(currentTarget))}
-  />
-  {#if list.tables}
-    <form onsubmit={(event) => start(event, true)} oninput={forget}>
-      <fieldset class="slip stack" disabled={work.busy}>
-        <legend><h2>{list.file?.name}</h2></legend>
-        <SheetFields {list} onpage={(page) => read(() => list.read(page))} />
-        <h3>{moving('moving.columns')}</h3>
-        <ColumnMenus {kind} menu={words.menu} bind:columns />
-        {#each mappings as mapping (mapping.column.at)}<ValueMenus {mapping} onanswer={answer} />{/each}
-        {#if asksTarget || asksFirst}
-          <div class="row">
-            {#if asksTarget}
-              <label class="field">
-                <span>{kind.fields.target?.label()}</span>
-                <select bind:value={target}>
-                  <option value={undefined} disabled>{customers('cus.import.column.choose')}</option>
-                  {#each targets ?? [] as { id, name } (id)}<option value={id}>{name}</option>{/each}
-                </select>
-              </label>
-            {/if}
-            {#if asksFirst}
-              <label class="field">
-                <span>{moving('moving.first')}</span>
-                <select bind:value={() => chosenFirst.first, (first) => (chosenFirst = { first })}>
-                  <option value={undefined} disabled>{customers('cus.import.column.choose')}</option>
-                  <option value="day">{moving('moving.first.day')}</option>
-                  <option value="month">{moving('moving.first.month')}</option>
-                </select>
-              </label>
-            {/if}
-          </div>
-        {/if}
-        {@render options(rows, has)}
-        {#if samples.length}
-          <DataTable columns={[word('lists.in_file'), word('lists.stored')]} rows={samples}>
-            {#snippet row({ row, cells })}
-              {@const { details, target } = row}
-              <tr data-sample>
-                <td class="dim">
-                  {customers('cus.import.line', { line: row.line })}: {cells.filter(Boolean).join(' | ')}
-                </td>
-                <td>
-                  <strong>{details.name}</strong>
-                  {contactLine({ ...details, postal_address: details.postal_address.replaceAll('\n', ', ') })}
-                  <div>
-                    {[targets?.find(({ id }) => id === target)?.name, ...(kind.describe?.(row) ?? [])]
-                      .filter(Boolean)
-                      .join(' · ')}
-                  </div>
-                </td>
-              </tr>
-            {/snippet}
-          </DataTable>
-        {:else if !isOpen}<p class="note warn">{words.nothing}</p>{/if}
-        {#if isOpen}<p class="note warn" data-open>{word('lists.open')}</p>{/if}
-        <button class="button" class:main={!run} disabled={!rows.length || isOpen}>
-          {customers('cus.import.check', { n: new Set(rows.map(({ line }) => line)).size })}
-        </button>
-      </fieldset>
-    </form>
-  {:else}
-    <p>
-      <button class="button quiet" type="button" onclick={() => saveTemplate(kind.template)}>
-        {word('lists.template')}
-      </button>
-    </p>
-  {/if}
+  <FileSteps {list} {work} template={kind.template} {asksFirst} onchange={forget} onsubmit={() => start(true)}>
+    {#each mappings as { column, choices, values } (column.at)}
+      <ValueMenus
+        name={nameOf(column)}
+        isFilter={column.meaning === FILTER}
+        {choices}
+        values={[...values.values()]}
+        onanswer={answer}
+      />
+    {/each}
+    {#if asksTarget}
+      <div class="row">
+        <label class="field">
+          <span>{kind.fields.target?.label()}</span>
+          <select bind:value={target}>
+            <option value={undefined} disabled>{customers('cus.import.column.choose')}</option>
+            {#each targets ?? [] as { id, name } (id)}<option value={id}>{name}</option>{/each}
+          </select>
+        </label>
+      </div>
+    {/if}
+    <label class="check">
+      <input type="checkbox" bind:checked={households} />
+      <span>
+        {customers('cus.import.households')}<br /><span class="dim">{customers('cus.import.households.more')}</span>
+      </span>
+    </label>
+    {@render options(rows, has)}
+    <Samples {lines} rows={accepted} {stored} />
+    {#if isOpen}<p class="note warn" data-open>{word('lists.open')}</p>
+    {:else if !accepted.length}<p class="note warn">{words.nothing}</p>{/if}
+    <button class="button" class:main={!run} disabled={!rows.length || isOpen}>
+      {customers('cus.import.check', { n: new Set(rows.map(({ line }) => line)).size })}
+    </button>
+  </FileSteps>
   <div class="stack" aria-live="polite">
     {#if run?.isDone}
       {@const { counts, refused, mode } = run}
@@ -185,9 +144,9 @@
       <LineNotes notes={notesOf(kind, run)} />
       {#if !mode.preview}<a class="button main" href={next.href}>{next.name}</a>
       {:else}
-        <Unused {columns} sheets={list.otherSheets} hasConsents={kind.hasConsents} />
+        <Unused {columns} sheets={otherSheets} hasConsents={kind.hasConsents} />
         {#if action}
-          <button class="button main" type="button" onclick={(event) => start(event, false)}>{action}</button>
+          <button class="button main" type="button" onclick={() => start(false)}>{action}</button>
         {/if}
       {/if}
     {:else if run}
@@ -201,15 +160,8 @@
 </div>
 
 <style>
-  fieldset {
-    min-inline-size: 0;
-    overflow-wrap: anywhere;
-  }
   dl,
   p {
     margin: 0;
-  }
-  td {
-    white-space: normal;
   }
 </style>

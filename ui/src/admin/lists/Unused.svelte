@@ -12,7 +12,7 @@
 </script>
 
 {#if unused.length}
-  <section>
+  <section data-unused>
     <h3>{word('cus.import.unused')}</h3>
     <p>{unused.map(nameOf).join(' · ')}</p>
   </section>
@@ -21,7 +21,7 @@
   <p class="note warn">{word('cus.import.unused.marketing', { names: list(doubtful.map(nameOf)) })}</p>
 {/if}
 {#if sheets.length}{@const names = list(sheets)}
-  <p class="note">
+  <p class="note" data-sheets>
     {hasConsents ? word('cus.import.unused.sheets', { names }) : lists('lists.sheets', { names })}
   </p>{/if}
 

@@ -1,22 +1,31 @@
 <!-- A menu for each value of a column, in which staff say what it means or leave its lines out. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { word as customers } from 'texts:admin-customers';
   import { word } from 'texts:admin-lists';
   import { word as moving } from '../moving/words';
-  import { nameOf } from './ColumnMenus.svelte';
-  import { FILLED, FILTER, KEEP, LEAVE_OUT, type Mapping, openValues, type Value } from './values';
+  import type { Choice } from './kind';
+  import { FILLED, KEEP, LEAVE_OUT, type Value } from './values';
 
-  let { mapping, onanswer }: { mapping: Mapping; onanswer: (values: Value[], answer: string) => void } = $props();
-  const { column, choices, values } = $derived(mapping);
-  const isFilter = $derived(column.meaning === FILTER);
-  const open = $derived(openValues([mapping]));
+  type Props = {
+    /** The column's name. */
+    name: string;
+    /** Whether the column only decides who is imported. */
+    isFilter?: boolean;
+    choices: Choice[];
+    values: Value[];
+    onanswer: (values: Value[], answer: string) => void;
+    hint?: Snippet<[Value]>;
+  };
+  let { name, isFilter, choices, values, onanswer, hint }: Props = $props();
+  const open = $derived(values.filter(({ answer }) => answer === undefined));
   const labelOf = ({ text }: Value) => (text === FILLED ? word('lists.filled') : text || word('lists.empty'));
 </script>
 
-<fieldset class="stack" data-values={column.heading}>
-  <legend><h3>{word(isFilter ? 'lists.status' : 'lists.values', { column: nameOf(column) })}</h3></legend>
+<fieldset class="stack" data-values={name}>
+  <legend><h3>{word(isFilter ? 'lists.status' : 'lists.values', { column: name })}</h3></legend>
   <div class="fields">
-    {#each values.values() as value (value.key)}
+    {#each values as value (value.key)}
       <label class="field">
         <span>{labelOf(value)} <span class="dim">{moving('moving.lines.count', { n: value.lines })}</span></span>
         <select bind:value={() => value.answer ?? '#open', (answer) => onanswer([value], answer)}>
@@ -27,6 +36,7 @@
           {#each choices as { id, name } (id)}<option value={id}>{name}</option>{/each}
           <option value={LEAVE_OUT}>{word('lists.leave_out')}</option>
         </select>
+        {@render hint?.(value)}
       </label>
     {/each}
   </div>

@@ -10,6 +10,13 @@ import { FILTER, mayBeStatus, valuesOf } from './values';
 /** `asks` is a meaning that it may have. Nothing is imported until staff have decided. */
 export type Column = AnyColumn & { asks?: string };
 export type Fields = Pick<Kind, 'fields' | 'hasConsents' | 'template' | 'refined'>;
+/** The meanings that staff can choose. Unless it `isOwnOnly`, they include a customer's details and the filter. */
+export type Menu = {
+  label?: string;
+  fields: Record<string, Pick<Field, 'label' | 'repeats'>>;
+  hasConsents?: boolean;
+  isOwnOnly?: boolean;
+};
 
 export const NUMBER = /^(no|nr|number|nummer|numara(si)?)$/;
 /** Several columns for one of the other details are joined, so nothing is lost. */
@@ -18,7 +25,7 @@ const WHOSE = /^(member|subscriber|mitglieds?|abonnent(in|en)?|abone|uye) ?(adi$
 
 const wordsIn = ({ heading }: Column) => wordsOf(heading).join(' ');
 const isFree = ({ meaning, asks }: Column) => !meaning && !asks;
-const isSingle = ({ fields }: Fields, meaning: string): boolean =>
+const isSingle = ({ fields }: Menu, meaning: string): boolean =>
   SINGLE_DETAILS.includes(meaning) || (meaning in fields && !fields[meaning]?.repeats);
 
 /** Reads "Member name" and "user_email", and the "No." after a street that has none. */
@@ -35,7 +42,7 @@ function addDetails(columns: Column[], { hasConsents }: Fields): void {
   }
 }
 
-function give(meaning: string, candidates: Column[], isSure: boolean): void {
+export function give(meaning: string, candidates: Column[], isSure: boolean): void {
   for (const column of candidates) Object.assign(column, isSure ? { meaning } : { meaning: '', asks: meaning });
 }
 
@@ -47,10 +54,11 @@ export function columnsIn(kind: Fields, lines: Line[], header: number): Column[]
   });
   addDetails(columns, kind);
   const headings = lines.find(({ line }) => line === header)?.cells.map(cleaned) ?? [];
+  const hasAll = (line: string) => line.split(',').every((heading) => headings.includes(heading));
   // An export of customers has more columns than the template, but also their IDs.
-  const isOurs =
-    columns.some(({ sample }) => kind.hasConsents && /^cus_\w+$/.test(sample)) ||
-    !!kind.template.lines[0]?.split(',').every((heading) => headings.includes(heading));
+  const isExport =
+    columns.some(({ sample }) => kind.hasConsents && /^cus_\w+$/.test(sample)) || hasAll(kind.template.headings.en);
+  const isOurs = isExport || Object.values(kind.template.headings).some(hasAll);
   const free = (heading?: RegExp) => {
     // Some programs write the words of a heading as one.
     const loose = heading && new RegExp(heading.source.replace(/ \??/g, ' ?'));
@@ -69,7 +77,7 @@ export function columnsIn(kind: Fields, lines: Line[], header: number): Column[]
   for (const [meaning, { vague }] of [...fields, ['number', { vague: NUMBER }] as const]) {
     if (!columns.some((column) => [column.meaning, column.asks].includes(meaning))) give(meaning, free(vague), isOurs);
   }
-  for (const column of isOurs ? [] : columns) {
+  for (const column of isExport ? [] : columns) {
     const isUnused = isFree(column) && !column.isUnsure && !column.forbids;
     if (isUnused && mayBeStatus(wordsIn(column), valuesOf(column, lines, header))) column.meaning = FILTER;
   }
@@ -77,10 +85,10 @@ export function columnsIn(kind: Fields, lines: Line[], header: number): Column[]
 }
 
 /** Gives a column the meaning that staff have chosen. Any other column loses it, or is no longer asked about. */
-export function withMeaning(kind: Fields, columns: Column[], at: number, meaning: string): Column[] {
+export function withMeaning(menu: Menu, columns: Column[], at: number, meaning: string): Column[] {
   return columns.map((column) => {
     if (column.at === at) return { ...column, meaning, asks: undefined, isUnsure: false, isDismissed: !meaning };
-    const isRival = isSingle(kind, meaning) && [column.meaning, column.asks].includes(meaning);
+    const isRival = isSingle(menu, meaning) && [column.meaning, column.asks].includes(meaning);
     return isRival ? { ...column, meaning: '', asks: undefined } : column;
   });
 }

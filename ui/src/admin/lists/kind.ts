@@ -4,6 +4,7 @@ import type { Row as Person } from '../customers/import/rows';
 import type { First } from '../moving/when';
 import type { Column } from './columns';
 import type { Mode, Outcome, Run } from './run.svelte';
+import type { Template } from './template';
 
 export type Link = { href: string; name: string };
 
@@ -36,8 +37,8 @@ export type Kind<R extends Row = Row, T extends Run<R> = Run<R>> = {
   fields: Record<string, Field>;
   /** A list with consents is about anybody. Other lists are about people who may have left. */
   hasConsents?: boolean;
-  /** Its headings are those of the export, and need no question. */
-  template: { name: string; lines: string[] };
+  /** Its English headings are those of the export. None of its headings needs a question. */
+  template: Template;
   /** Corrects the guesses by what the columns hold. */
   refined?: (columns: Column[], valuesOf: (column: Column) => string[]) => Column[];
   rowsOf: (entry: Entry) => R[];

@@ -1,52 +1,72 @@
-// The file that staff have chosen to import, and which of its sheets is read.
+// The file that staff have chosen to import, and how it is read: its sheet, its headings and its columns.
+import { word } from 'texts:admin-customers';
+import { word as moving } from 'texts:admin-moving';
 import { language } from '../../i18n/words.svelte';
-import { word as moving } from '../moving/words';
+import type { First } from '../moving/when';
 import { NotASheet, type Sheet } from '../venues/sheets';
 import type { Line } from '../venues/table';
 import type { CodePage } from '../venues/text';
-import { word } from 'texts:admin-customers';
-import { headingLine } from '../customers/import/columns';
-import { type Tables, tablesOf } from './file';
-
-export const ACCEPTED = '.csv,.tsv,.txt,.xlsx,.ods';
+import { type Column, type Menu, withMeaning } from './columns';
+import { type Format, type Tables, tablesOf, Unreadable } from './file';
 
 export class ListFile {
   file: File | undefined = $state.raw();
   tables: Tables | undefined = $state.raw();
   error = $state('');
   sheet = $state(0);
-  /** Whether people of different names at one e-mail address become a household instead of one customer. */
-  households = $state(true);
-  readonly lines = $derived(this.tables?.sheets[this.sheet]?.lines ?? []);
-  /** Staff may correct this guess. */
-  header = $derived(headingLine(this.lines));
-  readonly otherSheets = $derived(
-    this.tables?.sheets.filter((_, at) => at !== this.sheet).map(({ name }) => name) ?? [],
-  );
+  /** The line with the headings, or 0. */
+  header = $state(0);
+  columns: Column[] = $state.raw([]);
+  /** What staff have said about dates such as 05/06. */
+  first: First | undefined = $state();
+  readonly sheets = $derived(this.tables?.sheets ?? []);
+  readonly lines = $derived(this.sheets[this.sheet]?.lines ?? []);
 
-  constructor(private readonly columnsIn: (lines: Line[], header: number) => { meaning: string }[]) {}
+  constructor(
+    readonly format: Format,
+    readonly menu: () => Menu,
+    private readonly columnsIn: (lines: Line[], header: number) => Column[],
+  ) {}
 
-  take(field: HTMLInputElement): Promise<void> {
-    this.file = field.files?.[0];
-    // The same file can then be chosen again, once it has been corrected.
-    field.value = '';
+  take(file: File): Promise<void> {
+    this.file = file;
     return this.read();
   }
 
+  /** Opens the visible sheet in which most columns are recognised. */
   async read(page?: CodePage): Promise<void> {
-    const knownColumns = ({ lines }: Sheet) =>
-      this.columnsIn(lines, headingLine(lines)).filter(({ meaning }) => meaning).length;
     this.error = '';
     try {
-      const tables = (this.tables = this.file && (await tablesOf(this.file, language(), page)));
-      const known = tables && tables.sheets.length > 1 ? tables.sheets.map(knownColumns) : [0];
-      this.sheet = known.indexOf(Math.max(...known));
+      this.tables = this.file && (await tablesOf(this.file, language(), page, this.format));
     } catch (thrown) {
       this.tables = undefined;
-      this.error =
-        thrown instanceof NotASheet && thrown.why !== 'other'
-          ? moving(`moving.file.${thrown.why}`)
-          : word('cus.import.unreadable');
+      this.error = whyUnreadable(thrown);
     }
+    const knownColumns = ({ lines, hidden }: Sheet) =>
+      hidden ? -1 : this.columnsIn(lines, this.format.headingLine(lines)).filter(({ meaning }) => meaning).length;
+    const known = this.sheets.length > 1 ? this.sheets.map(knownColumns) : [0];
+    this.chooseSheet(known.indexOf(Math.max(...known)));
   }
+
+  chooseSheet(sheet: number): void {
+    this.sheet = sheet;
+    this.first = undefined;
+    this.chooseHeader(this.format.headingLine(this.lines));
+  }
+  chooseHeader(line: number): void {
+    this.header = line;
+    this.columns = this.columnsIn(this.lines, line);
+  }
+  chooseMeaning(at: number, meaning: string): void {
+    this.columns = withMeaning(this.menu(), this.columns, at, meaning);
+  }
+  chooseFirst(first: First | undefined): void {
+    this.first = first;
+  }
+}
+
+function whyUnreadable(thrown: unknown): string {
+  if (thrown instanceof Unreadable) return thrown.message;
+  const why = thrown instanceof NotASheet ? thrown.why : 'other';
+  return why === 'other' ? word('cus.import.unreadable') : moving(`moving.file.${why}`);
 }

@@ -29,7 +29,7 @@
             {#if blocked && (step === 'subscribers' || step === 'members')}
               <a class="button" href={FIRST[step]}>{word(`lists.${step}.first`)}</a>
             {:else}
-              <a class="button" href={step === 'tickets' ? '/admin/moving' : `/admin/move-in/${step}`}>
+              <a class="button" href="/admin/move-in/{step}">
                 {word(`lists.${step}.import`)}
               </a>
             {/if}
@@ -41,7 +41,7 @@
       {/each}
     </ol>
     {#if steps.tickets.n}
-      <p class="note">{word('lists.send')} <a href="/admin/moving">{word('lists.send.do')}</a></p>
+      <p class="note">{word('lists.send')} <a href="/admin/move-in/tickets">{word('lists.send.do')}</a></p>
     {/if}
   {/snippet}
 </Loaded>

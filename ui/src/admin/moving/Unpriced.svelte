@@ -6,7 +6,7 @@
 
   let { it, told }: { it: Moving; told: Told } = $props();
 
-  const hasColumn = $derived(it.columns.includes('price'));
+  const hasColumn = $derived(it.meanings.includes('price'));
   const lines = $derived(
     told.list_priced ? told.list_priced_lines : it.review.sold.filter(({ price }) => !price).map(({ line }) => line),
   );

@@ -37,8 +37,8 @@ export const MEANT = meant<Column>({
   status: 'status state orderstatus attendeestatus ticketstatus bookingstatus paymentstatus bestellstatus zustand durum',
 });
 
-/** Which column each field is: as it was chosen before, otherwise by its name and by what the `rows` have in it. */
-export function columnsIn(names: string[], remembered: Remembered<Column> = {}, rows: Line[] = []): (Column | '')[] {
+/** The headings without their units, and the meanings that do not follow from a heading alone. */
+function readHeadings(names: string[], remembered: Remembered<Column>, rows: Line[]) {
   const bare = names.map((name) => (squeezed(name) in remembered ? name : bareHeading(name)));
   const keys = bare.map(squeezed);
   const [date, start] = [/^(date|datum|termin|tarih)$/, /^(startdate|startdatum)$/].map((name) => keys.find((key) => name.test(key)));
@@ -47,8 +47,22 @@ export function columnsIn(names: string[], remembered: Remembered<Column> = {}, 
   if (date && start) usual[date] = keys.some((key) => /^positions?id$/.test(key)) ? 'event' : '';
   else if (date && !keys.some((key) => MEANT.get(key) === 'time')) for (const key of ['start', 'starts', 'begin', 'beginn']) usual[key] = 'time';
   const chosen = { ...preferredColumns(keys, rows, MEANT, remembered), ...usual, ...remembered };
+  return { bare, keys, chosen };
+}
+
+/** Which column each field is: as it was chosen before, otherwise by its name and by what the `rows` have in it. */
+export function columnsIn(names: string[], remembered: Remembered<Column> = {}, rows: Line[] = []): (Column | '')[] {
+  const { bare, keys, chosen } = readHeadings(names, remembered, rows);
   const columns = columnsOf(bare, chosen, MEANT);
   return keys.map((key, i) => REPEATABLE.find((column) => column === chosen[key]) ?? columns[i] ?? '');
+}
+
+/** The fields that have an equal claim to a meaning, because none was chosen for it or has its very name. */
+export function rivalsIn(names: string[], remembered: Remembered<Column>, rows: Line[]): [Column, number[]][] {
+  const { keys, chosen } = readHeadings(names, remembered, rows);
+  const open = COLUMNS.filter((column) => !keys.some((key) => key === column || chosen[key] === column));
+  const claims = (column: Column) => keys.flatMap((key, at) => (!(key in chosen) && MEANT.get(key) === column ? at : []));
+  return open.map((column) => [column, claims(column)]);
 }
 
 /** A number that a spreadsheet keeps with all its figures, such as `1.234567890123E12`, written out; others stay as they are. */

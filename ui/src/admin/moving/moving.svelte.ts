@@ -1,41 +1,24 @@
-//! A file of tickets on its way here: what is in it, which column is which, which date is which, and what the server says of it. It
-//! outlives the page, so that nothing is lost when a session ends meanwhile. Deliberately not here: how it looks (`Moving.svelte`).
+// A file of tickets on its way in: which performance is which, and what the server says of it. It outlives the page,
+// so that nothing is lost when a session ends meanwhile.
 import { client, given, type Schemas } from '../../api/client';
-import { store, stored } from '../../api/storage';
-import { language } from '../../i18n/words.svelte';
 import { Work } from '../../parts/work.svelte';
 import { IMPORTED_SHOWTIMES_MAX, IMPORTED_TICKETS_MAX } from '../limits';
+import { ListFile } from '../lists/list-file.svelte';
 import { organization } from '../session.svelte';
-import type { NotASheet, Sheet } from '../venues/sheets';
-import { headerOf, isNamed, type Remembered, squeezed, tableOf } from '../venues/table';
-import { type CodePage, isBinary, textOf } from '../venues/text';
 import { Trial } from '../venues/trial.svelte';
-import { type Column, columnsIn, entriesOf, isTicket, MEANT, ticketOf } from './columns';
-import { REPEATABLE } from './headings';
+import { entriesOf, isTicket, ticketOf } from './columns';
+import { meaningsOf, rememberColumns, ticketColumns, ticketMenu, TICKETS } from './format';
 import { Journal } from './journal.svelte';
-import { tableOfPretix } from './pretix';
+import { rememberMatches, suggestionsFor } from './matches';
 import { type Answers, reviewOf } from './review';
 import { Setup } from './setup.svelte';
-import { CREATE, type Here, NONE, type Show, showsIn, suggested } from './shows';
+import { CREATE, NONE, type Show, showsIn } from './shows';
 import type { Made } from './steps';
 import type { First } from './when';
 
 export type Told = Schemas['Import'];
-const BYTES_MAX = 40 * 1024 * 1024;
-const CHOSEN = 'usher.moving-columns';
-const DATES = 'usher.moving-dates';
-const KEPT_MAX = 500;
-const COLUMNS_MAX = 500;
 
-export class Moving {
-  file = $state('');
-  refused: 'old' | 'other' | 'large' | 'json' | undefined = $state();
-  sheets: Sheet[] = $state.raw([]);
-  sheet = $state(0);
-  header = $state(0);
-  columns: (Column | '')[] = $state.raw([]);
-  page: CodePage | undefined = $state();
-  first: First | undefined = $state();
+export class Moving extends ListFile {
   /** What the user chose for shows in the file. */
   private chosen: Record<string, string> = $state.raw({});
   /** The new dates by show, from their creation until the import is finished or abandoned. */
@@ -53,112 +36,99 @@ export class Moving {
   readonly journal = new Journal(`usher.moving-made.${this.house}`);
   readonly work = new Work();
   readonly trial = new Trial<Told>();
-  private bytes: ArrayBuffer | undefined;
   private hasLeft = false;
 
-  readonly lines = $derived(this.sheets[this.sheet]?.lines ?? []);
-  readonly names = $derived(this.lines.find(({ line }) => line === this.header)?.cells ?? []);
-  readonly rows = $derived(this.lines.filter(({ line }) => line > this.header));
-  private readonly entries = $derived(entriesOf(this.columns, this.names, this.rows));
-  readonly review = $derived(reviewOf({ ...this.sheets[this.sheet], lines: this.lines, header: this.header, columns: this.columns, entries: this.entries }, this.answers));
-  readonly otherSheets = $derived(this.sheets.map((of, index) => ({ ...of, index })).filter(({ index }) => index !== this.sheet && !this.imported.includes(index)));
+  readonly meanings = $derived(meaningsOf(this.columns));
+  readonly review = $derived.by(() => {
+    const { lines, header, meanings } = this;
+    const names = lines.find(({ line }) => line === header)?.cells ?? [];
+    const rows = lines.filter(({ line }) => line > header);
+    const entries = entriesOf(meanings, names, rows);
+    const ignored = this.columns.filter(({ isDismissed, asks }) => isDismissed || asks).map(({ at }) => at);
+    const table = { ...this.sheets[this.sheet], lines, header, columns: meanings, entries };
+    return reviewOf(table, { ...this.answers, ignored });
+  });
+  /** The columns, of which those that would change the tickets or the money are asked about if they are not read. */
+  readonly doubted = $derived(
+    this.columns.map((column) => ({
+      ...column,
+      asks: column.asks ?? this.review.suspects.find(({ at }) => at === column.at)?.suspected,
+    })),
+  );
+  readonly otherSheets = $derived(
+    this.sheets
+      .map((of, index) => ({ ...of, index }))
+      .filter(({ index }) => index !== this.sheet && !this.imported.includes(index)),
+  );
   private readonly all = $derived(showsIn(this.review.sold, this.first));
   readonly tooManyShows = $derived(this.all.length > IMPORTED_SHOWTIMES_MAX);
   readonly shows: Show[] = $derived(this.tooManyShows ? [] : this.all);
   readonly dates = $derived(this.setup.dates.filter(({ state }) => state !== 'cancelled'));
-  /** For each show what was chosen for an earlier file, otherwise the best guess. */
-  private readonly suggestions: Record<string, string> = $derived.by(() => {
-    const here = this.setup.dates.map((of): Here => ({
-      id: of.id, title: of.title, venue: of.venue_name, at: of.local_starts_at.slice(0, 16), utc: `${new Date(of.starts_at).toISOString().slice(0, 16)}Z`, cancelled: of.state === 'cancelled',
-    }));
-    const guesses = suggested(this.shows, here, this.setup.catalogue.venues.map(({ name }) => name), new Date().toISOString().slice(0, 10));
-    const [before, ids] = [stored<Record<string, string>>(DATES, {}), new Set([NONE, ...this.dates.map(({ id }) => id)])];
-    return Object.fromEntries(this.shows.map(({ text }, i) => [text, (ids.has(before[text] ?? '') ? before[text] : guesses[i]) ?? '']));
-  });
+  private readonly suggestions = $derived(suggestionsFor(this.shows, this.setup));
   /** For each show the id of its date, `NONE` or `CREATE`; empty until it is chosen. */
   readonly matched: Record<string, string> = $derived({ ...this.suggestions, ...this.chosen, ...this.created });
   readonly open = $derived(this.shows.filter(({ text }) => !this.matched[text]));
-  private readonly included = $derived(this.shows.filter(({ text }) => this.matched[text] !== NONE));
+  readonly included = $derived(this.shows.filter(({ text }) => this.matched[text] !== NONE));
   readonly tickets = $derived(this.included.reduce((sum, show) => sum + show.tickets, 0));
   readonly ticketsLeftOut = $derived(this.shows.reduce((sum, show) => sum + show.tickets, 0) - this.tickets);
   /** The shows to create. None above the limit, so that no time is spent on their plans and prices. */
-  readonly wanted: Show[] = $derived(this.tickets > IMPORTED_TICKETS_MAX ? [] : this.shows.filter(({ text }) => this.matched[text] === CREATE));
-  readonly hasPlace = $derived((['place', 'seat', 'section'] as Column[]).some((column) => this.columns.includes(column)));
+  readonly wanted: Show[] = $derived(
+    this.tickets > IMPORTED_TICKETS_MAX ? [] : this.shows.filter(({ text }) => this.matched[text] === CREATE),
+  );
+  readonly asksFirst = $derived(!!this.first || this.shows.some(({ when }) => when.length > 1));
+  /** The number of questions about the file that staff have yet to answer. */
+  readonly questions = $derived(
+    this.review.open + this.columns.filter(({ asks }) => asks).length + Number(this.asksFirst && !this.first),
+  );
 
-  async take(file: File): Promise<void> {
+  constructor() {
+    super(TICKETS, ticketMenu, ticketColumns);
+  }
+
+  override async take(file: File): Promise<void> {
     if (this.created) await this.abandon();
     else this.journal.stayed = undefined;
-    Object.assign(this, { file: file.name, refused: undefined, sheets: [], imported: [], page: undefined, done: undefined, chosen: {}, first: undefined, leaveOut: false, setup: new Setup(() => this.wanted) });
+    this.tables = undefined;
     this.trial.ask();
-    if (file.size > BYTES_MAX) return void (this.refused = 'large');
-    [this.bytes] = await Promise.all([file.arrayBuffer(), this.setup.load()]);
-    const [first, second] = new Uint8Array(this.bytes);
-    // `PK`, or what Excel wrote before 2007.
-    if ((first === 0x50 && second === 0x4b) || (first === 0xd0 && second === 0xcf)) {
-      const { sheetsOf } = await import('../venues/sheets');
-      try {
-        this.sheets = await sheetsOf(this.bytes, { withHidden: true });
-      } catch (error) {
-        this.refused = (error as NotASheet).why ?? 'other';
-        return;
-      }
-      // Of several sheets the one whose lines are tickets: it knows the most columns.
-      const known = ({ lines, hidden }: Sheet) => {
-        if (hidden) return -1;
-        const header = headerOf(lines, MEANT);
-        return new Set(columnsIn(lines.find(({ line }) => line === header)?.cells ?? [], this.remembered()).filter(Boolean)).size;
-      };
-      this.choose(this.sheets.reduce((best, one, i) => (known(one) > known(this.sheets[best] as Sheet) ? i : best), 0));
-    } else this.read();
-  }
-
-  /** Reads the text, in a code page if one was chosen. */
-  read(chosen?: CodePage): void {
-    if (!this.bytes) return;
-    const { text, page } = textOf(this.bytes, language(), chosen);
-    if (isBinary(text)) return void (this.refused = 'other');
-    this.page = page;
-    const isJson = /^\s*[{[]\s*["{[]|\{\s*"event"\s*:/.test(text.slice(0, 500));
-    const lines = isJson ? tableOfPretix(text) : tableOf(text, MEANT);
-    if (!lines || (lines.length < 2 && !isNamed(lines, MEANT))) return void (this.refused = isJson ? 'json' : 'other');
-    this.sheets = [{ name: '', lines }];
-    this.choose(0);
-  }
-
-  choose(sheet: number): void {
-    this.sheet = sheet;
-    // Sheets that name no show are usually for different dates.
-    this.chosen = {};
-    this.headed(headerOf(this.lines, MEANT));
+    await this.startAfresh([]);
+    await super.take(file);
   }
   /** After an import, goes on with another sheet of the same file. */
   async continueWith(sheet: number): Promise<void> {
+    await this.startAfresh([...this.imported, this.sheet]);
+    this.chooseSheet(sheet);
+  }
+  private async startAfresh(imported: number[]): Promise<void> {
     const setup = new Setup(() => this.wanted);
     await setup.load();
-    Object.assign(this, { imported: [...this.imported, this.sheet], done: undefined, chosen: {}, leaveOut: false, setup });
-    this.choose(sheet);
+    Object.assign(this, { imported, done: undefined, leaveOut: false, setup });
   }
-  /** The names of the columns are in this line; 0: there are none. */
-  headed(line: number): void {
-    this.header = line;
-    const width = this.lines.reduce((most, { cells }) => Math.max(most, Math.min(cells.length, COLUMNS_MAX)), 0);
-    const found = columnsIn(this.names, this.remembered(), this.rows);
-    this.columns = Array.from({ length: width }, (_, i) => found[i] ?? '');
+
+  override chooseSheet(sheet: number): void {
+    // Sheets that name no show are usually for different dates.
+    this.chosen = {};
+    super.chooseSheet(sheet);
+  }
+  override chooseHeader(line: number): void {
+    super.chooseHeader(line);
     [this.answers, this.unpriced] = [{}, undefined];
     this.ask();
   }
-  /** A field is this column, and unless it is about the status, no other is. It is so for the next file as well. */
-  map(field: number, column: Column | ''): void {
+  override chooseMeaning(at: number, meaning: string): void {
     const before = this.columns;
-    this.columns = before.map((of, i) => (i === field ? column : of === column && !REPEATABLE.some((one) => one === of) ? '' : of));
-    const chosen = Object.entries({ ...this.remembered(), ...Object.fromEntries(this.names.flatMap((name, i) => (squeezed(name) && before[i] !== this.columns[i] ? [[squeezed(name), this.columns[i] ?? '']] : []))) });
-    store(CHOSEN, Object.fromEntries(chosen.slice(-KEPT_MAX)));
     // Answers about prices and quantities were about the columns that had them before.
-    const isAboutAmounts = [before[field], column].some((of) => of === 'price' || of === 'quantity' || of === 'order');
+    const isAboutAmounts = [this.meanings[at] ?? '', meaning].some((one) =>
+      ['price', 'quantity', 'order'].includes(one),
+    );
+    super.chooseMeaning(at, meaning);
+    rememberColumns(this.columns.filter((column, nth) => column.meaning !== before[nth]?.meaning));
     if (isAboutAmounts) this.unpriced = undefined;
-    this.answer({ ...(isAboutAmounts && { priceFor: undefined, quantityFor: undefined }), ignored: [...(this.answers.ignored ?? []).filter((at) => at !== field), ...(column ? [] : [field])] });
+    this.answer(isAboutAmounts ? { priceFor: undefined, quantityFor: undefined } : {});
   }
-  private remembered = (): Remembered<Column> => stored<Remembered<Column>>(CHOSEN, {});
+  override chooseFirst(first: First | undefined): void {
+    super.chooseFirst(first);
+    this.ask();
+  }
 
   answer(change: Answers): void {
     this.answers = { ...this.answers, ...change };
@@ -166,27 +136,42 @@ export class Moving {
   }
   /** Lines with these statuses are sold tickets, or are not. */
   count(statuses: string[], counts: boolean): void {
-    this.answer({ statuses: { ...this.answers.statuses, ...Object.fromEntries(statuses.map((status) => [status, counts])) } });
+    this.answer({
+      statuses: { ...this.answers.statuses, ...Object.fromEntries(statuses.map((status) => [status, counts])) },
+    });
   }
   /** A show in the file is this date here. */
   match(show: string, showtime: string): void {
     this.chosen = { ...this.chosen, [show]: showtime };
-    this.remember({ [show]: showtime });
+    rememberMatches({ [show]: showtime });
     this.ask();
-  }
-  /** A file that names no show says nothing about the next such file. */
-  private remember(dates: Record<string, string>): void {
-    store(DATES, Object.fromEntries(Object.entries({ ...stored<Record<string, string>>(DATES, {}), ...dates }).filter(([show]) => show).slice(-IMPORTED_SHOWTIMES_MAX)));
   }
 
   private send(preview: boolean): Promise<Told> {
-    const tickets = this.included.flatMap(({ text, entries }) => entries.filter(isTicket).map((entry) => ticketOf(this.unpriced === 'free' && !entry.price ? { ...entry, price: '0' } : entry, this.matched[text]))).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
-    const body = { preview, leave_out: this.leaveOut, source: this.file.slice(0, 200), tickets };
-    return given(client.POST('/api/v1/organizations/{organization}/imports', { params: { path: { organization: this.house } }, body }));
+    const tickets = this.included
+      .flatMap(({ text, entries }) =>
+        entries
+          .filter(isTicket)
+          .map((entry) =>
+            ticketOf(this.unpriced === 'free' && !entry.price ? { ...entry, price: '0' } : entry, this.matched[text]),
+          ),
+      )
+      .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+    const body = { preview, leave_out: this.leaveOut, source: this.file?.name.slice(0, 200) ?? '', tickets };
+    return given(
+      client.POST('/api/v1/organizations/{organization}/imports', {
+        params: { path: { organization: this.house } },
+        body,
+      }),
+    );
   }
   /** Has the server check the tickets, once each has a date. */
   ask(): void {
-    this.trial.ask(this.open.length || this.wanted.length || !this.tickets || this.tickets > IMPORTED_TICKETS_MAX ? undefined : () => this.send(true));
+    this.trial.ask(
+      this.open.length || this.wanted.length || !this.tickets || this.tickets > IMPORTED_TICKETS_MAX
+        ? undefined
+        : () => this.send(true),
+    );
   }
 
   /** Creates the missing dates, then has the tickets checked. */
@@ -196,9 +181,12 @@ export class Moving {
     await this.setup.load();
     await this.setup.loadPlans();
     const { proposal, steps } = this.setup;
-    if (proposal.gaps.length || this.review.open || this.open.length || this.hasLeft) return;
+    if (proposal.gaps.length || this.questions || this.open.length || this.hasLeft) return;
     if (!(await this.orAbandon(this.journal.create(steps)))) return this.abandon();
-    this.created = { ...proposal.found, ...Object.fromEntries(this.journal.made.flatMap(({ id, shows = [] }) => shows.map((show) => [show, id]))) };
+    this.created = {
+      ...proposal.found,
+      ...Object.fromEntries(this.journal.made.flatMap(({ id, shows = [] }) => shows.map((show) => [show, id]))),
+    };
     if (this.tickets) this.ask();
     else this.finish(0);
   }
@@ -209,7 +197,7 @@ export class Moving {
   /** From here on, what was created stays. */
   finish(tickets: number): void {
     this.done = { tickets, made: this.journal.made };
-    this.remember(this.created ?? {});
+    rememberMatches(this.created ?? {});
     this.journal.keep();
     [this.created, this.journal.stayed] = [undefined, undefined];
   }

@@ -29,7 +29,7 @@ type Table = Pick<Sheet, 'lines' | 'hiddenColumns' | 'isCut'> & {
 
 /** `counts` is undefined until staff have said what an unknown status means. */
 export type StatusGroup = { status: string; meaning: Meaning; lines: number[]; counts: boolean | undefined };
-export type IgnoredColumn = { at: number; heading: string; example: string; suspected: Column | undefined };
+export type IgnoredColumn = { at: number; heading: string; suspected: Column | undefined };
 
 /** A spreadsheet's name for a column: A for 0, AA for 26. */
 export const letterOf = (at: number): string =>
@@ -54,7 +54,7 @@ function ignoredColumns(names: string[], rows: Line[], columns: (Column | '')[])
     const heading = names[at] ?? '';
     const values = [...new Set(rows.map(({ cells }) => cells[at] ?? ''))].filter(Boolean);
     const suspected = suspectedColumn(heading, values, used, MEANT);
-    return heading || values.length ? [{ at, heading, example: values[0] ?? '', suspected }] : [];
+    return heading || values.length ? [{ at, heading, suspected }] : [];
   });
 }
 

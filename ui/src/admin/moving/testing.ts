@@ -1,6 +1,7 @@
 //! Reads a table as the page does, for the tests in this folder.
 import { headerOf, type Line, tableOf } from '../venues/table';
-import { columnsIn, entriesOf, MEANT } from './columns';
+import { entriesOf, MEANT } from './columns';
+import { meaningsOf, ticketColumns } from './format';
 import { type Answers, reviewOf } from './review';
 import { showsIn } from './shows';
 
@@ -9,7 +10,7 @@ export function read(file: string | Line[], answers: Answers = {}) {
   const header = headerOf(lines, MEANT);
   const names = lines.find(({ line }) => line === header)?.cells ?? [];
   const below = lines.filter(({ line }) => line > header);
-  const columns = columnsIn(names, {}, below);
+  const columns = meaningsOf(ticketColumns(lines, header, {}));
   const rows = entriesOf(columns, names, below);
   return { columns, rows, shows: showsIn(rows), review: reviewOf({ lines, header, columns, entries: rows }, answers) };
 }

@@ -21,8 +21,9 @@ export type Column = {
   /** Its heading forbids marketing, so it never gives consent. */
   forbids: boolean;
 };
-/** A column of any list of people, which may have meanings of its own. */
-export type AnyColumn = Omit<Column, 'meaning'> & { meaning: string };
+/** A column of any list, which may have meanings of its own. */
+export type AnyColumn = Pick<Column, 'at' | 'heading' | 'sample'> &
+  Partial<Omit<Column, 'meaning'>> & { meaning: string };
 
 export const MENU = {
   details: DETAILS,

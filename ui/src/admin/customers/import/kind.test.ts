@@ -1,15 +1,16 @@
 import { expect, test } from 'vitest';
 import { opened } from '../../lists/open-for-tests';
-import { TEMPLATES } from '../../lists/template';
+import { linesOfTemplate, TEMPLATES } from '../../lists/template';
 import { KEEP, LEAVE_OUT } from '../../lists/values';
 import { customers } from './kind';
 import { refusalOnly } from './refusals';
 
 const open = (...text: string[]) => opened(customers({ wording: '' }), ...text);
 
-test('the template is read in full, without a question', () => {
-  const list = open(...TEMPLATES.customers.lines);
+test.each(['en', 'de', 'tr'])('the template in %s is read in full, without a question', (language) => {
+  const list = open(...linesOfTemplate(TEMPLATES.customers, language));
   expect([list.questions(), list.columns().filter(({ meaning }) => !meaning)]).toEqual([[], []]);
+  expect(list.rows()).toEqual(open(...linesOfTemplate(TEMPLATES.customers, 'en')).rows());
 });
 
 test('our own export has no status to ask about', () => {

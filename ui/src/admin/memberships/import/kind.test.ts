@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { repeatedPeople } from '../../lists/notes';
 import { opened } from '../../lists/open-for-tests';
-import { TEMPLATES } from '../../lists/template';
+import { linesOfTemplate, TEMPLATES } from '../../lists/template';
 import { FILLED, KEEP, LEAVE_OUT } from '../../lists/values';
 import { members, type Row } from './kind';
 
@@ -112,11 +112,16 @@ test('a couple at one address stay two people with their own days, and a repeate
 });
 
 test('our own export needs no question, except about a scheme of another name', () => {
-  const list = open(...TEMPLATES.members.lines, 'Patrons,Bo,bo@example.org,,,,8,2031-05-06,');
+  const list = open(...linesOfTemplate(TEMPLATES.members, 'en'), 'Patrons,Bo,bo@example.org,,,,8,2031-05-06,');
   expect(list.questions()).toEqual(['Patrons']);
   expect(list.rows()[0]).toMatchObject({
     target: 'friends',
     details: { number: '417', phone: '01632 960001', postal_address: '3 Mill Road, Ely' },
     member: { number: 'F-0457', valid_until: '2031-12-31', language: 'en' },
   });
+});
+
+test.each(['de', 'tr'])('the template in %s is read like the English one', (language) => {
+  const list = open(...linesOfTemplate(TEMPLATES.members, language));
+  expect([list.questions(), list.rows()]).toEqual([[], open(...linesOfTemplate(TEMPLATES.members, 'en')).rows()]);
 });

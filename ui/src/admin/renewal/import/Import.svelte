@@ -61,7 +61,7 @@
         {#if run.rows.some(({ seat }) => seat?.paid)}
           <p class="note warn">
             {word('renew.import.cards')}
-            {#if !run.mode.preview}<a href="/admin/moving">{word('renew.import.cards.send')}</a>{/if}
+            {#if !run.mode.preview}<a href="/admin/move-in/tickets">{word('renew.import.cards.send')}</a>{/if}
           </p>
         {/if}
         <Unusual rights={Object.values(run.exceptions).flat()} />

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { opened } from '../../lists/open-for-tests';
-import { TEMPLATES } from '../../lists/template';
+import { linesOfTemplate, TEMPLATES } from '../../lists/template';
 import { LEAVE_OUT } from '../../lists/values';
 import { type Row, sinceOf, subscribers } from './kind';
 import { placesReader } from './seats';
@@ -175,9 +175,17 @@ test('staff say what unknown ticket types and subscriptions are', () => {
 
 test('“Paid” is a question, except in our own export', () => {
   expect(open('Name,Email,Place,Paid', 'Ann,ann@example.org,B 1,yes').questions()).toEqual(['Paid']);
-  const list = open(...TEMPLATES.subscribers.lines, "Thursdays,'=Bo,,'+44 1632,,,Stalls B 1,,2020-05-06,yes,de");
+  const list = open(
+    ...linesOfTemplate(TEMPLATES.subscribers, 'en'),
+    "Thursdays,'=Bo,,'+44 1632,,,Stalls B 1,,2020-05-06,yes,de",
+  );
   expect(list.questions()).toEqual([]);
   expect(list.columns().filter(({ meaning }) => !meaning)).toEqual([]);
   expect(list.rows().map(({ seat }) => seat?.paid)).toEqual([undefined, undefined, true]);
   expect(list.rows()[2]).toMatchObject({ details: { name: '=Bo', phone: '+44 1632' }, seat: { since: '2020-05-06' } });
+});
+
+test.each(['de', 'tr'])('the template in %s is read like the English one', (language) => {
+  const list = open(...linesOfTemplate(TEMPLATES.subscribers, language));
+  expect([list.questions(), list.rows()]).toEqual([[], open(...linesOfTemplate(TEMPLATES.subscribers, 'en')).rows()]);
 });
