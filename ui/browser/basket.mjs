@@ -325,12 +325,6 @@ export const basket = (demo) => ({
     await page.goto(linkTo(demo, other, kept, lost, { id: other.id.replace(/.{4}$/, '0000'), token: 'uht_cut' }));
     await payButton(page, '€45.00').waitFor();
     await page.getByText('the link is incomplete').waitFor();
-    await page.getByRole('button', { name: 'Get more time' }).tap();
-    for (const { id, extensions_left: before } of [other, kept, lost])
-      await until(
-        'it is extended',
-        async () => (await api(id === other.id ? house : demo, 'GET', `/api/v1/holds/${id}`)).extensions_left < before,
-      );
 
     await api(demo, 'DELETE', `/api/v1/holds/${lost.id}`);
     await payButton(page, '€45.00').waitFor();

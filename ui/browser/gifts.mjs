@@ -44,18 +44,17 @@ export const gifts = (demo) => ({
     await page.goto(url);
     await takeBest(page);
     await fillIn(page, 'Grace Hopper', 'grace.gift@example.org');
-    await page.getByText('Have a gift voucher?').waitFor();
-    await page.getByLabel('Promo code').fill(code.toLowerCase());
+    await page.getByLabel('Promo code or gift voucher').fill(code.toLowerCase());
     await page.getByRole('button', { name: 'Apply' }).tap();
-    await page.getByText('That code is a gift voucher').waitFor();
+    await page.getByText('Gift voucher added.').waitFor();
     await page.getByRole('button', { name: `Remove gift voucher ${code}` }).tap();
     await page.getByRole('button', { name: 'Pay €26.00' }).waitFor();
     const redeem = async (typed) => {
-      await page.getByLabel('Gift voucher code').fill(typed);
-      await page.getByLabel('Gift voucher code').press('Enter');
+      await page.getByLabel('Promo code or gift voucher').fill(typed);
+      await page.getByLabel('Promo code or gift voucher').press('Enter');
     };
     await redeem('NO-SUCH-CODE');
-    await page.getByText('We can’t find a gift voucher').waitFor();
+    await page.getByText('This code isn’t valid').waitFor();
     await answerWithheld(page, 2_000, 500);
     await redeem(code);
     await page.getByText('Left on it afterwards: €0.00').waitFor();
@@ -82,19 +81,18 @@ export const gifts = (demo) => ({
     assert.equal(await page.locator('main li .tag', { hasText: /refund/i }).count(), 0, 'nothing else is paid back');
     await isSound(page, 'gift-refunded');
 
-    // On the seating plan it is kept for the checkout, where a promo code is typed as a gift voucher's.
+    // On the seating plan it is kept for the checkout, whose one field also takes credit and a promo code.
     await giver.goto(url);
     await giver.getByText('Have a promo code?').click();
     await giver.getByLabel('Promo code').fill(code);
     await takeBest(giver);
     await fillIn(giver, 'Ada Lovelace', 'ada.gift@example.org');
-    await giver.getByText('Add another gift voucher').click();
-    await giver.getByLabel('Gift voucher code').fill(credit);
-    await giver.getByRole('button', { name: 'Redeem' }).click();
+    await giver.getByLabel('Promo code or gift voucher').fill(credit);
+    await giver.getByRole('button', { name: 'Apply' }).click();
     await giver.getByRole('button', { name: 'Pay €26.00 by gift voucher' }).waitFor();
-    await giver.getByLabel('Gift voucher code').fill('half-price');
-    await giver.getByRole('button', { name: 'Redeem' }).click();
-    await giver.getByText('That’s a promo code').waitFor();
+    await giver.getByLabel('Promo code or gift voucher').fill('half-price');
+    await giver.getByRole('button', { name: 'Apply' }).click();
+    await giver.getByText('HALF-PRICE applied').waitFor();
     await isSound(giver, 'gift-covered');
     await giver.getByRole('button', { name: 'Pay €13.00 by gift voucher' }).click();
     await state(giver, 'paid');

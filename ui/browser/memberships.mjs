@@ -10,6 +10,7 @@ import {
   DESK,
   fillIn,
   findBest,
+  openOffers,
   pay,
   PHONE,
   reachPaymentPage,
@@ -76,6 +77,7 @@ export const memberships = (demo) => ({
     await page.getByText('The Salt Wedding isn’t on general sale yet').waitFor();
     await checkAllViews(page, 'basket with a membership');
     await button(page, 'Keep both').tap();
+    await openOffers(page, 'extras', 'donation');
     await page.getByRole('group', { name: 'Wine, red', exact: true }).getByRole('button').last().tap();
     await button(page, '€5').tap();
     // 2 × 15 for the seats, 30 for the membership, 6.50 for the wine and 5 for the fund.
@@ -211,6 +213,7 @@ export const memberships = (demo) => ({
     const [house, member, email] = [await withFriends(demo), await visitor(PHONE), address('rosalind')];
     await member.goto(`${demo.url}/s/${house.later}`);
     await takeBest(member);
+    await openOffers(member, 'member');
     await button(member, 'Add Friends membership').tap();
     await fillIn(member, 'Rosalind Franklin', email);
     await startNow(member);
@@ -320,6 +323,7 @@ export const memberships = (demo) => ({
     const [house, page] = [await withFriends(demo), await visitor(PHONE)];
     await page.goto(`${demo.url}/s/${house.later}`);
     await takeBest(page);
+    await openOffers(page, 'member');
     await page.getByText('Members pay at least €10.00 less').waitFor();
     await payButton(page, '€40.00').waitFor();
     await checkAllViews(page, 'basket with an offer');

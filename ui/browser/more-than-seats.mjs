@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { api, until } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
-import { buy, fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
+import { buy, fillIn, openOffers, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
 import { originOf, pageWith } from './website.mjs';
 
 const euros = (amount) => ({ amount, currency: 'EUR' });
@@ -49,6 +49,7 @@ export const moreThanSeats = (demo) => ({
     const [{ showtime, parking, hold }, page] = [await theatre(demo), await visitor(SMALL_PHONE)];
     await page.goto(`${demo.url}/s/${showtime}`);
     await takeBest(page);
+    await openOffers(page, 'extras', 'donation');
     await extra(page, 'Parking').getByText('Only 2 left').waitFor();
     await payButton(page, '€40.00').waitFor();
     assert.equal(await page.locator('[data-fund] [aria-pressed=true]').count(), 0);
@@ -102,7 +103,7 @@ export const moreThanSeats = (demo) => ({
 
   'extras: a basket with a subscription, a promo code and a gift voucher goes on without what has sold out':
     async () => {
-      const [{ call, showtime, addDate, parking, hold }, page] = [await theatre(demo), await visitor(PHONE)];
+      const [{ id, call, showtime, addDate, parking, hold }, page] = [await theatre(demo), await visitor(PHONE)];
       await call('PUT', '/gift-shop', { offered: true, currency: 'EUR', amounts: [2_500], min: 1_000, max: 9_000 });
       await call('POST', '/vouchers', { code: 'TENTH', discount: { basis_points: 1_000 } });
       const showtimes = [await addDate('02-10'), await addDate('03-17')];
@@ -113,12 +114,13 @@ export const moreThanSeats = (demo) => ({
         demo,
         await call('POST', `/packages/${season.id}/holds`, { best_available: { quantity: 2 } }),
       );
+      await openOffers(page, 'extras', 'donation');
       await page.locator('summary', { hasText: '10 Feb' }).tap();
       await more(page, 'Parking').tap();
       await button(page, '€5').tap();
       await payButton(page, '€73.00').waitFor();
 
-      await page.getByRole('link', { name: 'Add a gift voucher' }).tap();
+      await page.goto(`${demo.url}/gift/${id}`);
       await page.getByLabel('Message').fill('Enjoy!');
       await button(page, 'Add to basket').tap();
       await receiptRow(page, 'Gift voucher', '€25.00');
@@ -170,7 +172,7 @@ export const moreThanSeats = (demo) => ({
       await page.locator('[data-notice=carried_out]', { hasText: '€21.00' }).waitFor();
 
       await openBasket(page, demo, await hold(2));
-      await page.locator('[data-fund]').waitFor();
+      await page.getByText('Add a donation').waitFor();
       await payButton(page, '€40.00').waitFor();
       assert.deepEqual(page.complaints, []);
     },
@@ -181,6 +183,7 @@ export const moreThanSeats = (demo) => ({
     await call('POST', '/vouchers', { code: 'TENTH', discount: { basis_points: 1_000 } });
     const first = await hold(2);
     await openBasket(page, demo, first);
+    await openOffers(page, 'extras', 'donation');
     await more(page, 'Wine, red').tap();
     await button(page, '€5').tap();
     await payButton(page, '€51.50').waitFor();
@@ -214,7 +217,49 @@ export const moreThanSeats = (demo) => ({
     await payButton(page, '€72.50').click();
     await pay(page);
     await state(page, 'paid');
-    assert.equal(await page.evaluate(() => sessionStorage.getItem('usher.ordered')), null);
+  },
+
+  'extras: an order by transfer with a subscription is changed on another device': async () => {
+    const [{ call, event, addDate, hold }, page] = [await theatre(demo), await visitor(PHONE)];
+    const account = { holder: 'Corn Exchange', iban: 'DE89370400440532013000', bic: 'COBADEFFXXX', currency: 'EUR' };
+    await call('PUT', '/bank-account', { offered: true, ...account, days: 7, grace_days: 3, share: 100 });
+    await call('PATCH', `/events/${event}`, { questions: [{ id: 'age', text: 'Age', per: 'ticket' }] });
+    const showtimes = [await addDate('01-06'), await addDate('02-10')];
+    const prices = [{ tier: 'stalls', price: euros(3_000) }];
+    const season = await call('POST', '/packages', { name: 'Spring', showtimes, prices, state: 'on_sale' });
+    const holds = [
+      await call('POST', `/packages/${season.id}/holds`, { best_available: { quantity: 2 } }),
+      await hold(2),
+    ];
+    await page.goto(`${demo.url}/basket#${holds.map(({ id, token }) => `${id}=${token}`).join('&')}`);
+    await openOffers(page, 'extras', 'donation');
+    await more(page, 'Wine, red').tap();
+    await page.locator('summary', { hasText: '10 Feb' }).tap();
+    await more(page.locator('details details[open]'), 'Parking').tap();
+    await button(page, '€5').tap();
+    await fillIn(page);
+    await page.getByRole('textbox', { name: 'Age' }).last().fill('9');
+    await page.getByRole('radio', { name: 'Bank transfer' }).check();
+    // 60 for the subscription, 40 for the seats, 6.50 for the wine, 8 for parking and 5 for the fund.
+    const order = (on) => on.getByRole('button', { name: 'Order and pay €119.50 by transfer', disabled: false });
+    await order(page).tap();
+    await page.getByText('Please transfer €119.50').waitFor();
+
+    const other = await visitor(PHONE);
+    await other.goto(page.url());
+    await button(other, 'Change my order').tap();
+    await button(other, 'Yes, change it').waitFor();
+    await checkAllViews(other, 'changing a transfer');
+    await button(other, 'Yes, change it').click();
+    await order(other).waitFor();
+    assert.equal(await other.getByLabel('Name', { exact: true }).inputValue(), 'Ada Lovelace');
+    assert.equal(await other.getByRole('textbox', { name: 'Age' }).last().inputValue(), '9');
+    await button(other, 'Remove all tickets for The Salt Wedding').click();
+    await button(other, 'Undo').waitFor();
+    await other.reload();
+    await button(other, 'Order and pay €73.00 by transfer').click();
+    await other.getByText('Please transfer €73.00').waitFor();
+    assert.deepEqual(other.complaints, []);
   },
 
   'extras: a widget hands over to the checkout for wine and a donation, and shows the wine on the way back':
@@ -226,6 +271,7 @@ export const moreThanSeats = (demo) => ({
       await button(page, 'Find best 2 seats').tap();
       await button(page, 'Add to basket').tap();
       await button(page, 'Checkout').tap();
+      await openOffers(page, 'extras', 'donation');
       await more(page, 'Wine, red').tap();
       await button(page, '€2').tap();
       await payButton(page, '€48.50').waitFor();
@@ -243,6 +289,7 @@ export const moreThanSeats = (demo) => ({
     const [{ showtime }, page] = [await theatre(demo), await visitor(PHONE)];
     await page.goto(`${demo.url}/s/${showtime}`);
     await takeBest(page);
+    await openOffers(page, 'extras');
     await more(page, 'Programme').dblclick();
     await payButton(page, '€48.00').waitFor();
     await page.locator('[data-ticket] button').last().tap();
@@ -262,6 +309,7 @@ export const moreThanSeats = (demo) => ({
       await call('DELETE', `/holds/${first.id}`);
       await page.goto(`${demo.url}/w/${entry.id}#${entry.token}`);
       await page.getByRole('link', { name: 'Book for €40' }).tap();
+      await openOffers(page, 'extras', 'donation');
       await more(page, 'Programme').dblclick();
       await button(page, '€5').tap();
       await payButton(page, '€53.00').waitFor();

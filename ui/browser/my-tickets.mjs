@@ -190,7 +190,7 @@ export const afterBuying = (demo) => ({
     const later = await house.addPerformance({ starts_at: '2099-01-08T19:00:00Z', hold_ttl_seconds: 600 });
     const holdFor = (hold_ttl_seconds) => house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds });
     const hasLeft = (minutes) => page.getByRole('timer').filter({ hasText: minutes }).waitFor();
-    await house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds: 100, max_extensions: 3 });
+    await house.call('PATCH', `/showtimes/${house.showtime}`, { hold_ttl_seconds: 30, max_extensions: 3 });
     const { id, token } = await hold(house, house.showtime, ['adult', 'adult']);
     const page = await visitor(PHONE);
     await page.goto(`${demo.url}/c/${id}#${token}`);

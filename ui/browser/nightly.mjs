@@ -22,7 +22,6 @@ export const NIGHTLY = [
   'tickets come by text message too',
 
   // These wait for a deadline in real time.
-  'time runs out: what was typed stays',
   'an offer is turned down or runs out',
   'or whose time is over',
   'queue: an early buyer is drawn',

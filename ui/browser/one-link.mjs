@@ -4,7 +4,7 @@ import { letters, until } from './demo.mjs';
 import { theatre } from './more-than-seats.mjs';
 import { askForLink, followLink, signInByLink } from './sign-in-link.mjs';
 import { checkAllViews } from './views.mjs';
-import { fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { fillIn, openOffers, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
 
 const CASH = { method: 'box_office', kind: 'cash' };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -60,6 +60,7 @@ export const oneLink = (demo) => ({
     await page.goto(`${demo.url}/s/${fourth}`);
     await takeBest(page);
     await payButton(page, '€40.00').waitFor();
+    await openOffers(page, 'member');
     await page.getByText('Already a member?').tap();
     const link = await askForLink(demo, page, ada.email);
     await checkAllViews(page, 'basket with the form');
@@ -72,7 +73,7 @@ export const oneLink = (demo) => ({
     await payButton(page, '€30.00').waitFor();
     await page.getByText('Booking as a member: Ada Lovelace').waitFor();
     await button(page, 'Use my credit').waitFor();
-    assert.equal(await button(page, 'Add Friends membership').count(), 0);
+    assert.equal(await page.getByText('Join, or book as a member').count(), 0);
     await until('the name is filled in', async () => (await page.locator('#name').inputValue()) === ada.name);
     await button(scanner, 'Sign in on this device').click();
     await scanner.getByText('has expired or has already been used.').waitFor();
@@ -181,6 +182,7 @@ export const oneLink = (demo) => ({
     const daughter = await visitor(PHONE);
     await daughter.goto(`${demo.url}/s/${showtime}`);
     await takeBest(daughter);
+    await openOffers(daughter, 'member');
     await button(daughter, 'Add Friends membership').tap();
     await fillIn(daughter, 'L. S.', email);
     await daughter.getByLabel('Start my benefits now').check();

@@ -181,31 +181,6 @@ export const paying = (demo) => ({
     await until('all is free', async () => (await api(demo, 'GET', `/api/v1/showtimes/${id}/availability?consistency=linearizable`)).places.held === 0);
   },
 
-  'time runs out: what was typed stays, and the same places can be had again': async () => {
-    const page = await visitor(DESK);
-    const { id } = await showtimeLike(demo, 'Theater am Ufer', { hold_ttl_seconds: 30, max_extensions: 1 });
-    await page.goto(`${demo.url}/s/${id}`);
-    await takeBest(page);
-    // Less than two minutes are left from the beginning: the question comes at once, and its answer works once.
-    const dialog = page.getByRole('dialog');
-    await dialog.waitFor();
-    assert.deepEqual(await barriers(page), []);
-    // Nothing behind it can be reached meanwhile.
-    for (let i = 0; i < 5; i++) {
-      await page.keyboard.press('Tab');
-      assert.equal(await page.evaluate(() => document.querySelector('#main, .top')?.contains(document.activeElement) && !document.activeElement.closest('dialog')), false);
-    }
-    await dialog.getByRole('button', { name: 'Yes, hold my seats' }).click();
-    await fillIn(page, 'Slow Reader', 'slow@example.org');
-    await page.getByRole('button', { name: 'Get more time' }).waitFor({ state: 'detached' });
-    await page.getByRole('heading', { name: 'Time is up' }).waitFor({ timeout: 45_000 });
-    assert.deepEqual(await barriers(page), []);
-    await page.getByRole('button', { name: 'Try for the same seats' }).click();
-    await page.getByRole('heading', { name: 'Checkout' }).waitFor();
-    await page.getByRole('dialog').getByRole('button').click();
-    assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Slow Reader');
-  },
-
   'a clock that is three hours off shows the time that is left': async () => {
     const page = await visitor(DESK);
     const { id } = await showtimeLike(demo, 'Theater am Ufer');

@@ -9,6 +9,7 @@ const FILES = {
   'my-tickets.mjs': 'afterBuying',
   'own-shop.mjs': 'ownShop',
   'basket.mjs': 'basket',
+  'slow-buyer.mjs': 'slowBuyer',
   'more-than-seats.mjs': 'moreThanSeats',
   'memberships.mjs': 'memberships',
   'one-link.mjs': 'oneLink',

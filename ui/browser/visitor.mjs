@@ -68,6 +68,10 @@ export async function fillIn(page, name = 'Ada Lovelace', email = 'ada@example.o
   await page.getByLabel('Name', { exact: true }).fill(name);
   await page.getByRole('textbox', { name: 'E-mail' }).fill(email);
 }
+/** Unfolds offers in the basket, by words of their titles. */
+export async function openOffers(page, ...titles) {
+  for (const hasText of titles) await page.locator('[data-offer] > summary', { hasText }).click();
+}
 /** The id of the first hold in the basket. */
 export const holdInBasket = (page) => page.locator('[data-hold]').first().getAttribute('data-hold');
 /** If the provider takes over two seconds to create its page, the buyer is shown the order, which then links to it. */

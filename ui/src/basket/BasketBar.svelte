@@ -1,11 +1,11 @@
 <!-- The basket's timer on all other pages. It works from the browser's storage, so it reads no performances. -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { cluster } from '../api/clock';
-  import { type Problem, problemOf } from '../api/problem';
-  import ProblemBox from '../parts/ProblemBox.svelte';
+  import { problemOf } from '../api/problem';
   import { here } from '../router.svelte';
   import { type BasketItem, basketItems, extendHold, syncBasket } from './store.svelte';
-  import type { TimedBasket } from './timed';
+  import { gainsTime, holdTimeMs, type TimedBasket } from './timed';
   import Timer from './Timer.svelte';
   import { tell } from 'texts:basket';
 
@@ -13,18 +13,21 @@
   let { isAlone }: { isAlone: boolean } = $props();
   let checkedAt = $state(cluster.now());
   let lapsed: BasketItem[] = $state.raw([]);
-  let problem: Problem | undefined = $state.raw();
+  let notice: HTMLElement | undefined = $state();
   const active = $derived(basketItems().filter(({ expiresAt = 0 }) => expiresAt > checkedAt));
   const stillLapsed = $derived(lapsed.filter((item) => !active.some(({ showtime }) => showtime === item.showtime)));
   // A notice is for the page on which it came up. The header still leads to the basket.
-  $effect(() => void (here.path && ([problem, lapsed] = [undefined, []])));
+  $effect(() => void (here.path && (lapsed = [])));
+
+  const holdTimeOf = (item: BasketItem) => item.holdTimeMs ?? holdTimeMs(undefined);
 
   const basket: TimedBasket = {
     get timed() {
-      return active.map(({ expiresAt = 0, extensionsLeft, hasSeats = true }) => ({
-        expiresAt: new Date(expiresAt).toISOString(),
-        canExtend: !!extensionsLeft,
-        hasSeats,
+      return active.map((item) => ({
+        expiresAt: new Date(item.expiresAt ?? 0).toISOString(),
+        holdTimeMs: holdTimeOf(item),
+        canExtend: !!item.extensionsLeft,
+        hasSeats: item.hasSeats ?? true,
       }));
     },
     clock: cluster,
@@ -33,35 +36,42 @@
       const before = active.map(({ hold }) => hold);
       await syncBasket();
       checkedAt = cluster.now();
-      lapsed = [...lapsed, ...basketItems().filter((item) => before.includes(item.hold) && !active.includes(item))];
+      const ended = basketItems().filter((item) => before.includes(item.hold) && !active.includes(item));
+      if (!ended.length) return;
+      lapsed = [...lapsed.filter(({ hold }) => !before.includes(hold)), ...ended];
+      await tick();
+      notice?.focus();
     },
     async extend() {
-      const results = await Promise.allSettled(active.filter((item) => item.extensionsLeft).map(extendHold));
+      const gaining = active.filter(
+        (item) => item.extensionsLeft && gainsTime((item.expiresAt ?? 0) - cluster.now(), holdTimeOf(item)),
+      );
+      const results = await Promise.allSettled(gaining.map(extendHold));
       const refused = results.find((result) => result.status === 'rejected');
-      problem = refused && problemOf(refused.reason);
       if (refused) await basket.load();
+      return refused && problemOf(refused.reason);
     },
   };
 </script>
 
 <div class="basket-bar no-print" class:alone={isAlone} class:timed={active.length}>
   {#if active.length}<Timer {basket} isElsewhere />{/if}
-  {#if problem || stillLapsed.length}
-    <section class="band" aria-label={tell('basket.title')}>
+  {#if stillLapsed.length}
+    <section class="band" aria-label={tell('basket.title')} tabindex="-1" bind:this={notice}>
       <div class="wrap">
-        {#if problem}<ProblemBox {problem} />{/if}
-        {#if stillLapsed.length}
-          <span role="alert">
-            {tell('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
-          </span>
-          <a href="/basket">{tell('lapsed.elsewhere.go')}</a>
-        {/if}
+        <span role="alert">
+          {tell('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
+        </span>
+        <a href="/basket">{tell('lapsed.elsewhere.go')}</a>
       </div>
     </section>
   {/if}
 </div>
 
 <style>
+  .band {
+    outline-offset: -3px;
+  }
   @media (min-height: 30rem) {
     .basket-bar:not(.alone) {
       position: sticky;

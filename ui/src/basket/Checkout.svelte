@@ -17,13 +17,12 @@
   import SaleTerms from '../parts/SaleTerms.svelte';
   import type { PaymentMethod } from '../show/payment-method.svelte';
   import BuyerForm from './BuyerForm.svelte';
+  import CodeField from './CodeField.svelte';
   import { type BasketContents, type Line, tokensOf } from './contents.svelte';
   import { Details } from './details.svelte';
   import Lapsed from './Lapsed.svelte';
   import { leaveFor } from './leave';
   import type { MoreThanSeats } from './more.svelte';
-  import { keepOrdered } from './ordered';
-  import PromoCode from './PromoCode.svelte';
   import { questionsOf } from './questions';
   import { forgetCodes, isFinal, Quote, summaryRows } from './quote.svelte';
   import { markOrdered } from './store.svelte';
@@ -43,8 +42,10 @@
     needsCorrection: () => boolean;
     /** Called just before the page is left. */
     onordered: () => void;
+    /** Called once all is there that decides what the form has in it. */
+    onloaded: () => void;
   };
-  let { contents, lines, lapsed, more, provider, organization, needsCorrection, onordered }: Props = $props();
+  let { contents, lines, lapsed, more, provider, organization, needsCorrection, onordered, onloaded }: Props = $props();
   type Paying = typeof import('../paying/checkout');
 
   let details = $state(new Details());
@@ -55,14 +56,15 @@
   let shortfall: Shortfall | undefined = $state.raw();
   /** Bank transfers and gift vouchers, loaded where the organization offers them. */
   let paying: Paying | undefined = $state.raw();
-  let redeem: ReturnType<Paying['Redeem']> | undefined = $state();
-  let promoCode: ReturnType<typeof PromoCode> | undefined = $state();
+  let codeField: ReturnType<typeof CodeField> | undefined = $state();
   let form: ReturnType<typeof BuyerForm> | undefined = $state();
   let start: { finish: () => boolean } | undefined = $state();
   let heading: HTMLElement | undefined = $state();
   let refusal: Problem | undefined = $state.raw();
   let isOrdering = $state(false);
   let isBelowScreen = $state(false);
+  let newTotal = $state('');
+  let lastDue: number | undefined;
   let idempotencyKey = drawn();
 
   const { options, basis } = $derived(quote);
@@ -100,6 +102,11 @@
   const fields = $derived(questions.flatMap((event) => event.fields));
   const singles = $derived(lines.filter(({ season }) => !season));
   const count = $derived(lines.reduce((sum, line) => sum + line.tickets.length, 0));
+  /** One gift voucher cannot pay for another. */
+  const gifts = $derived(options?.takes_gifts && options.total.amount && !wanted.gift ? paying : undefined);
+  const takesPromo = $derived(
+    (singles.length > 0 && receipt?.total.amount !== 0) || !!quote.promo || lines.some(({ hold }) => hold.voucher),
+  );
 
   async function refresh(): Promise<void> {
     await quote.refresh();
@@ -112,11 +119,17 @@
       quote.problem = problemOf(error);
     }
   }
+  let quoting: Promise<void> | undefined;
   $effect(() => {
-    if (basis) void untrack(refresh);
+    if (basis) quoting = untrack(refresh);
+  });
+  $effect(() => {
+    if (!isSettled || !due || due.amount === lastDue) return;
+    if (lastDue !== undefined) newTotal = tell('total.now', { sum: money(due) });
+    lastDue = due.amount;
   });
   onMount(() => {
-    void provider.load(organization);
+    void Promise.all([provider.load(organization), quoting]).then(onloaded);
     void details.prefill(
       lines.map(({ hold }) => hold.showtime),
       lines.find(({ item }) => item.renewal)?.item.renewal,
@@ -134,7 +147,7 @@
   async function order(): Promise<void> {
     if (isOrdering || !isSettled || awaitsTransfer || !method || !due || needsCorrection() || start?.finish()) return;
     [isOrdering, refusal] = [true, undefined];
-    if ((await promoCode?.finish()) || (await redeem?.finish())) {
+    if (await codeField?.finish()) {
       isOrdering = false;
       return;
     }
@@ -168,16 +181,6 @@
           },
         }),
       );
-      // The seats of an offer go to the next person on the waitlist, so they cannot be held again.
-      if (byCard && !lines.some(({ isOffer }) => isOffer))
-        keepOrdered({
-          order: placed.id,
-          lines: lines.map(({ item, hold }) => ({ item, hold })),
-          wanted,
-          promo: quote.promo,
-          gifts: quote.gifts,
-          form: [details.buyer, details.answers, details.choices],
-        });
       onordered();
       if (placed.lines?.some(({ membership }) => membership))
         (await import('../members/joined.svelte').catch(() => undefined))?.notePlaced(placed);
@@ -238,7 +241,7 @@
   }
 </script>
 
-<div class="stack">
+<div class="checkout">
   <h2 bind:this={heading} id="checkout" tabindex="-1">{tell('checkout.title')}</h2>
   <BuyerForm bind:this={form} bind:details {questions} namesEvents={lines.length > 1} onsubmit={order} />
   {#if consentWording}
@@ -255,13 +258,14 @@
   {/if}
   <div class="panel">
     {#if paying && options?.takes_gifts && !wanted.gift}<paying.Credit {quote} {options} {organization} />{/if}
-    {#if (singles.length && receipt?.total.amount !== 0) || quote.promo || lines.some(({ hold }) => hold.voucher)}
-      <PromoCode
-        bind:this={promoCode}
+    {#if takesPromo || gifts}
+      <CodeField
+        bind:this={codeField}
         {quote}
         {contents}
         {lines}
-        redeemGift={async (code) => !!redeem && (await redeem.take(code))}
+        label={gifts?.tell(takesPromo ? 'redeem.any' : 'gift.code') ?? say('voucher')}
+        redeemGift={(code) => gifts?.redeem(quote, organization, code)}
       />
     {/if}
     {#if receipt}
@@ -275,12 +279,9 @@
     {/if}
     {#if wanted.gift}
       <p class="small dim">{more.parts?.tell('basket.gift.no_gifts')}</p>
-    {:else if paying && options?.takes_gifts && options.total.amount}<paying.Redeem
-        bind:this={redeem}
-        {quote}
-        {options}
-        {organization}
-      />{/if}
+    {:else if gifts && options}
+      <gifts.Redeemed {quote} {options} {organization} onremoved={(answer) => codeField?.show(answer)} />
+    {/if}
     {#if paying && options?.transfer && due?.amount}
       <paying.Method
         bind:byTransfer={details.choices.transfer}
@@ -344,6 +345,7 @@
       </div>
     {/if}
   </div>
+  <p class="vh" role="status" data-new-total>{newTotal}</p>
   {#if isBelowScreen && receipt}
     <div class="summary-bar">
       <div class="small">
@@ -358,8 +360,31 @@
   h2 {
     outline: none;
   }
+  /* The basket of two tickets has to fit two phone screens up to Pay. */
+  .checkout > :global(* + *),
+  .checkout :global(#order > * + *),
   .panel > :global(* + *) {
-    margin-block: var(--s4) 0;
+    margin-block: var(--gap) 0;
+  }
+  .checkout {
+    --gap: var(--s4);
+  }
+  @media (max-width: 40rem) {
+    .checkout {
+      --gap: var(--s3);
+      --pad: min(var(--s4), 4.2vw);
+    }
+    .checkout :global(.field > label) {
+      margin-block-end: var(--s1);
+    }
+    .checkout :global(:is(.field input, .field .button)) {
+      min-block-size: 2.75rem;
+      padding-block: var(--s1);
+    }
+    .checkout > .check,
+    .checkout :global(#order > .check) {
+      margin-block-start: var(--s1);
+    }
   }
   .pay {
     overflow-wrap: anywhere;

@@ -1,15 +1,19 @@
 <!-- Names the performances that have dropped out of the order, for a buyer who has scrolled past them. -->
-<script lang="ts">
+<script module lang="ts">
   import type { Line } from './contents.svelte';
+
+  /** Moves the view and the focus to the message that says why a line's seats are gone, and how to get them back. */
+  export function showWhy(line: Line | undefined): void {
+    const message = document.querySelector<HTMLElement>(`[data-hold="${line?.hold.id}"] [data-why]`);
+    message?.focus({ preventScroll: true });
+    message?.scrollIntoView();
+  }
+</script>
+
+<script lang="ts">
   import { tell } from 'texts:basket';
 
   let { lines }: { lines: Line[] } = $props();
-
-  function showFirst(): void {
-    const performance = document.querySelector(`[data-hold="${lines[0]?.hold.id}"]`);
-    performance?.scrollIntoView({ block: 'center' });
-    performance?.querySelector('button')?.focus();
-  }
 </script>
 
 {#if lines.length}
@@ -17,7 +21,7 @@
     <span>
       {tell('lapsed.notice', { shows: lines.map(({ title, when }) => `${title}, ${when}`).join('; ') })}
     </span>
-    <button class="button quiet small" type="button" onclick={showFirst}>{tell('lapsed.show')}</button>
+    <button class="button quiet small" type="button" onclick={() => showWhy(lines[0])}>{tell('lapsed.show')}</button>
   </div>
 {/if}
 

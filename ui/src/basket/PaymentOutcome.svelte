@@ -9,7 +9,7 @@
   import { say } from '../i18n/words.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
-  import { tell } from 'texts:basket';
+  import { tell } from 'texts:outcome';
 
   let { token, buying }: { token: string; buying: 'tickets' | 'gift' | 'lines' } = $props();
   const [ASK_FIRST_MS, ASK_LAST_MS] = [700, 8_000];

@@ -217,7 +217,7 @@
             <strong class="num sum"><Exact text={money(ticketsTotal(hold))} /></strong>
           </div>
         {:else}
-          <div role="alert">
+          <div role="alert" tabindex="-1" data-why>
             <h3>
               {tell(
                 renewal ? 'lapsed.renewal' : hold.state === 'expired' ? 'lapsed.expired' : `lapsed.released${kind}`,
@@ -234,7 +234,7 @@
             </p>
           </div>
           {@render refusal()}
-          <div class="row">
+          <div class="row ways-back">
             <button class="button main small" type="button" onclick={() => thenFocus(contents.holdAgain(line))}>
               {tell(renewal ? 'lapsed.renewal.again' : `lapsed.same${kind}`)}
             </button>
@@ -336,6 +336,9 @@
   }
   .stub > .row {
     gap: 0 var(--s2);
+  }
+  .stub > .ways-back {
+    row-gap: var(--s2);
   }
   .sum {
     margin-inline-start: auto;

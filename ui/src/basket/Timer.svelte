@@ -1,22 +1,22 @@
 <!-- The basket's one timer, which shows the earliest deadline, and the warning shortly before it. -->
 <script module lang="ts">
-  /** A warning that was closed on one page does not come up again on the next. */
-  let hasWarned = false;
+  /** The deadline of the last warning. One that was closed on one page does not come up again on the next. */
+  let warnedOf = 0;
 </script>
 
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { type Snippet, untrack } from 'svelte';
   import { minutes } from '../api/clock';
+  import { type Problem, told } from '../api/problem';
   import { lasting } from '../i18n/format';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
-  import type { TimedBasket, TimedHold } from './timed';
+  import { READ_AHEAD_MS, type TimedBasket, type TimedHold, warningMs } from './timed';
   import { tell } from 'texts:basket';
 
   /** `isElsewhere` is for pages other than the basket's own. */
   type Props = { basket: TimedBasket; mayWarn?: boolean; isElsewhere?: boolean; children?: Snippet };
   let { basket, mayWarn = true, isElsewhere = false, children }: Props = $props();
-  const WARN_MS = 120_000;
   const TICK_MS = 250;
   const ASK_AGAIN_MS = 2_000;
   /** Screen readers are told when this many seconds are left. */
@@ -28,7 +28,14 @@
   const kind = $derived(basket.timed.some(({ hasSeats }) => hasSeats) ? '' : '.tickets');
   let left = $state(0);
   let announcement = $state('');
+  let refusal: Problem | undefined = $state.raw();
+  let bar: HTMLElement | undefined = $state();
   let dialog: HTMLDialogElement | undefined = $state();
+  let title: HTMLElement | undefined = $state();
+  let isExtending = false;
+  /** The reading of the holds before the warning of a deadline. */
+  let reading = { deadline: 0, waitsUntil: 0 };
+  const warnsAt = $derived(first ? warningMs(first.holdTimeMs) : 0);
   let [announced, askedAt] = [0, -Infinity];
   let announcedFor: string | undefined;
 
@@ -41,45 +48,68 @@
     announcedFor = first?.expiresAt;
     const mark = ANNOUNCED_S.find((at) => seconds <= at && seconds > at - 10);
     if (mark && mark !== announced) [announced, announcement] = [mark, tell('timer.left', { time: lasting(mark) })];
-    if (ms > WARN_MS) {
-      hasWarned = false;
-      // Another tab may have got more time.
-      if (dialog?.open) dialog.close();
-    } else if (ms && canExtend && mayWarn && !hasWarned && !basket.isChanging) {
-      hasWarned = true;
-      dialog?.showModal();
-    }
+    // Another tab may have got more time.
+    if (ms > warnsAt && dialog?.open) dialog.close();
+    if (first && ms && ms <= warnsAt + READ_AHEAD_MS && mayWarn) prepareWarning(deadline(first), ms <= warnsAt);
     if (ms || performance.now() - askedAt < ASK_AGAIN_MS) return;
     // The cluster's clock decides, so it is asked before the page says that time is up.
-    [askedAt, hasWarned] = [performance.now(), false];
-    dialog?.close();
+    askedAt = performance.now();
+    if (dialog?.open) dialog.close();
     void basket.load();
   }
   $effect(() => {
-    tick();
+    void first;
+    untrack(tick);
     const timer = setInterval(tick, TICK_MS);
     return () => clearInterval(timer);
   });
 
+  /** The warning waits a moment for the holds to be read, but comes even if no node answers. */
+  function prepareWarning(of: number, isDue: boolean): void {
+    if (warnedOf === of) return;
+    if (reading.deadline !== of) {
+      const started = (reading = { deadline: of, waitsUntil: performance.now() + READ_AHEAD_MS });
+      void basket.load().then(() => (started.waitsUntil = 0));
+    }
+    if (!isDue || performance.now() < reading.waitsUntil) return;
+    [warnedOf, refusal] = [of, undefined];
+    warn();
+  }
+
+  function warn(): void {
+    if (!dialog?.open) dialog?.showModal();
+    // With the focus on the button, somebody who is typing would answer the warning without having seen it.
+    title?.focus();
+  }
+
   async function extend(): Promise<void> {
-    dialog?.close();
+    if (isExtending) return;
+    [isExtending, refusal] = [true, undefined];
+    // The bar's button is about to go.
+    if (!dialog?.open) bar?.focus({ preventScroll: true });
     const before = first?.expiresAt;
-    await basket.extend();
+    const problem = await basket.extend();
+    isExtending = false;
     tick();
-    if (first && first.expiresAt !== before)
-      announcement = tell(`timer.extended${kind}`, { time: minutes(timeLeft()) });
+    if (!left) return;
+    if (first?.expiresAt === before) {
+      refusal = problem;
+      return warn();
+    }
+    dialog?.close();
+    announcement = tell(`timer.extended${kind}`, { time: minutes(left) });
   }
 </script>
 
 <section aria-label={tell('timer')}>
-  <div class="bar">
+  <div class="bar" tabindex="-1" bind:this={bar}>
     <div class="wrap">
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
         <circle cx="12" cy="12" r="9" /><path d="M12 7v5l3 2" />
       </svg>
       {tell(isElsewhere ? 'timer.held.basket' : 'timer.held')}
       <span class="timer" role="timer"><Exact text={minutes(left)} /></span>
-      {#if canExtend}<button class="button quiet small" type="button" onclick={extend}>
+      {#if canExtend && left <= warnsAt}<button class="button quiet small" type="button" onclick={extend}>
           {tell('timer.more')}
         </button>{/if}
     </div>
@@ -87,10 +117,19 @@
   {@render children?.()}
   <p class="vh" role="status" data-said>{announcement}</p>
 </section>
-<dialog class="sheet" bind:this={dialog} aria-labelledby="warn-title">
-  <h2 id="warn-title"><Filled text={tell('timer.warn')} time={minutes(left)} /></h2>
-  <p>{tell(`timer.warn.more${kind}`)}</p>
-  <button class="button main" type="button" onclick={extend}>{tell(`timer.warn.keep${kind}`)}</button>
+<dialog class="sheet" bind:this={dialog} aria-labelledby="warn-title" aria-describedby="warn-more">
+  <h2 id="warn-title" tabindex="-1" bind:this={title}>
+    <Filled text={tell(canExtend ? 'timer.warn' : 'timer.left')} time={minutes(left)} />
+  </h2>
+  <p id="warn-more" aria-live="assertive">
+    {refusal ? told(refusal) : tell(canExtend ? `timer.warn.more${kind}` : `timer.last${kind}`)}
+  </p>
+  <div class="row">
+    <button class="button main" type="button" onclick={canExtend ? extend : () => dialog?.close()}>
+      {tell(canExtend ? `timer.warn.keep${kind}` : 'timer.last.close')}
+    </button>
+    {#if isElsewhere && !canExtend}<a class="button" href="/basket">{tell('timer.last.basket')}</a>{/if}
+  </div>
 </dialog>
 
 <style>
@@ -98,6 +137,13 @@
     margin: 0;
     padding-inline: var(--gutter);
     border-radius: 0;
+  }
+  .bar,
+  h2 {
+    outline: none;
+  }
+  h2 {
+    font-size: min(var(--t-xl), 9vw, 9vh);
   }
   .bar {
     --focus: #faf0ee;

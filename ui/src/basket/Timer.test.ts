@@ -11,7 +11,7 @@ test('screen readers are not left with the time of a hold that has ended', async
   const basket = {
     clock: { until: Date.parse },
     get timed() {
-      return [...deadlines].map((ms) => ({ expiresAt: new Date(ms).toISOString() }));
+      return [...deadlines].map((ms) => ({ expiresAt: new Date(ms).toISOString(), holdTimeMs: 30_000 }));
     },
   } as unknown as TimedBasket;
   const timer = mount(Timer, { target: document.body, props: { basket } });

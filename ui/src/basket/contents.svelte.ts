@@ -22,7 +22,7 @@ import {
   saveItem,
 } from './store.svelte';
 import { extrasOf, type HeldTicket, requestFor, ticketsOf } from './tickets';
-import { isWorthRenewing, type TimedHold } from './timed';
+import { gainsTime, holdTimeMs, isWorthRenewing, type TimedHold } from './timed';
 import { sellerOf } from './wanted.svelte';
 
 type Extras = Schemas['WantedExtra'][];
@@ -68,6 +68,9 @@ export class Line {
   get tickets(): HeldTicket[] {
     return ticketsOf(this.hold);
   }
+  get holdTimeMs(): number {
+    return holdTimeMs(this.show.showtime.hold_ttl_seconds);
+  }
   get isActive(): boolean {
     return this.hold.state === 'active';
   }
@@ -95,12 +98,13 @@ export class Line {
 const isSameExtra = (a: Schemas['OrderLine'], b: Schemas['OrderLine']) =>
   a.extra === b.extra && a.variant === b.variant;
 
-const describe = ({ showtime, event }: Show, season?: HeldSeason) => ({
+export const describe = ({ showtime, event }: Show, season?: HeldSeason) => ({
   showtime: season?.offer.id ?? showtime.id,
   title: season?.offer.name ?? event.title,
   startsAt: showtime.starts_at,
   zone: showtime.zone ?? 'UTC',
   organization: event.organization,
+  holdTimeMs: holdTimeMs(showtime.hold_ttl_seconds),
 });
 
 export class BasketContents {
@@ -329,8 +333,9 @@ export class BasketContents {
   get timed(): TimedHold[] {
     return this.lines
       .filter((line) => line.isActive)
-      .map(({ hold }) => ({
+      .map(({ hold, holdTimeMs }) => ({
         expiresAt: hold.expires_at,
+        holdTimeMs,
         canExtend: !!hold.extensions_left,
         hasSeats: !!hold.places.length,
       }));
@@ -345,18 +350,25 @@ export class BasketContents {
     if (!newest || !earlier.length || (device.get(RENEWED_FOR) ?? '') >= newest.hold.id) return;
     device.set(RENEWED_FOR, newest.hold.id);
     const left = ({ hold }: Line) => this.clock.until(hold.expires_at);
-    const holdTime = ({ show }: Line) => (show.showtime.hold_ttl_seconds ?? Infinity) * 1000;
-    await this.extend(earlier.filter((line) => isWorthRenewing(left(line), holdTime(line), left(newest))));
+    await this.extend(earlier.filter((line) => isWorthRenewing(left(line), line.holdTimeMs, left(newest))));
   }
 
-  /** Extends every hold that can still be extended. */
-  async extend(lines = this.lines): Promise<void> {
+  /** Extends those of the lines that gain by it. The timer explains a refusal, so no line shows it. */
+  async extend(lines = this.lines): Promise<Problem | undefined> {
+    let refusal: Problem | undefined;
     const extendOne = (line: Line) =>
       this.change(line, async () => {
-        if (!line.isActive || !line.hold.extensions_left) return;
-        line.hold = await extendHold(line.item);
+        const { extensions_left, expires_at } = line.hold;
+        if (!line.isActive || !extensions_left || !gainsTime(this.clock.until(expires_at), line.holdTimeMs)) return;
+        try {
+          line.hold = await extendHold(line.item);
+        } catch (error) {
+          refusal ??= problemOf(error);
+          await this.read();
+        }
       });
     await Promise.all(lines.filter((line) => line.isActive).map(extendOne));
+    return refusal;
   }
 }
 

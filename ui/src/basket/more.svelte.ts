@@ -11,6 +11,8 @@ export class MoreThanSeats {
   readonly offers = new Offers();
   readonly wanted: Wanted;
   parts: typeof import('../lines/buying/basket') | undefined = $state.raw();
+  /** Whether it is known what is offered, as far as that could be read. */
+  isLoaded = $state(false);
 
   constructor(
     seller: string,
@@ -31,6 +33,7 @@ export class MoreThanSeats {
     ]);
     const isOffered = offers.funds?.length || showtimes.some((id) => offers.extras[id]?.length);
     if (isOffered || !isEmpty(wanted.lines) || lines.some(({ hold }) => hold.extras?.length)) await this.loadParts();
+    this.isLoaded = true;
   }
 
   async loadParts(): Promise<void> {

@@ -4,6 +4,7 @@
   import AskForLink from '../account/AskForLink.svelte';
   import type { Problem } from '../api/problem';
   import type { BasketContents, Line } from '../basket/contents.svelte';
+  import Offer from '../basket/Offer.svelte';
   import { isFinal } from '../basket/quote.svelte';
   import { list, money } from '../i18n/format';
   import { inLanguage } from '../parts/brand.svelte';
@@ -19,7 +20,8 @@
   import { currentMemberships, savingOn } from './rules';
   import { tell } from './words';
 
-  let { contents, lines, organization }: { contents: BasketContents; lines: Line[]; organization: string } = $props();
+  type Props = { contents: BasketContents; lines: Line[]; organization: string; onloaded: () => void };
+  let { contents, lines, organization, onloaded }: Props = $props();
   let schemes: PricedScheme[] = $state.raw([]);
   let people: Member[] = $state.raw([]);
   let asksForLink = $state(false);
@@ -33,8 +35,11 @@
   const joined = $derived([...new Set(lines.flatMap(({ hold }) => hold.joining ?? []))]);
   const without = $derived(singles.filter(({ hold }) => !hold.joining));
   const members = $derived(people.filter((person) => currentMemberships(person).length));
+  const isPricedForMember = $derived(without.some(({ tickets }) => tickets.some((one) => one.member_benefit)));
   const offered = $derived(
-    members.length ? [] : schemes.filter(({ price }) => price.currency === singles[0]?.hold.total.currency),
+    members.length || isPricedForMember
+      ? []
+      : schemes.filter(({ price }) => price.currency === singles[0]?.hold.total.currency),
   );
   const isJoined = $derived(offered.some(({ id }) => hasJoined(id)));
   const saving = (scheme: PricedScheme) =>
@@ -45,9 +50,19 @@
       readSchemes(organization).catch(() => []),
       readHousehold(organization).catch(() => []),
     ]);
+    onloaded();
     // The widget cannot know a member, and any change prices its holds for them. A waitlist's offer is priced already.
     const unpriced = without.filter((line) => !line.isOffer && !line.tickets.some((one) => one.member_benefit));
     if (members.length) for (const line of unpriced) void contents.setJoining(line, '');
+  });
+
+  // The member's link may have been opened in another tab, which has priced these holds.
+  $effect(() => {
+    if (!isPricedForMember || untrack(() => members.length || !schemes.length)) return;
+    readHousehold(organization).then(
+      (found) => (people = found),
+      () => undefined,
+    );
   });
 
   /** The holds that were given the membership unasked. One that refuses it is not asked over and over. */
@@ -69,7 +84,7 @@
     tried = [];
     isBusy = false;
     await tick();
-    (section?.querySelector<HTMLElement>('[data-keep]') ?? section?.querySelector('h2'))?.focus();
+    (section?.querySelector<HTMLElement>('[data-keep]') ?? section?.querySelector<HTMLElement>('summary, h2'))?.focus();
   }
 
   async function add(scheme: string): Promise<void> {
@@ -105,9 +120,35 @@
   }
 </script>
 
-{#if joined.length || offered.length}
+{#if !joined.length && offered.length}
+  <div bind:this={section}>
+    <Offer title={tell(isJoined ? 'offer.added' : 'offer.title')} isChosen={isJoined}>
+      {#if isJoined}<AlreadyJoined {organization} />{/if}
+      {#each offered.filter(({ id }) => !hasJoined(id)) as scheme (scheme.id)}
+        {@const amount = saving(scheme)}
+        <div class="panel">
+          <h2 class="scheme">{inLanguage(scheme.name)} · <Price {scheme} /></h2>
+          <Benefits {scheme} />
+          {#if amount}
+            <p><strong><Filled text={tell('offer.saves')} sum={money({ ...scheme.price, amount })} /></strong></p>
+          {/if}
+          <button class="button small" onclick={() => act(() => add(scheme.id))}>
+            {tell('offer.add', { name: inLanguage(scheme.name) })}
+          </button>
+        </div>
+      {/each}
+      {#if !isJoined}
+        <details bind:open={asksForLink}>
+          <summary>{tell('join.already')}</summary>
+          {#if asksForLink}<AskForLink />{/if}
+        </details>
+      {/if}
+      {#if problem}<ProblemBox {problem} />{/if}
+    </Offer>
+  </div>
+{:else if joined.length}
   <section class="stack" aria-labelledby="basket-membership" bind:this={section}>
-    <h2 id="basket-membership" tabindex="-1">{tell(joined.length || isJoined ? 'offer.added' : 'join.title')}</h2>
+    <h2 id="basket-membership" tabindex="-1">{tell('offer.added')}</h2>
     {#each joined as id (id)}
       {@const scheme = schemes.find((one) => one.id === id)}
       <div class="panel" data-joining>
@@ -145,33 +186,12 @@
           </div>
         {/if}
       </div>
-    {:else}
-      {#if isJoined}<AlreadyJoined {organization} />{/if}
-      {#each offered.filter(({ id }) => !hasJoined(id)) as scheme (scheme.id)}
-        {@const amount = saving(scheme)}
-        <div class="panel">
-          <h3>{inLanguage(scheme.name)} · <Price {scheme} /></h3>
-          <Benefits {scheme} />
-          {#if amount}
-            <p><strong><Filled text={tell('offer.saves')} sum={money({ ...scheme.price, amount })} /></strong></p>
-          {/if}
-          <button class="button small" onclick={() => act(() => add(scheme.id))}>
-            {tell('offer.add', { name: inLanguage(scheme.name) })}
-          </button>
-        </div>
-      {/each}
-      {#if !isJoined}
-        <details bind:open={asksForLink}>
-          <summary>{tell('join.already')}</summary>
-          {#if asksForLink}<AskForLink />{/if}
-        </details>
-      {/if}
     {/each}
     {#if problem}<ProblemBox {problem} />{/if}
   </section>
 {:else}
   <BookingAs {contents} {lines} {members} />
-  {#if members.length && schemes.length}
+  {#if members.length && schemes.length && lines.some(({ item }) => !item.renewal)}
     <p class="small"><a href="/join?of={organization}&another">{tell('offer.another')}</a></p>
   {/if}
 {/if}
@@ -180,7 +200,8 @@
   h2 {
     outline: none;
   }
-  h3 {
+  h3,
+  .scheme {
     font-size: var(--t-m);
   }
   p {

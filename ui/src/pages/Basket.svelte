@@ -4,10 +4,10 @@
   import { onMount, untrack } from 'svelte';
   import { ofHold, tokenIn } from '../api/kept';
   import { problemOf } from '../api/problem';
-  import Checkout from '../basket/Checkout.svelte';
-  import { BasketContents } from '../basket/contents.svelte';
-  import Lapsed from '../basket/Lapsed.svelte';
+  import { BasketContents, type Line } from '../basket/contents.svelte';
+  import Lapsed, { showWhy } from '../basket/Lapsed.svelte';
   import { MoreThanSeats } from '../basket/more.svelte';
+  import OffersAndCheckout from '../basket/OffersAndCheckout.svelte';
   import Performance from '../basket/Performance.svelte';
   import { adoptFromLink, basketItems, substitute } from '../basket/store.svelte';
   import Timer from '../basket/Timer.svelte';
@@ -15,12 +15,10 @@
   import { tell } from 'texts:basket';
   import { list } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
-  import { mayBeMember } from '../members/proof';
-  import { brand, home, wear } from '../parts/brand.svelte';
+  import { home, wear } from '../parts/brand.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
   import Title from '../parts/Title.svelte';
   import { go, here } from '../router.svelte';
-  import { PaymentMethod } from '../show/payment-method.svelte';
 
   let { id }: { id: string } = $props();
   // The page is made anew for each path.
@@ -58,13 +56,14 @@
   const titles = (of: string) =>
     list([...new Set(elsewhere.filter((line) => line.seller === of).map((line) => line.title))]);
   const more = $derived(seller && organization ? untrack(() => new MoreThanSeats(seller, organization)) : undefined);
-  const provider = $derived(seller ? new PaymentMethod() : undefined);
   const holdStates = $derived(lines.map(({ hold }) => `${hold.id} ${hold.state}`).join());
-  const hasMemberships = $derived(
-    brand()?.sells_memberships || mayBeMember() || active.some(({ hold }) => hold.joining),
-  );
-  let inBasket: { finish: () => boolean } | undefined = $state();
+  let wereActive: Line[] = [];
 
+  $effect(() => {
+    const expired = lapsed.find((line) => line.hold.state === 'expired' && wereActive.includes(line));
+    wereActive = active;
+    if (expired) untrack(() => showWhy(expired));
+  });
   $effect(() => {
     if (more && holdStates) void untrack(() => more.load(lines));
   });
@@ -87,7 +86,7 @@
     if (!isEmpty(more.wanted.lines)) void more.loadParts();
   }
   async function start(): Promise<void> {
-    const cancelled = query.get('again');
+    const cancelled = new URLSearchParams(location.search).get('again');
     try {
       const wanted = cancelled && (await (await import('../basket/refill')).refill(contents, cancelled));
       await contents.load();
@@ -97,7 +96,6 @@
       }
     } catch (error) {
       contents.problem = problemOf(error);
-      return;
     }
     await contents.renew();
     isRenewed = true;
@@ -143,50 +141,23 @@
           </div>
         {/each}
         {#if active.length}
-          <p class="row small">
-            <a class="button small" href={home()}>{tell('basket.add')}</a><span class="dim">
-              {tell(active.some(({ hold }) => hold.places.length) ? 'basket.add.more' : 'basket.add.more.tickets')}
-            </span>
-          </p>
-          <!-- A house that takes no payments online gives only free tickets here. -->
-          {#if more && organization && !provider?.isMissing}
-            {#if hasMemberships}
-              {#await import('../members/InBasket.svelte') then { default: Memberships }}
-                {#key more}<Memberships {contents} lines={active} {organization} />{/key}
-              {/await}
-            {/if}
-            {#if more.parts}
-              {#key more}
-                <more.parts.InBasket
-                  bind:this={inBasket}
-                  {contents}
-                  lines={active}
-                  offers={more.offers}
-                  wanted={more.wanted}
-                  {organization}
-                />
-              {/key}
-            {/if}
-            {#if brand()?.sells_gifts && !more.wanted.lines.gift}
-              <p><a class="button quiet small" href="/gift/{organization}">{tell('basket.add.gift')}</a></p>
-            {/if}
-          {/if}
+          <p class="another"><a class="button quiet small" href={home()}>{tell('basket.add')}</a></p>
         {:else if contents.isLoaded}
           {#if !lines.length}<p class="say">{tell('basket.empty')}</p>{/if}
           <p><a class="button" class:main={!lines.length} href={home()}>{say('back.programme')}</a></p>
         {/if}
       </div>
-      {#if active.length && organization && more && provider}
-        {#key seller}<Checkout
+      {#if active.length && organization && more}
+        {#key more}
+          <OffersAndCheckout
             {contents}
             lines={active}
             {lapsed}
             {more}
-            {provider}
             {organization}
-            needsCorrection={() => !!inBasket?.finish()}
             onordered={() => (hasOrdered = true)}
-          />{/key}
+          />
+        {/key}
       {/if}
     </div>
   </div>
@@ -198,18 +169,22 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     align-content: start;
-    gap: var(--s5);
+    gap: var(--s4);
   }
   .page {
-    gap: var(--s6) clamp(2rem, 5vw, 4.5rem);
-    padding-block: var(--s5) var(--s7);
+    gap: 0 clamp(2rem, 5vw, 4.5rem);
+    padding-block: var(--s4) var(--s7);
   }
   .items > * {
     margin: 0;
   }
+  .items > .another {
+    margin-block-start: calc(-1 * var(--s2));
+  }
   @media (min-width: 62rem) {
     .columns {
       grid-template-columns: minmax(0, 1fr) min(26rem, 36%);
+      grid-template-rows: auto 1fr;
       padding-block-start: var(--s6);
     }
   }

@@ -1,4 +1,4 @@
-<!-- An order that waits for a bank transfer: by when, how much is missing, where to send it, and giving it up. -->
+<!-- An order that waits for a bank transfer: by when, how much is missing, where to send it, and changing it or giving it up. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Schemas } from '../api/client';
@@ -9,16 +9,20 @@
   import BankDetails from './BankDetails.svelte';
   import { tell } from './words';
 
-  type Props = { order: Schemas['Order']; transfer: NonNullable<Schemas['Order']['transfer']>; zone: string; busy: boolean; oncancel: () => void };
-  let { order, transfer, zone, busy, oncancel }: Props = $props();
-  let asking = $state(false);
-  let toggle: HTMLElement | undefined = $state();
+  type Props = { order: Schemas['Order']; transfer: NonNullable<Schemas['Order']['transfer']>; zone: string; busy: boolean; oncancel: () => void; onchange: (() => void) | undefined };
+  let { order, transfer, zone, busy, oncancel, onchange }: Props = $props();
+  let asking: 'change' | 'cancel' | undefined = $state();
+  let toggle: HTMLElement | undefined;
   const when = (at: string | null | undefined) => (at ? `${day(at, zone)}, ${time(at, zone)}` : '');
   /** The order is kept some days longer, for money that is on its way. */
   const isLate = $derived(!!transfer.pay_by && now() > Date.parse(transfer.pay_by));
 
+  function ask(what: typeof asking, button: HTMLElement): void {
+    asking = asking === what ? undefined : what;
+    toggle = button;
+  }
   async function stay(): Promise<void> {
-    asking = false;
+    asking = undefined;
     await tick();
     toggle?.focus();
   }
@@ -38,11 +42,26 @@
 </div>
 <BankDetails {transfer} />
 <div class="no-print">
-  <button class="button quiet" type="button" aria-expanded={asking} bind:this={toggle} onclick={() => (asking = !asking)}>{say('order.giveup')}</button>
+  <div class="row">
+    {#if onchange}
+      <button class="button" type="button" aria-expanded={asking === 'change'} onclick={(clicked) => ask('change', clicked.currentTarget)}>
+        {say('order.change.basket')}
+      </button>
+    {/if}
+    <button class="button quiet" type="button" aria-expanded={asking === 'cancel'} onclick={(clicked) => ask('cancel', clicked.currentTarget)}>
+      {say('order.giveup')}
+    </button>
+  </div>
   {#if asking}
+    {@const isChange = asking === 'change'}
     <div class="note">
-      <p>{tell(order.gift ? 'cancel.gift' : order.items.length ? 'cancel.tickets' : 'cancel.lines')}</p>
-      <p class="row"><button class="button main" type="button" disabled={busy} onclick={oncancel}>{tell('cancel.yes')}</button><button class="button" type="button" onclick={stay}>{tell('cancel.no')}</button></p>
+      <p>{tell(isChange ? 'refill.more' : order.gift ? 'cancel.gift' : order.items.length ? 'cancel.tickets' : 'cancel.lines')}</p>
+      <p class="row">
+        <button class="button main" type="button" disabled={busy} onclick={isChange ? onchange : oncancel}>
+          {tell(isChange ? 'refill.yes' : 'cancel.yes')}
+        </button>
+        <button class="button" type="button" onclick={stay}>{tell('cancel.no')}</button>
+      </p>
     </div>
   {/if}
 </div>

@@ -14,7 +14,8 @@
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import Receipt from '../../parts/Receipt.svelte';
   import SaleTerms from '../../parts/SaleTerms.svelte';
-  import { Credit, Redeem, tell as tellPaying } from '../../paying/checkout';
+  import { Credit, tell as tellPaying } from '../../paying/checkout';
+  import Redeem from '../../paying/Redeem.svelte';
   import { PaymentMethod } from '../../show/payment-method.svelte';
   import { receiptLines } from '../lines';
   import { ownedAt, rowsOf, stepped } from './choices';

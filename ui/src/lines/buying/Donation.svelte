@@ -14,12 +14,10 @@
     /** In minor units, and 0 for no donation. */
     amount: number;
     onchange: (amount: number) => void;
-    mayDecline?: boolean;
   };
-  let { fund, currency, amount, onchange, mayDecline = true }: Props = $props();
+  let { fund, currency, amount, onchange }: Props = $props();
   const id = $props.id();
   let isOther = $state(false);
-  let hasDeclined = $state(false);
   let typed = $state('');
   let isWrong = $state(false);
   let field: HTMLInputElement | undefined = $state();
@@ -37,25 +35,29 @@
   });
 
   function choose(chosen: number): void {
-    [isOther, isWrong, typed, hasDeclined] = [false, false, '', !chosen];
+    [isOther, isWrong, typed] = [false, false, ''];
     onchange(chosen);
   }
   async function chooseOther(): Promise<void> {
-    [isOther, hasDeclined] = [true, false];
+    if (isOther) return choose(0);
+    isOther = true;
     onchange(typedAmount ?? 0);
     await tick();
     field?.focus();
   }
   function type(text: string): void {
-    [typed, isWrong, hasDeclined] = [text, false, false];
+    [typed, isWrong] = [text, false];
     onchange(typedAmount ?? 0);
   }
 
   /** Says whether what was typed is no amount, in which case the buyer is taken to it. */
   export function finish(): boolean {
     isWrong = isTyping && typedAmount === undefined;
-    if (isWrong) field?.focus();
-    return isWrong;
+    if (!isWrong) return false;
+    // The basket's offer may have been folded again.
+    field?.closest('details')?.setAttribute('open', '');
+    field?.focus();
+    return true;
   }
 </script>
 
@@ -71,11 +73,6 @@
         </button>
       {/each}
       <button class="chip" type="button" aria-pressed={isOther} onclick={chooseOther}>{tell('donation.other')}</button>
-      {#if mayDecline}
-        <button class="chip" type="button" aria-pressed={hasDeclined && !amount} onclick={() => choose(0)}>
-          {tell('donation.none')}
-        </button>
-      {/if}
     </div>
   {/if}
   {#if isTyping}

@@ -9,9 +9,8 @@
     currency: string;
     donations: Given;
     onchange: (donations: Given) => void;
-    mayDecline?: boolean;
   };
-  let { funds, currency, donations, onchange, mayDecline = true }: Props = $props();
+  let { funds, currency, donations, onchange }: Props = $props();
   const fields: Record<string, ReturnType<typeof Donation> | undefined> = $state({});
 
   const give = (fund: string, amount: number) =>
@@ -26,7 +25,6 @@
     bind:this={fields[fund.id]}
     {fund}
     {currency}
-    {mayDecline}
     amount={donations.find((one) => one.fund === fund.id)?.amount ?? 0}
     onchange={(amount) => give(fund.id, amount)}
   />

@@ -1,7 +1,9 @@
 <!-- What the basket has and offers beside tickets: a gift voucher, extras for each performance, and donations. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Schemas } from '../../api/client';
   import type { BasketContents, Line } from '../../basket/contents.svelte';
+  import Offer from '../../basket/Offer.svelte';
   import type { Wanted } from '../../basket/wanted.svelte';
   import { dayShort, money, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
@@ -24,6 +26,10 @@
   const dates = $derived(
     lines.flatMap(({ season }) => season?.evenings ?? []).filter(({ showtime }) => offers.extras[showtime]?.length),
   );
+  const hasExtras = $derived(extras.length > 0 || singles.some(({ hold }) => hold.extras?.length));
+  const hadDonation = untrack(() => wanted.lines.donations.length > 0);
+  /** A renewal asks for no donation, but one that is in the basket must stay within reach. */
+  const asksForDonation = $derived(hadDonation || lines.some(({ item }) => !item.renewal));
   const chosenFor = (id: string) => extras.filter(({ showtime }) => showtime === id);
 
   function step({ showtime }: Schemas['HeldDate'], choice: Choice, by: number): void {
@@ -48,11 +54,10 @@
   </section>
 {/if}
 {#if singles.length || dates.length}
-  <section aria-labelledby="basket-extras">
-    <h2 id="basket-extras">{tell('extras.title')}</h2>
+  <Offer title={tell('extras.offer')} isChosen={hasExtras}>
     <p class="small dim">{tell('extras.more')}</p>
     {#each singles as line (line)}
-      {#if lines.length > 1}<h3>{line.title}, {line.when}</h3>{/if}
+      {#if lines.length > 1}<h2>{line.title}, {line.when}</h2>{/if}
       <HeldExtras {line} {contents} {offers} />
     {/each}
     {#each dates as date, n (n)}
@@ -68,11 +73,10 @@
         />
       </details>
     {/each}
-  </section>
+  </Offer>
 {/if}
-{#if offers.funds?.length}
-  <section class="stack" aria-labelledby="basket-donation">
-    <h2 id="basket-donation">{tell('donation.title')}</h2>
+{#if offers.funds?.length && asksForDonation}
+  <Offer title={tell('donation.title')} isChosen={wanted.lines.donations.length > 0}>
     <Donations
       bind:this={donations}
       funds={offers.funds}
@@ -80,12 +84,11 @@
       donations={wanted.lines.donations}
       onchange={(donations) => wanted.change({ donations })}
     />
-  </section>
+  </Offer>
 {/if}
 
 <style>
-  h3 {
-    margin-block-start: var(--s4);
+  h2 {
     font-size: var(--t-m);
   }
   p {

@@ -43,7 +43,6 @@
     {funds}
     currency={total.currency}
     {donations}
-    mayDecline={false}
     onchange={(changed) => ([donations, isMissing] = [changed, false])}
   />
   {#if isMissing}<p class="note bad" role="alert">{tell('donate.amount.missing')}</p>{/if}

@@ -1,8 +1,8 @@
 <!-- How an order's payment stands, and what the buyer can do while it is not paid. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { allKept } from '../../api/kept';
-  import { basketOf, forgetOrdered } from '../../basket/ordered';
+  import { allKept, isOffer } from '../../api/kept';
+  import { now } from '../../api/now.svelte';
   import { localZone as ownZone, money, time } from '../../i18n/format';
   import { say } from 'texts:order';
   import Filled from '../../parts/Filled.svelte';
@@ -14,6 +14,8 @@
   /** `again` is where the buyer can start over. */
   type Props = { open: OpenOrder; order: Schemas['Order']; zone: string; again: string };
   let { open, order, zone, again }: Props = $props();
+  /** A day ticket is still sold after its start. */
+  const ON_SALE_AFTER_START_MS = 24 * 3_600_000;
   const work = new Work();
   const { paying, onlyLines } = $derived(open);
   const payment = $derived(order.payments[0]);
@@ -26,7 +28,13 @@
       await open.show(await given(client.POST('/api/v1/orders/{order}/cancel', request)));
     });
 
-  const basketLink = $derived(basketOf(order.id) && `/basket?again=${order.id}`);
+  // The seats of an offer go to the next person on the waitlist, so they cannot be held again.
+  const canRefill = $derived(
+    !order.tickets.length &&
+      order.items.some(({ starts_at }) => now() < Date.parse(starts_at) + ON_SALE_AFTER_START_MS) &&
+      !order.items.some(({ hold }) => isOffer(hold)),
+  );
+  const basketLink = $derived(canRefill && `/basket?again=${order.id}`);
   let wantsBasket = $state(false);
   async function change(): Promise<void> {
     await cancel();
@@ -34,8 +42,7 @@
   }
   // The seats can be held again only once the order has let go of them.
   $effect(() => {
-    if (!['pending', 'cancelled', 'failed'].includes(order.state)) forgetOrdered(order.id);
-    else if (wantsBasket && basketLink && order.state !== 'pending') go(basketLink, true);
+    if (wantsBasket && basketLink && order.state !== 'pending') go(basketLink, true);
   });
 </script>
 
@@ -45,7 +52,14 @@
   <p class="note bad" role="alert">{say('order.repriced')}</p>
 {/if}
 {#if paying && order.state === 'pending' && order.transfer}
-  <paying.Awaited {order} transfer={order.transfer} {zone} busy={work.busy} oncancel={cancel} />
+  <paying.Awaited
+    {order}
+    transfer={order.transfer}
+    {zone}
+    busy={work.busy}
+    oncancel={cancel}
+    onchange={basketLink ? change : undefined}
+  />
 {:else if order.state === 'pending'}
   <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
     {#if payment?.state === 'capturing' || payment?.state === 'captured'}

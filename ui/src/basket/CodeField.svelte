@@ -1,23 +1,25 @@
-<!-- The promo code. It has a form of its own, so Enter applies the code and never places the order. -->
+<!-- The one field for a promo code, a gift voucher or credit. It has a form of its own, so Enter applies the code and
+     never places the order. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { told } from '../api/problem';
   import { money } from '../i18n/format';
-  import { say } from '../i18n/words.svelte';
   import Filled from '../parts/Filled.svelte';
   import { codeIn } from '../paying/codes';
   import type { BasketContents, Line } from './contents.svelte';
   import type { Quote } from './quote.svelte';
   import { tell } from 'texts:basket';
 
-  /** `redeemGift` is offered a code that is no promo code, and says whether it was a gift voucher's. */
   type Props = {
     quote: Quote;
     contents: BasketContents;
     lines: Line[];
-    redeemGift: (code: string) => Promise<boolean>;
+    label: string;
+    /** Is offered a code that is no promo code, and answers if it is a gift voucher's. */
+    redeemGift: (code: string) => Promise<{ isAdded: boolean; text: string } | undefined> | undefined;
   };
-  let { quote, contents, lines, redeemGift }: Props = $props();
+  let { quote, contents, lines, label, redeemGift }: Props = $props();
+  let said = $state('');
   let typed = $state('');
   let error = $state('');
   /** Whether the buyer has been told that what is in the field cannot be used. */
@@ -35,27 +37,34 @@
     if (holder) return tell('promo.already', { title: holder.show.event.title });
     const refusal = await quote.use({ promo: code });
     if (!refusal) return '';
+    const gift = await redeemGift(code);
+    if (gift?.isAdded) said = gift.text;
+    if (gift) return gift.isAdded ? '' : gift.text;
     if (refusal.reason?.startsWith('companion-')) return tell('promo.companion');
     // A code with characters that no promo code has is refused as malformed.
     if (refusal.code !== 'voucher-invalid' && refusal.status !== 400) return told(refusal);
-    if (await redeemGift(code)) return '';
     return tell(lines.every(({ hold }) => hold.voucher) ? 'promo.second' : 'promo.unknown');
   }
 
   async function apply(): Promise<void> {
     if (busy) return;
-    [busy, error, isRefused] = [true, '', false];
+    [busy, said, error, isRefused] = [true, '', '', false];
     error = await whyNot(codeIn(typed));
     [busy, isRefused] = [false, !!error && !!typed.trim()];
     if (error) field?.focus();
     else typed = '';
   }
 
-  async function remove(): Promise<void> {
-    const refusal = await quote.use({ promo: '' });
-    [error, isRefused] = [refusal ? told(refusal) : '', false];
+  /** Says what became of a code that was removed, and takes the focus from its button. */
+  export async function show(answer: { said: string; error: string }): Promise<void> {
+    [said, error, isRefused] = [answer.said, answer.error, false];
     await tick();
     field?.focus();
+  }
+
+  async function remove(): Promise<void> {
+    const refusal = await quote.use({ promo: '' });
+    await show({ said: '', error: refusal ? told(refusal) : '' });
   }
 
   async function removeHeld(code: string): Promise<void> {
@@ -88,7 +97,7 @@
     void apply();
   }}
 >
-  <label for="promo">{say('voucher')}</label>
+  <label for="promo">{label}</label>
   <div class="row">
     <input
       id="promo"
@@ -106,6 +115,7 @@
   </div>
   <div id="promo-answer" role="status">
     {#if error}<span class="wrong">{error}</span>{/if}
+    {#if said}<span class="hint saved">{said}</span>{/if}
     {#if isRefused}<span class="hint">{tell('promo.without')}</span>{/if}
     {#if quote.dropped.length}<span class="wrong">
         {tell('promo.dropped', { code: quote.dropped.join(', ') })}
