@@ -1,6 +1,5 @@
 // Lists of customers, subscribers and members, with the questions that their import asks.
 import assert from 'node:assert/strict';
-import { until } from './demo.mjs';
 import { button, clerk, downloaded, look, nav, openSetting, shows } from './clerk.mjs';
 import { smallHouse } from './small-house.mjs';
 
@@ -89,13 +88,21 @@ export const lists = (demo) => ({
     await button(page, 'Import 4 seats').click();
     await page.getByText('Import finished').waitFor();
 
+    await choose(page, ['Abo;Name;E-Mail;Reihe;Platz', 'Thursdays;Ann Birch;ann@example.org;1;6']);
+    await button(page, 'Check 1 line').click();
+    const added = page.getByText('Line 2: Has a seat already and gets another.');
+    await added.waitFor();
+    await button(page, 'Import 1 seat').click();
+    await page.getByText('Import finished').waitFor();
+    await added.waitFor();
+
     await nav(page, 'Move in', 'Import members');
     await choose(page, members);
     await button(page, 'Check 1 line').click();
     await button(page, 'Import 1 member').click();
     await page.getByText('Import finished').waitFor();
     await nav(page, 'Move in');
-    await shows(page.locator('[data-step] .tag'), '3 customers', '4 seats', '1 member');
+    await shows(page.locator('[data-step] .tag'), '3 customers', '5 seats', '1 member');
     await look(page, 'move-in');
     await nav(page, 'Import sold tickets');
     await page.getByRole('heading', { name: 'Import sold tickets' }).waitFor();
@@ -148,15 +155,15 @@ export const lists = (demo) => ({
         await page.getByText('Cards from your old system don’t work here').waitFor();
         await button(page, 'Import 2 seats').click();
         await page.getByRole('link', { name: 'Send the new cards' }).waitFor();
+        await button(page, /^Check \d line/).click();
+        await button(page, 'Issue any missing season tickets').click();
+        await page.getByText('Import finished').waitFor();
         await nav(page, 'Move in', 'Import members');
         await choose(page, lists.members);
         await button(page, 'Check 2 lines').click();
         await button(page, 'Import 2 members').click();
         await page.getByText('Import finished').waitFor();
 
-        // The server orders the season tickets after it has answered the import.
-        const issued = async () => (await house.call('GET', `/season-tickets?package=${id}`)).items.length === 2;
-        await until('the season tickets are issued', issued, 30_000);
         const exported = async (address, label) => {
           await page.goto(`${demo.url}/admin/${address}`);
           const file = await downloaded(page, button(page, label), house.owner.password);
@@ -181,6 +188,29 @@ export const lists = (demo) => ({
       const second = await moveIn('New Hall', first);
       for (const list of ['subscribers', 'members']) assert.deepEqual(second[list].toSorted(), first[list].toSorted());
     },
+
+  'lists: season tickets that are late or could not be issued are named': async () => {
+    const house = await smallHouse(demo, 'Oak Hall');
+    const id = await subscription(house, 'Thursdays');
+    await house.call('PATCH', `/packages/${id}`, { state: 'on_sale' });
+    const page = await clerk(demo, '/admin/move-in/subscribers', house.owner);
+    await choose(page, ['Name,Email,Row,Seat', 'Ann Birch,ann@example.org,1,7']);
+    await button(page, 'Check 1 line').click();
+    await button(page, 'Import 1 seat').click();
+    await page.getByText('Import finished').waitFor();
+
+    await page.route('**/subscriber-imports', async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, json: { ...(await response.json()), issuing: 2, not_issued: 1 } });
+    });
+    await page.getByLabel('These subscribers have paid for this season').check();
+    await button(page, 'Check 1 line').click();
+    await page.getByText('Line 2: Has this seat already, and now counts as paid.').waitFor();
+    await button(page, 'Import 1 seat').click();
+    await page.getByText('The season tickets for 2 seats follow in a moment.').waitFor();
+    await page.getByText('1 paid seat couldn’t be given a season ticket.').waitFor();
+    await look(page, 'list-issuing');
+  },
 
   'lists: 20,000 lines are imported with a progress bar': async () => {
     const { owner, call } = await smallHouse(demo, 'Long Hall');

@@ -121,5 +121,7 @@ export const moving = (demo) => ({
     await take();
     await page.locator('[data-told="0"][data-wrong="0"]').waitFor();
     assert.deepEqual([await counts(), page.complaints], [[1, 1, 2], []]);
+    await page.goto(`${demo.url}/admin/move-in`);
+    await page.locator('[data-step=tickets] .tag', { hasText: '2 tickets' }).waitFor();
   },
 });

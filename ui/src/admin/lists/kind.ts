@@ -49,7 +49,9 @@ export type Kind<R extends Row = Row, T extends Run<R> = Run<R>> = {
     nothing: string;
     outcomes: Partial<Record<Outcome, string>>;
     /** What happens to somebody whose outcome is `completed`. */
-    changed?: string;
+    changed: string;
+    /** What happens to somebody who gets a further seat. */
+    added?: string;
     /** Whether it is worth saying that two lines are about one person. */
     hasOneLineEach: boolean;
   };

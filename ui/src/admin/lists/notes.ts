@@ -23,7 +23,7 @@ export function repeatedPeople<R extends Row>(rows: R[]): { row: R; first: R }[]
 }
 
 export function notesOf<R extends Row, T extends Run<R>>(kind: Kind<R, T>, run: T): Note[] {
-  const { changed = '', hasOneLineEach } = kind.words();
+  const { changed, added = changed, hasOneLineEach } = kind.words();
   const note = (row: R, text: string): Note => ({
     line: row.line,
     text,
@@ -40,6 +40,6 @@ export function notesOf<R extends Row, T extends Run<R>>(kind: Kind<R, T>, run: 
     ...(hasOneLineEach ? repeatedPeople(rows) : []).map(({ row, first }) =>
       note(row, word('lists.repeated', { line: first.line })),
     ),
-    ...(changed ? run.changed : []).map((row) => note(row, changed)),
+    ...run.changed.map(({ row, isAdded }) => note(row, isAdded ? added : changed)),
   ];
 }

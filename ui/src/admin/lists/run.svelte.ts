@@ -17,8 +17,8 @@ export abstract class Run<R extends Row> {
   refused: R[] = $state.raw([]);
   /** The rows that become a further person in a household. */
   joined: R[] = $state.raw([]);
-  /** The rows that change what somebody has already. */
-  changed: R[] = $state.raw([]);
+  /** The rows that change what somebody has already. `isAdded` is for a further seat. */
+  changed: { row: R; isAdded: boolean }[] = $state.raw([]);
   sent = $state(0);
   /** The rows to send, with each target's and each person's together. */
   rows: R[] = $state.raw([]);
@@ -57,11 +57,11 @@ export abstract class Run<R extends Row> {
       const answers = await this.#once.send((headers) => this.request(batch, headers));
       const [refused, joined, changed] = [[...this.refused], [...this.joined], [...this.changed]];
       for (const [at, row] of batch.entries()) {
-        const { outcome = 'refused', reason, household } = answers[at] ?? {};
+        const { outcome = 'refused', reason, household, added } = answers[at] ?? {};
         if (row.refused) continue;
         if (outcome === 'refused') refused.push({ ...row, refused: reason ?? 'other' });
         else this.counts[outcome] += 1;
-        if (outcome === 'completed') changed.push(row);
+        if (outcome === 'completed' || added) changed.push({ row, isAdded: !!added });
         if (household) joined.push(row);
       }
       [this.refused, this.joined, this.changed] = [refused.sort((a, b) => a.line - b.line), joined, changed];

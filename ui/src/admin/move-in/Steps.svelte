@@ -40,7 +40,7 @@
         </li>
       {/each}
     </ol>
-    {#if steps.tickets.n}
+    {#if steps.untold}
       <p class="note">{word('lists.send')} <a href="/admin/move-in/tickets">{word('lists.send.do')}</a></p>
     {/if}
   {/snippet}

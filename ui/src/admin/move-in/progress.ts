@@ -7,15 +7,15 @@ import { readSubscriptions } from '../subscriptions/subscription';
 
 export const STEPS = ['customers', 'tickets', 'subscribers', 'members'] as const;
 export type Step = (typeof STEPS)[number];
-/** A step is `blocked` while there is no subscription or scheme to import into. */
-export type Progress = Record<Step, { n: number; blocked?: boolean }>;
+/** A step is `blocked` while there is no subscription or scheme to import into. `untold` customers lack their new tickets. */
+export type Progress = Record<Step, { n: number; blocked?: boolean }> & { untold: number };
 
 const total = async (counts: Promise<number>[]) => (await Promise.all(counts)).reduce((sum, n) => sum + n, 0);
 const countCustomers = async (query: { scheme?: string }) =>
   (await given(client.GET('/api/v1/customer-counts', { params: { query } }))).customers;
 
 export async function readProgress(organization: string): Promise<Progress> {
-  const [customers, { untold }, subscriptions, schemes] = await Promise.all([
+  const [customers, { tickets, untold }, subscriptions, schemes] = await Promise.all([
     countCustomers({}),
     given(client.GET('/api/v1/organizations/{organization}/imports', { params: { path: { organization } } })),
     readSubscriptions(),
@@ -28,8 +28,9 @@ export async function readProgress(organization: string): Promise<Progress> {
   ]);
   return {
     customers: { n: customers },
-    tickets: { n: untold },
+    tickets: { n: tickets },
     subscribers: { n: seats, blocked: !running.length },
     members: { n: members, blocked: !schemes.length },
+    untold,
   };
 }

@@ -58,13 +58,18 @@
         {/each}
       {/snippet}
       {#snippet findings(run)}
+        {#if !run.mode.preview}
+          {@const [issuing, failed] = [run.seats('issuing'), run.seats('not_issued')]}
+          {#if issuing}<p class="note">{word('renew.import.issuing', { n: issuing })}</p>{/if}
+          {#if failed}<p class="note warn">{word('renew.import.not_issued', { n: failed })}</p>{/if}
+        {/if}
         {#if run.rows.some(({ seat }) => seat?.paid)}
           <p class="note warn">
             {word('renew.import.cards')}
             {#if !run.mode.preview}<a href="/admin/move-in/tickets">{word('renew.import.cards.send')}</a>{/if}
           </p>
         {/if}
-        <Unusual rights={Object.values(run.exceptions).flat()} />
+        <Unusual rights={run.exceptions} />
       {/snippet}
     </ListImport>
   {/snippet}

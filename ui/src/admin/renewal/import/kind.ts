@@ -165,6 +165,8 @@ export function subscribers(targets: Target[], today: string, settings: { paid: 
       menu: word('renew.import.menu'),
       nothing: word('renew.import.nothing'),
       outcomes: { created: word('renew.import.created'), unchanged: word('renew.import.unchanged') },
+      changed: word('renew.import.changed'),
+      added: word('renew.import.added'),
       hasOneLineEach: false,
     }),
     describe: ({ text, seat }) => [
@@ -177,6 +179,10 @@ export function subscribers(targets: Target[], today: string, settings: { paid: 
       const own = REASONS.find((reason) => reason === refused);
       return own ? word(`renew.refused.${own}`) : usual;
     },
-    action: (n) => (n ? word('renew.import.do', { n }) : undefined),
+    action(n, run) {
+      if (n) return word('renew.import.do', { n });
+      // A preview does not show whether an earlier import left season tickets unissued.
+      return run.counts.unchanged && run.rows.some(({ seat }) => seat?.paid) ? word('renew.import.retry') : undefined;
+    },
   };
 }
