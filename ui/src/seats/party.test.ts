@@ -31,7 +31,7 @@ const assigned = (...args: [string[], { seat: number }[]]) => assignTypes(house,
 test('each type is offered once, with its range of prices', () => {
   const ranges = (priced: Tier[]) =>
     partyTypes(tiers, priced).map(({ name, from, to }) => [name, from.amount, to.amount]);
-  expect(ranges(tiers).join(' ')).toBe('Adult,20,90 Child,10,90 Student,15,90');
+  expect(ranges(tiers).join(' ')).toBe('Adult,20,90 Child,10,30 Student,15,15');
   expect(ranges([stalls]).join(' ')).toBe('Adult,60,60 Child,30,30 Student,60,60');
 });
 

@@ -31,10 +31,10 @@ function range(types: { total: Money }[]): [Money, Money] {
 export function partyTypes(tiers: Tier[], priced = tiers): PartyType[] {
   const named = tiers.flatMap(({ types }) => (types.length > 1 ? types : []));
   const names = named.length ? [...new Set(named.map(({ name }) => name))] : [''];
-  return names.flatMap((name) => {
+  return names.flatMap((name, at) => {
     const { description = '', left, companion } = named.find((type) => type.name === name) ?? {};
-    // A companion sits by the space, so the default price of tiers without the type would only mislead.
-    const offering = priced.filter(({ types }) => companion && types.some((type) => type.name === name));
+    // A reduced type shows its own prices. The default price of tiers without it would only mislead.
+    const offering = at ? priced.filter(({ types }) => types.some((type) => type.name === name)) : priced;
     const types = (offering.length ? offering : priced).flatMap((tier) => typeIn(tier, name) ?? []);
     if (!types.length) return [];
     const [from, to] = range(types);
