@@ -66,9 +66,12 @@ export const eventPage = (demo) => ({
         await page.locator('.found').waitFor();
         return pattern.test((await card.allTextContents()).join());
       });
+    const cheaper = { id: 'all', name: 'All', price: { amount: 900, currency: 'EUR' }, categories: ['All'] };
+    await api(demo, 'PATCH', `/api/v1/showtimes/${showtimes[1]}`, { price_tiers: [cheaper] });
+    await shows(/1 Jan.*from €13/s);
     await hold(showtimes[0], [...seats('S', 12), ...seats('B', 8)]);
     await hold(showtimes[1], [...seats('S', 11), ...seats('B', 8)]);
-    await shows(/2 Jan.*from €13.*Last tickets/s);
+    await shows(/2 Jan.*from €9.*Last tickets/s);
     await hold(showtimes[1], ['S1-12']);
     await shows(/Vienna\s*Sold out/);
   },

@@ -15,6 +15,7 @@
   import Title from '../parts/Title.svelte';
   import { go, here } from '../router.svelte';
   import { letters } from '../show/letters';
+  import { leadOf } from './browse/lead';
   import { type Common, commonPlace } from './browse/places';
   import { searchIn } from './browse/search';
   import { shortcuts, type Span } from './browse/when';
@@ -40,8 +41,7 @@
 
   /** The house's own picture; whoever looks for something wants to see what was found. */
   const poster = $derived(!filtered && brand()?.poster?.files?.length ? brand()?.poster : undefined);
-  /** Else the first event that has a poster leads. */
-  const lead = $derived(filtered || poster ? undefined : result?.items.find((event) => event.image?.files?.length));
+  const lead = $derived(filtered || poster ? undefined : leadOf(result?.items ?? [], language()));
   printOn('whole', () => poster ?? lead?.image ?? undefined);
 
   // On a slow phone the events below the first screen would hold up the leading poster, so they follow after it is painted.
@@ -194,8 +194,17 @@
 {#snippet subscriptions()}{#if offersSubscriptions}{#await import('../subscriptions/Teaser.svelte') then { default: Teaser }}<Teaser organization={brand()?.id} search={get('q')} />{:catch}{/await}{/if}{/snippet}
 {#snippet pieces(of: Schemas['TextPiece'][])}{#each of as piece, k (k)}{#if piece.found}<mark>{piece.text}</mark>{:else}{piece.text}{/if}{/each}{/snippet}
 {#snippet summary({ summaries, snippet }: Schemas['FoundEvent'])}{#if summaries?.[language()]}{summaries[language()]}{:else}{@render pieces(snippet)}{/if}{/snippet}
-{#snippet dates({ showtimes_total: n, timed_entry }: Schemas['FoundEvent'])}{#if timed_entry}&nbsp;· {say('browse.timed')}{:else if n > 1}&nbsp;· {say('showtimes.n', { n })}{/if}{/snippet}
-{#snippet where({ next_showtime: next, tickets }: Schemas['FoundEvent'])}{@const place = common?.venue ? '' : [next?.venue_name, !common?.city && next?.city].filter(Boolean).join(', ')}{place}{#if tickets?.price_from}{place && '\u00a0· '}<Filled text={say(tickets.price_from.amount ? 'price.from' : 'price.free')} price={money(tickets.price_from, true)} />{/if}{/snippet}
+{#snippet dot()}<span class="dot">&nbsp;·{' '}</span>{/snippet}
+{#snippet dates({ showtimes_total: n, timed_entry }: Schemas['FoundEvent'])}
+  {#if timed_entry || n > 1}{@render dot()}<span class="fact">{timed_entry ? say('browse.timed') : say('showtimes.n', { n })}</span>{/if}
+{/snippet}
+{#snippet where({ next_showtime: next }: Schemas['FoundEvent'])}
+  {@const place = common?.venue ? '' : [next?.venue_name, !common?.city && next?.city].filter(Boolean).join(', ')}
+  {@const price = next?.tickets.price_from}
+  {place}{#if price}
+    {#if place}{@render dot()}{/if}<span class="fact"><Filled text={say(price.amount ? 'price.from' : 'price.free')} price={money(price, true)} /></span>
+  {/if}
+{/snippet}
 
 <style>
   .page { padding-block: var(--s7); }
@@ -212,6 +221,9 @@
   li { position: relative; display: grid; align-content: start; gap: var(--s1); font-size: var(--t-s); line-height: 1.4; }
   li .title { font-size: var(--t-m); line-height: 1.2; letter-spacing: -0.01em; }
   li p { margin: 0; }
+  .fact { display: inline-block; }
+  li .fact { display: block; }
+  li .dot { display: none; }
   li > :global(.poster) { inline-size: 100%; aspect-ratio: 4 / 5; margin-block-end: var(--s3); border-radius: var(--r-paper); object-fit: cover; transition: transform var(--slow) var(--ease); }
   li:hover > :global(.poster) { transform: translateY(-4px); }
   li > div:not(.poster) { display: grid; gap: var(--s1); }
@@ -225,7 +237,7 @@
   @media (min-width: 56rem) {
     .bill { gap: var(--s7) var(--s5); }
     li.paper { grid-column: span 2; grid-template-columns: 60% minmax(0, 1fr); }
-    li.paper > :global(.poster) { block-size: 100%; }
+    li.paper > :global(.poster) { align-self: center; }
     li.paper .title { font-size: min(var(--t-xl), 2vw); }
   }
 </style>

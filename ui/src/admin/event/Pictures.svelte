@@ -13,7 +13,7 @@
 
   let { editing }: { editing: Editing } = $props();
   /** As `pages/Event.svelte`, `pages/Browse.svelte` and previews of links cut them. */
-  const CROPS = $derived([{ name: word('event.crop.poster'), ratio: 5 / 4 }, { name: word('event.crop.card'), ratio: 4 / 5 }, { name: word('event.crop.wide'), ratio: 1.91 }]);
+  const CROPS = $derived([{ name: word('event.crop.card'), ratio: 4 / 5 }, { name: word('event.crop.wide'), ratio: 1.91 }]);
 
   const all = $derived(editing.fields.images);
   let uploading: { n: number; all: number } | undefined = $state();

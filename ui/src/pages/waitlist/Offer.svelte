@@ -148,7 +148,7 @@
   @media (min-width: 56rem) {
     .show { padding: var(--s6); block-size: 100%; min-block-size: 18rem; }
     .show.pictured { grid-template: 'art title' auto 'art facts' 1fr 'art who' auto / 15rem minmax(0, 1fr); gap: var(--s5) var(--s6); padding: 0; }
-    .pictured :global(.poster) { display: block; grid-area: art; inline-size: 100%; block-size: 100%; min-block-size: 18rem; object-fit: cover; }
+    .pictured :global(.poster) { display: block; grid-area: art; inline-size: 100%; block-size: 100%; min-block-size: 18rem; object-fit: contain; }
     .pictured h2 { margin: var(--s6) var(--s5) 0 0; }
     .pictured dl { align-self: end; margin-inline-end: var(--s5); }
     .pictured .who { margin: 0 var(--s5) var(--s6) 0; }
