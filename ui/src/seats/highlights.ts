@@ -32,17 +32,28 @@ function plate(context: Context, text: string, size: number, fill: string, ink: 
   context.fillText(text, 0, 0);
 }
 
+/** Moves a middle so that `half` on each side of it lies between 0 and `room`. */
+const within = (middle: number, half: number, room: number) => Math.max(half, Math.min(room - half, middle));
+
 /** The name runs along the stage's longer side. Where the stage is too small for it, its plate enlarges the stage. */
 export function drawStageName(context: Context, palette: Palette, density: number, text: string, outline: Point[]) {
   const [left, top, right, bottom] = boxOf(outline);
+  const { width, height } = context.canvas;
+  if (right < 0 || bottom < 0 || left > width || top > height) return;
   const depth = Math.min(right - left, bottom - top);
   const size = Math.max(11 * density, Math.min(24 * density, depth * 0.5));
   const isUpright = bottom - top > (right - left) * 1.5;
   // An upright stage grows away from the middle of the plan, where the audience is.
   const growth = isUpright ? Math.max(0, size * 1.4 - depth) / 2 : 0;
-  context.translate((left + right) / 2 + Math.sign(left - context.canvas.width / 2) * growth, (top + bottom) / 2);
-  if (isUpright) context.rotate(-Math.PI / 2);
   lettering(context, size, NAMES);
+  const along = context.measureText(text).width / 2 + size;
+  const [halfWidth, halfHeight] = isUpright ? [size * 0.7, along] : [along, size * 0.7];
+  // While any of the stage is in view, all of its name is.
+  context.translate(
+    within((left + right) / 2 + Math.sign(left - width / 2) * growth, halfWidth, width),
+    within((top + bottom) / 2, halfHeight, height),
+  );
+  if (isUpright) context.rotate(-Math.PI / 2);
   plate(context, text, size, palette.stage, '#fff');
   context.resetTransform();
 }
@@ -82,7 +93,7 @@ export function drawChosenLabel(context: Context, palette: Palette, density: num
   const [size, gap] = [13 * density, 26 * density];
   lettering(context, size);
   const half = context.measureText(text).width / 2 + size;
-  const x = Math.max(half, Math.min(width - half, (left + right) / 2));
+  const x = within((left + right) / 2, half, width);
   context.translate(x, bottom + gap + size < height ? bottom + gap : top - gap);
   plate(context, text, size, palette.chosen, palette.ground);
   context.resetTransform();
