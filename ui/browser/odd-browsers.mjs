@@ -107,7 +107,7 @@ export const oddBrowsers = (demo) => ({
     await page.getByRole('button', { name: 'Wheelchair spaces' }).click();
     await grid.getByRole('gridcell', { name: /wheelchair space/ }).first().waitFor();
     assert.match(await page.getByLabel('Section').locator('option:checked').textContent(), /^Balcony: 2 available/);
-    assert.deepEqual(await grid.getByRole('gridcell').filter({ has: page.locator('svg') }).allTextContents(), ['1', '8']);
+    assert.deepEqual(await grid.getByRole('gridcell').filter({ has: page.locator('svg') }).allTextContents(), ['1', '2', '7', '8']);
     // What the filter leaves out has no colour, but can still be chosen, as on the map.
     const coloured = (cells) => cells.filter((cell) => getComputedStyle(cell).backgroundColor !== 'rgba(0, 0, 0, 0)').map((cell) => cell.textContent);
     assert.deepEqual(await grid.getByRole('gridcell').evaluateAll(coloured), ['1', '2', '7', '8']);
@@ -121,6 +121,7 @@ export const oddBrowsers = (demo) => ({
     await page.keyboard.press('Space');
     await until('both are chosen', async () => (await chosen().count()) === 2);
     assert.match(await chosen().nth(1).getAttribute('aria-label'), /companion seat/);
+    assert.match(await page.locator('.seat-told').textContent(), /Seat 2, €[\d.]+, selected, companion seat/);
     assert.deepEqual(await barriers(page), []);
     await take('B1-1', 'B1-2');
     await page.getByRole('button', { name: 'Find 2 similar' }).click();
@@ -168,6 +169,15 @@ export const oddBrowsers = (demo) => ({
     assert.deepEqual(await barriers(page), []);
     await page.getByRole('button', { name: 'Wheelchair spaces' }).click();
     await page.getByRole('gridcell').nth(11).waitFor();
+
+    await page.getByLabel('Section').selectOption({ index: 1 });
+    await page.reload();
+    await open.filter({ hasText: /^Balcony: 8 available/ }).waitFor({ state: 'attached' });
+    // Chosen seats matter more than the section that was picked before them.
+    await page.getByRole('button', { name: 'Find best seats' }).click();
+    await page.getByRole('gridcell', { selected: true }).first().waitFor();
+    await page.reload();
+    await page.getByRole('gridcell', { selected: true }).first().waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

@@ -1,14 +1,15 @@
 <!-- The same house as a list: a section, then its rows and seats as a grid that keys move through. Not a lesser way. -->
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { money } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import { AISLE, COMPANION, FREE, HELD, type House, type Money, NO_TIER, RESTRICTED, type Row, type Shows, SOLD, WHEELCHAIR } from './house';
-  import WheelchairIcon from './WheelchairIcon.svelte';
+  import './list.css';
+  import SeatMark from './SeatMark.svelte';
 
-  /** With `isPlanOnly`, nothing is said of what is available. */
-  type Props = { house: House; section: number; mine: ReadonlySet<number>; shows: Shows; version: number; ontoggle: (seat: number) => void; onfocus: (seat: number) => void; onsection: (section: number) => void; ontell: (text: string) => void; any?: boolean; isPlanOnly?: boolean };
-  let { house, section, mine, shows, version, ontoggle, onfocus, onsection, ontell, any = false, isPlanOnly = false }: Props = $props();
+  /** With `isPlanOnly`, nothing is said of what is available. With `follows`, the page scrolls to chosen seats. */
+  type Props = { house: House; section: number; mine: ReadonlySet<number>; shows: Shows; version: number; ontoggle: (seat: number) => void; onfocus: (seat: number) => void; onsection: (section: number) => void; onpick?: (section: number, part: number) => void; ontell: (text: string) => void; any?: boolean; follows?: boolean; isPlanOnly?: boolean };
+  let { house, section, mine, shows, version, ontoggle, onfocus, onsection, onpick, ontell, any = false, follows = false, isPlanOnly = false }: Props = $props();
   /** Rows that Page Up and Page Down pass. */
   const PAGE = 5;
   /** Seats that are in the page at once, about: each is looked at anew whenever one is sold. Larger sections are listed in parts. */
@@ -18,9 +19,14 @@
   /** Bits of what is `now` of a seat: the filter leaves it out; it can be had; it is chosen. */
   const [FADED, CAN, MINE] = [16, 2, 1];
 
+  const MARKS = [[WHEELCHAIR, 'seat.wheelchair'], [COMPANION, 'seat.companion'], [RESTRICTED, 'seat.restricted']] as const;
+  const MARKED = WHEELCHAIR | COMPANION | RESTRICTED;
+
   let grid: HTMLElement | undefined = $state();
   let onlyFree = $state(false);
   let current = $state(-1);
+  /** The seat that is named below the grid. It waits for the whole click, because the line may move the grid. */
+  let named = $state(-1);
 
   const numbered = $derived(house.sections.filter((s) => s.seats.length));
   const of = $derived(house.sections[section]?.seats.length ? house.sections[section] : numbered[0]);
@@ -75,11 +81,34 @@
     if (to) chosen = to;
     return to?.section ?? section;
   }
+  export function open(to: number, part: number): void {
+    chosen = { section: to, part };
+    onsection(to);
+  }
   function choose(value: string): void {
     const [section, part] = value.split(' ').map(Number) as [number, number];
-    chosen = { section, part };
-    onsection(section);
+    open(section, part);
+    onpick?.(section, part);
   }
+
+  const cellOf = (seat: number) => grid?.querySelector<HTMLElement>(`[data-seat="${seat}"]`);
+  async function reveal(seat: number): Promise<void> {
+    const holdsSeat = (rows: Row[]) => rows.some((row) => row.seats.includes(seat));
+    const to = holdsSeat(listed) ? undefined : parts.find((one) => holdsSeat(one.rows));
+    if (to) open(to.section, to.part);
+    current = named = seat;
+    await tick();
+    if (follows) cellOf(seat)?.scrollIntoView({ block: 'center', inline: 'center' });
+  }
+  // The list goes to seats that were chosen elsewhere: before it opened, on the map, or as the best ones.
+  let known: ReadonlySet<number> = new Set();
+  $effect(() => {
+    const added = [...mine].filter((seat) => !known.has(seat));
+    known = new Set(mine);
+    untrack(() => {
+      if (added[0] !== undefined && !added.includes(current)) void reveal(added[0]);
+    });
+  });
 
   /** What may change of a seat, as one number: a cell is made anew only when its own is another. */
   const now = (i: number): number => {
@@ -99,7 +128,7 @@
     const attributes = house.attributes[i] as number;
     const type = house.tiers[house.tier[i] as number]?.types[0];
     const state = now & MINE ? 'seat.mine' : (['seat.free', 'seat.held', 'seat.sold', 'seat.blocked'] as const)[(now >> 2) & 3];
-    const notes = [[WHEELCHAIR, 'seat.wheelchair'], [COMPANION, 'seat.companion'], [RESTRICTED, 'seat.restricted'], [AISLE, 'seat.aisle']] as const;
+    const notes = [...MARKS, [AISLE, 'seat.aisle']] as const;
     return [say('seat.name', { row: house.rowOf[i] ?? '', seat: house.numbers[i] ?? '' }), type && money(type.total), type?.usual && `${say('price.usual')} ${money(type.usual.total)}`, isPlanOnly ? '' : say(state ?? 'seat.blocked'), ...notes.filter(([bit]) => attributes & bit).map(([, key]) => say(key))].filter(Boolean).join(', ');
   };
   /** Told by the page when a seat changed: the one in focus is always spoken of. */
@@ -111,6 +140,7 @@
 
   const first = $derived(rows.flatMap((row) => row.seats).find((i) => isFree(i)) ?? rows[0]?.seats[0] ?? -1);
   const stop = $derived(rows.some((row) => row.seats.includes(current)) ? current : first);
+  const marks = $derived(MARKS.filter(([bit]) => listed.some((row) => row.seats.some((i) => (house.attributes[i] as number) & bit))));
 
   async function move(row: number, column: number): Promise<void> {
     const to = rows[Math.max(0, Math.min(rows.length - 1, row))];
@@ -118,10 +148,17 @@
     if (seat !== undefined) await focus(seat);
   }
   async function focus(seat: number): Promise<void> {
-    current = seat;
+    current = named = seat;
     await tick();
-    grid?.querySelector<HTMLElement>(`[data-seat="${seat}"]`)?.focus();
+    cellOf(seat)?.focus();
+    uncover(seat);
     onfocus(seat);
+  }
+  let caption: HTMLElement | undefined = $state();
+  /** The line that names a seat stays in view, and must not cover that seat. */
+  function uncover(seat: number): void {
+    const cell = cellOf(seat);
+    if (cell && caption && cell.getBoundingClientRect().bottom > caption.getBoundingClientRect().top) cell.scrollIntoView({ block: 'center' });
   }
 
   function key(event: KeyboardEvent): void {
@@ -158,6 +195,8 @@
   }
   function toggle(seat: number): void {
     if (seat < 0) return;
+    named = seat;
+    void tick().then(() => uncover(seat));
     if (!any && !mine.has(seat) && !house.isFree(seat)) return ontell(name(seat, now(seat)));
     ontoggle(seat);
     ontell(name(seat, now(seat)));
@@ -180,6 +219,11 @@
   </div>
   <p class="small dim" id="list-hint">{say('list.hint')}</p>
   {#if !rows.length}<p>{say('list.nomatch')}</p>{/if}
+  {#if rows.length && marks.length}
+    <div class="seat-key small dim" aria-hidden="true">
+      {#each marks as [bit, key] (bit)}<span><SeatMark attributes={bit} /> {say(key)}</span>{/each}
+    </div>
+  {/if}
   <div class="grid-scroll" hidden={!rows.length}>
     <!-- svelte-ignore a11y_interactive_supports_focus: its cells have the focus in turn -->
     <div class="seatgrid" role="grid" translate="no" bind:this={grid} aria-labelledby="list-title" aria-describedby="list-hint" aria-multiselectable="true" aria-rowcount={rows.length} aria-colcount={columns + 1} onkeydown={key}>
@@ -189,10 +233,11 @@
             {#each row.seats as i, k (i)}
               {@const is = now(i)}
               <!-- svelte-ignore a11y_click_events_have_key_events: the grid has the keys -->
-              <span role="gridcell" data-seat={i} data-kind={kind(i, is)} tabindex={i === stop ? 0 : -1} aria-label={name(i, is)} aria-selected={(is & MINE) !== 0} aria-disabled={any || is & (MINE + CAN) ? undefined : 'true'} onclick={() => { current = i; toggle(i); onfocus(i); }} onfocus={() => (current = i)}>{#if (house.attributes[i] as number) & WHEELCHAIR}<WheelchairIcon />{/if}{house.numbers[i]}</span>{#if gap(row, k)}<span class="gap" role="presentation"></span>{/if}
+              <span role="gridcell" data-seat={i} data-kind={kind(i, is)} tabindex={i === stop ? 0 : -1} aria-label={name(i, is)} aria-selected={(is & MINE) !== 0} aria-disabled={any || is & (MINE + CAN) ? undefined : 'true'} onclick={() => { current = i; toggle(i); onfocus(i); }} onfocus={() => (current = i)}>{#if (house.attributes[i] as number) & MARKED}<SeatMark attributes={house.attributes[i] as number} />{/if}{house.numbers[i]}</span>{#if gap(row, k)}<span class="gap" role="presentation"></span>{/if}
             {/each}
           </div>
         {/each}
     </div>
   </div>
+  {#if rows.some((row) => row.seats.includes(named))}<p class="seat-told" bind:this={caption} translate="no" aria-hidden="true">{name(named, now(named))}</p>{/if}
 </section>

@@ -1,6 +1,7 @@
 <!-- The plan as a list: standing areas and every single seat. Screen readers hear when others take seats nearby. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
+  import { store, stored, visit } from '../../api/storage';
   import type { Shows } from '../../seats/house';
   import SeatList from '../../seats/SeatList.svelte';
   import Areas from './Areas.svelte';
@@ -19,6 +20,21 @@
   let [taken, toldAt] = [0, 0];
   /** The filter that was on when the visitor last picked a section. Their choice stands until the filter changes. */
   let pickedWith: Shows | undefined;
+
+  /** A section that was picked by hand, with the filter and the seats that were chosen then. */
+  type Picked = { section: number; part: number; basis: string };
+  const key = $derived(`usher.list.${selection.showtime.id}`);
+  const basis = () => `${selection.filter} ${[...mine].join()}`;
+  function keepPicked(section: number, part: number): void {
+    pickedWith = shows;
+    store(key, { section, part, basis: basis() } satisfies Picked, visit);
+  }
+  onMount(() => {
+    const picked = stored<Picked | undefined>(key, undefined, visit);
+    const stands = picked?.basis === basis();
+    if (stands) list?.open(picked.section, picked.part);
+    if (stands || mine.size) pickedWith = shows;
+  });
 
   // Opens a part of the list that has some of what the filter shows.
   $effect(() => {
@@ -42,10 +58,12 @@
   {section}
   {mine}
   {shows}
+  follows
   version={live.version}
   ontoggle={(seat) => canChoose && toggleSeat(selection, seat)}
   onfocus={() => undefined}
-  onsection={(to) => ([section, pickedWith] = [to, shows])}
+  onsection={(to) => (section = to)}
+  onpick={keepPicked}
   ontell={(text) => (spoken = text)}
 />
 <p class="vh" role="status">{spoken}</p>

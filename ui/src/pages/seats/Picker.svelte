@@ -212,6 +212,7 @@
           />
           {tell('pick.wheelchair')}
         </label>
+        {#if later && selection.spaces}<later.Spaces {selection} />{/if}
       {/if}
     {/if}
     {#if house.count}

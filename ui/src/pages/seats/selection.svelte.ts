@@ -43,6 +43,7 @@ type Saved = {
   /** The id of the tier that the filter shows. */
   tier?: string;
   wheelchair?: boolean;
+  spaces?: number;
   goesWithout?: boolean;
   unanswered?: Unanswered;
 };
@@ -144,8 +145,14 @@ export class Selection {
     return this.hold ? JSON.stringify(wanted(this.house, linesOf(this.house, this.hold))) : '';
   }
 
+  /** The need holds for the whole visit, but the number only for this performance. */
+  private spacesNeeded({ spaces }: Saved): number {
+    const held = this.hold?.places.filter(isSpace).length ?? 0;
+    return (savedNeed() ?? held) ? spaces || held || 1 : 0;
+  }
+
   /** Starts from what this tab last showed, or from the basket if that has changed since. */
-  restore(saved: Saved, spaces = Number(savedNeed() ?? this.hold?.places.some(isSpace) ?? false)): void {
+  restore(saved: Saved, spaces = this.spacesNeeded(saved)): void {
     const { chosen, basis, atPlan, asList, tier, wheelchair, unanswered } = saved;
     const { event, timed_entry: isTimed } = this.showtime;
     if (!this.hold && !basis) this.unanswered = unanswered;
@@ -181,6 +188,7 @@ export class Selection {
       tier: typeof filter === 'number' ? this.house.tiers[filter]?.id : undefined,
       // Without a need there was no reason to show the spaces, so one that arises later shows them.
       wheelchair: this.spaces ? filter === 'wheelchair' : undefined,
+      spaces: this.spaces,
       goesWithout: this.goesWithout,
       unanswered,
     });
@@ -243,6 +251,7 @@ export class Selection {
     const chosen = placesOf(this.lines);
     const last = this.missing ? undefined : chosen.at(-1);
     this.party = { ...this.party, [type]: count };
+    if (this.size) this.spaces = Math.min(this.spaces, this.size);
     // One more person stands where the others stand, or gets the seat that was given up last.
     if (last?.area !== undefined) chosen.push(last);
     else chosen.push(...this.spare.filter(({ seat = -1 }) => this.house.isFree(seat)));

@@ -3,9 +3,9 @@ import type { Schemas } from '../../api/client';
 import { visit } from '../../api/storage';
 import type { Hold } from '../../basket/store.svelte';
 import { loadWords } from '../../i18n/words.svelte';
-import { FREE, House, SOLD } from '../../seats/house';
+import { COMPANION, FREE, House, SOLD } from '../../seats/house';
 import { tiersOf } from '../../seats/tiers';
-import { findBest, findWithoutSpace, setFilter, setNeed, toggleSeat } from './finding';
+import { findBest, findWithoutSpace, setFilter, setNeed, setSpaces, toggleSeat } from './finding';
 import type { LiveSeats } from './live-seats.svelte';
 import { savedSelection, Selection } from './selection.svelte';
 import { statusLine } from './status';
@@ -174,4 +174,27 @@ test('a second wheelchair space is kept beside the first, and has its own compan
   setNeed(selection, true);
   for (const seat of [0, 2, 3, 1, 5, 4]) toggleSeat(selection, seat);
   expect(chosen(selection).sort()).toEqual(['0 Adult', '1 Carer', '4 Carer', '5 Adult']);
+});
+
+test('a party says how many wheelchair spaces it needs, and is proposed as many', () => {
+  const selection = open();
+  selection.house.attributes[3] = selection.house.attributes[0] ?? 0;
+  selection.setCount('Adult', 4);
+  setNeed(selection, true);
+  setSpaces(selection, 2);
+  findBest(selection);
+  expect([selection.chosenSpaces, selection.party['Carer']]).toEqual([2, 2]);
+  selection.save();
+  expect(open().spaces).toBe(2);
+  setSpaces(selection, 1);
+  expect(selection.party['Carer']).toBe(1);
+});
+
+test('a tap on a third seat does not replace the companion’s', () => {
+  const selection = open();
+  selection.house.attributes[1] = COMPANION;
+  setNeed(selection, true);
+  for (const seat of [0, 1, 4]) toggleSeat(selection, seat);
+  expect(chosen(selection)).toEqual(['0 Adult', '1 Carer']);
+  expect(statusLine(selection)).toContain('Everyone has a place');
 });
