@@ -1,7 +1,7 @@
 // A party that needs a wheelchair space, on a phone.
 import assert from 'node:assert/strict';
 import { clerk, look } from './clerk.mjs';
-import { api } from './demo.mjs';
+import { api, until } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import {
@@ -207,6 +207,8 @@ async function asksOnce(demo) {
 
 async function seatsCompanionsAtTheDesk(demo) {
   const { owner, call, dates } = await theatre(demo, [
+    { id: 'child', name: 'Child', price: euro(10) },
+    { id: 'student', name: 'Student', price: euro(15) },
     { id: 'companion', name: 'Companion', price: euro(0), companion: true },
   ]);
   const desk = await clerk(demo, `/admin/desk/${dates[0]}`, owner);
@@ -217,6 +219,14 @@ async function seatsCompanionsAtTheDesk(demo) {
     await desk.keyboard.press('Enter');
   }
   await desk.getByRole('rowheader', { name: /Stalls.*8/ }).waitFor();
+  await desk.setViewportSize({ width: 1200, height: 700 });
+  const hiddenWidth = (element) => element.scrollWidth - element.clientWidth;
+  assert.equal(await desk.locator('.tickets .table-scroll').evaluate(hiddenWidth), 0, 'no ticket type is cut off');
+  await desk.locator('.seats summary').first().click();
+  await until('the list is in view', () =>
+    desk.getByRole('grid').evaluate((grid) => grid.getBoundingClientRect().bottom < innerHeight),
+  );
+  await desk.locator('.seats summary').first().click();
   await ask('Stalls');
   await desk.locator('.held', { hasText: /wheelchair space/i }).waitFor({ state: 'attached' });
   assert.equal(await notice.count(), 0);

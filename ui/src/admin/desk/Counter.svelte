@@ -20,7 +20,7 @@
   import { isSoldAtDesk, type Subscription } from '../subscriptions/subscription';
   import { word as subscriptions } from 'texts:admin-subscriptions';
   import { tell } from 'texts:admin';
-  import { sumOf } from './basket';
+  import { columnsOf, sumOf } from './basket';
   import { leaveSale } from './items.svelte';
   import { forCustomer, openFor, openRenewal, setBuyer } from './customer';
   import Grid from './Grid.svelte';
@@ -136,6 +136,7 @@
     p: () => lastSale?.print(), u: () => lastSale?.undo(),
     '+1': () => seats?.takeOther(0), '+2': () => seats?.takeOther(1), '+3': () => seats?.takeOther(2),
   });
+  const types = $derived(columnsOf(sale.offers).length);
 </script>
 
 <svelte:window {onkeydown} />
@@ -146,7 +147,7 @@
   {#if !sale.hasSubscription}<button class="button" type="button" disabled={(!sale.ready && !sale.tickets) || sale.isJoining} title={word('desk.reserve.hint')} onclick={reserve}>{word(sale.isAllReserved ? 'desk.reserve.change' : 'desk.reserve')}<kbd aria-hidden="true">R</kbd></button>{/if}
 </Head>
 
-<div class="desk" style:--last-height="{lastHeight}px">
+<div class="desk" class:many-types={types > 3} style:--last-height="{lastHeight}px" style:--types={types}>
   <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
     <Step number={1} at={step} title={subscription ? subscriptions('subs.tickets') : word('desk.tickets')} />
     {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscriptions('subs.problem')}</strong><br />{subscription.problem}</p></div>
@@ -190,7 +191,8 @@
 
 <style>
   :global(main):has(> .desk) { display: flex; flex-direction: column; padding-block-end: 0; }
-  .desk { flex: 1; display: grid; grid-template: 'tickets seats pay' auto 'collect seats pay' 1fr 'last last last' auto / minmax(0, 1fr) minmax(0, 1.15fr) 21.75rem; margin: calc(-1 * var(--gap)) calc(-1 * var(--gutter)) 0; }
+  /* The tickets' column has room for the name of a price and a field for each ticket type, unless the plan would get too narrow. */
+  .desk { --tickets: min(10rem + var(--types) * 4.75rem, 100% - 39rem); flex: 1; display: grid; grid-template: 'tickets seats pay' auto 'collect seats pay' 1fr 'last last last' auto / minmax(var(--tickets), 1fr) minmax(0, 1.15fr) 21.75rem; margin: calc(-1 * var(--gap)) calc(-1 * var(--gutter)) 0; }
   .desk > * { padding: var(--s4) var(--gutter); }
   .tickets { grid-area: tickets; }
   .seats { grid-area: seats; gap: var(--s3); border-inline-start: 1px solid var(--hair); }
@@ -202,6 +204,10 @@
   .promo input { color: var(--ink); }
   .desk > .last { grid-area: last; position: sticky; inset-block-end: 0; z-index: 3; display: flex; flex-wrap: wrap; align-items: center; gap: var(--s2) var(--s3); min-block-size: 3.25rem; padding-block: var(--s2); border-block-start: 1px solid var(--hair); background: var(--card); }
   [data-reserved] { display: flex; align-items: center; gap: var(--s2); flex-basis: 100%; max-inline-size: none; margin: 0; }
+  @media (min-width: 50.01em) and (max-width: 78em) {
+    .many-types { grid-template: 'tickets pay' auto 'seats pay' auto 'collect pay' 1fr 'last last' auto / minmax(0, 1fr) 20rem; }
+    .many-types .seats { border-inline-start: 0; border-block-start: 1px solid var(--hair); }
+  }
   @media (max-width: 73.75em) {
     .desk { grid-template: 'tickets pay' auto 'seats pay' auto 'collect pay' 1fr 'last last' auto / minmax(0, 1fr) 20rem; }
     .seats { border-inline-start: 0; border-block-start: 1px solid var(--hair); }

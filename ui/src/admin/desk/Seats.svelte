@@ -56,6 +56,11 @@
     else if (house.states[seat] === BLOCKED) void houseSeats?.chooseSeat(seat);
   }
 
+  // The plan fills the window, so the list would open out of sight.
+  $effect(() => {
+    if (listed) void tick().then(() => list?.scrollIntoView());
+  });
+
   export const takeOther = (n: number) => others[n] && sale.swap(others[n]);
   /** Keeps the numbers, and opens the list that the arrow keys move through. A reservation keeps its seats too. */
   export async function chooseByHand(): Promise<void> {
@@ -104,5 +109,6 @@
   .other .dim { flex: 0 1 auto; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   .other strong { max-inline-size: 60%; }
   .other:hover { background: var(--card); }
+  details { scroll-margin-block-start: 4rem; }
   summary { gap: var(--s2); min-block-size: var(--control); color: var(--accent); font-weight: 550; text-decoration: none; }
 </style>
