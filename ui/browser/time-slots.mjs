@@ -44,6 +44,7 @@ async function keepsTheDay(demo) {
   const page = await visitor(PHONE);
   await page.goto(url);
   await button(page, /^Fri.*6 Mar/).tap();
+  await page.locator('.next-date', { hasText: /Friday.* 6 March/ }).waitFor();
   await link(page, /^14:00/).tap();
   await setParty(page, 3);
   await page.goBack();

@@ -2,7 +2,7 @@
 import type { Schemas } from '../api/client';
 import { dayKey } from '../i18n/format';
 import { grouped } from '../parts/grouped';
-import { eveningOf, isAtNight } from './door/evenings';
+import { eveningOf, isAtNight } from '../show/evenings';
 import { every, type Listed, pages, type Search } from './programme';
 
 type Showtime = Schemas['Showtime'];

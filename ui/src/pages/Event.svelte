@@ -29,7 +29,7 @@
   import { letters } from '../show/letters';
   import { PaymentMethod } from '../show/payment-method.svelte';
   import * as sale from '../show/sale';
-  import { asDay, type Days, readDates } from '../show/slots';
+  import { asDay, dayOf, type Days, readDates } from '../show/slots';
   import { reminder } from './calendar';
   import { inAddress, keepInAddress } from './event/address';
   import { runningTime } from './event/length';
@@ -58,8 +58,10 @@
   const opensIn = (s: Showtime) => sale.opensIn(s, now());
   const buyable = (s: Showtime) => sale.buyable(s, now());
   const hasTickets = (s: Showtime) => buyable(s) && !sale.isSoldOut(s);
-  /** The day that the page was opened with: the booking box does not change while a day is chosen below it. */
+  /** The day that the page was opened with. */
   const wantedDay = asDay(inAddress('date'));
+  /** The times of entry on the day that was chosen since. */
+  let chosenSlots: Showtime[] = $state.raw([]);
   const coming = $derived(sale.upcoming(showtimes, now()));
 
   async function load(): Promise<void> {
@@ -144,7 +146,7 @@
       <div class="hero-text">
         <h1 class="show-title" style:--letters={letters(event.title)}>{event.title}</h1>
         {#if summary}<p class="say" class:long={summary.length > SHORT_SUMMARY_MAX}>{summary}</p>{/if}
-        <NextDate {coming} {wantedDay} />
+        {#if chosenSlots[0]}<NextDate coming={chosenSlots} wantedDay={dayOf(chosenSlots[0])} />{:else}<NextDate {coming} {wantedDay} />{/if}
         <p class="small hero-facts"><strong>{houses.map(({ name, city }) => (city ? `${name}, ${city}` : name)).join(' · ')}</strong><br />{facts.join(' · ')}</p>
       </div>
     </div>
@@ -163,7 +165,7 @@
         <h2>{say('showtimes')}</h2>
         <p>{say('showtimes.none')}</p>
       {:else if week}
-        <Slots event={id} loaded={week} />
+        <Slots event={id} loaded={week} onslots={(slots) => (chosenSlots = slots)} />
       {:else if asMonth && coming.length > 3}
         <Month showtimes={coming} buyable={hasTickets} {lowest} wanted={inAddress('month') || wantedDay?.slice(0, 7)} onmonth={(month) => keepInAddress(id, { month })} />
       {:else}

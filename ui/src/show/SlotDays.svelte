@@ -13,9 +13,11 @@
     event: string;
     loaded: Days;
     onday: (day: string) => void;
+    /** Is given a day's slots once they have loaded. */
+    onslots?: (slots: Slot[]) => void;
     tile: Snippet<[slot: Slot, shownDay: string]>;
   };
-  let { event, loaded, onday, tile }: Props = $props();
+  let { event, loaded, onday, onslots, tile }: Props = $props();
   let isShown = true;
   const picker = untrack(() => new SlotPicker(event, loaded, show));
   let picked: Picked = $state.raw(picker.state);
@@ -24,6 +26,7 @@
   function show(state: Picked): void {
     if (!isShown) return;
     if (state.day !== picked.day) onday(state.day);
+    if (state.slots && state.slots !== picked.slots) onslots?.(state.slots);
     picked = state;
   }
 </script>

@@ -1,13 +1,11 @@
 // Time slots after midnight. They are set apart and named by both days, so that nobody books the wrong night.
 import { date } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
-import { dayOf, daysLater, isAtNight, type Slot, timeOf } from './slots';
+import { daysLater, eveningOf, isAtNight } from './evenings';
+import { dayOf, type Slot, timeOf } from './slots';
 
 /** `title` is empty if the day has only this part. */
 export type Part = { title: string; slots: Slot[] };
-
-/** As at the door, a longer gap ends an evening. */
-const GAP_MAX_MS = 2 * 3_600_000;
 
 const weekday = (day: string) => date(day, 'UTC', { weekday: 'long' });
 const nightBefore = (day: string) => say('slots.night', { from: weekday(daysLater(day, -1)), to: weekday(day) });
@@ -17,11 +15,8 @@ export const endsLate = (slots: Slot[]): boolean => slots.some((slot) => timeOf(
 
 /** Those of the next day's slots that an evening leads up to. */
 export function nightAfter(evening: Slot[], next: Slot[]): Slot[] {
-  const reached = new Map(evening.map(({ venue, starts_at }) => [venue, Date.parse(starts_at)]));
-  return next.filter((slot) => {
-    const at = Date.parse(slot.starts_at);
-    return isAtNight(slot) && at - (reached.get(slot.venue) ?? 0) <= GAP_MAX_MS && reached.set(slot.venue, at);
-  });
+  const atVenueOf = ({ venue }: Slot) => [...evening, ...next].filter((slot) => slot.venue === venue);
+  return next.filter((slot) => eveningOf(slot, atVenueOf(slot)) < dayOf(slot));
 }
 
 /** The end of the night before, the day itself, and the night after it. An early morning is no night. */

@@ -2,9 +2,10 @@
 import { cluster } from '../api/clock';
 import { type Problem, problemOf } from '../api/problem';
 import { date, dayKey } from '../i18n/format';
+import { daysLater } from './evenings';
 import { endsLate, nightAfter } from './nights';
 import { zone } from './sale';
-import { type Days, daysLater, readDays, readEarlyHours, readFirstDay, sells, type Slot, WEEK } from './slots';
+import { type Days, readDays, readEarlyHours, readFirstDay, sells, type Slot, WEEK } from './slots';
 
 export type Picked = {
   day: string;

@@ -6,6 +6,7 @@ import { visit } from '../api/storage';
 import { ahead } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
 import { grouped } from '../parts/grouped';
+import { isAtNight } from './evenings';
 import { buyable, isSoldOut, opensIn, stateOf, zone } from './sale';
 
 export type Slot = Schemas['Showtime'] & { places?: { free: number } };
@@ -21,9 +22,6 @@ const AHEAD_MS = 14 * 3_600_000;
 
 export const dayOf = (slot: Slot): string => slot.local_starts_at.slice(0, 10);
 export const timeOf = (slot: Slot): string => slot.local_starts_at.slice(11, 16);
-export const isAtNight = (slot: Slot): boolean => timeOf(slot) < '06:00';
-export const daysLater = (day: string, n: number): string =>
-  new Date(Date.parse(day) + n * 86_400_000).toISOString().slice(0, 10);
 /** The day in an address, if it is one. */
 export const asDay = (text: string | null | undefined): string | undefined =>
   text?.match(/^[1-8]\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/)?.[0];

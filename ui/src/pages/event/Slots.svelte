@@ -6,14 +6,14 @@
   import { weekdayMark } from '../../show/nights';
   import { zone } from '../../show/sale';
   import SlotDays from '../../show/SlotDays.svelte';
-  import { type Days, leftIn, pathOf, sells } from '../../show/slots';
+  import { type Days, leftIn, pathOf, sells, type Slot } from '../../show/slots';
   import { keepInAddress } from './address';
 
-  let { event, loaded }: { event: string; loaded: Days } = $props();
+  let { event, loaded, onslots }: { event: string; loaded: Days; onslots: (slots: Slot[]) => void } = $props();
   const keepDay = (date: string) => keepInAddress(event, { date });
 </script>
 
-<SlotDays {event} {loaded} onday={keepDay}>
+<SlotDays {event} {loaded} onday={keepDay} {onslots}>
   {#snippet tile(slot, shownDay)}
     <a class="slot" class:bookable={sells(slot, now())} href={pathOf(slot, now())} onclick={() => keepDay(shownDay)}>
       <strong><Exact text={weekdayMark(slot) + time(slot.starts_at, zone(slot))} /></strong>
