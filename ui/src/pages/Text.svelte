@@ -9,7 +9,10 @@
   const title = $derived(say((id === 'none' ? 'notfound.title' : `nav.${id}`) as Key));
   type Own = 'help' | 'accessibility' | 'terms' | 'privacy';
   const seller = $derived(sellerLine() || brand()?.name || tell('text.seller'));
-  const builtIn = $derived([(brand() && sayIf(`text.${id}.own`)) || sayIf(`text.${id}`, { seller, contact: tell(brand() ? 'text.contact.own' : 'text.contact') }), brand()?.sells_continuing ? sayIf(`text.${id}.continuing`) : '', brand()?.sells_gifts || brand()?.sells_memberships ? sayIf(`text.${id}.withdrawal`) : ''].join('\n'));
+  /** A programme of several organizations has no profile that says what they sell. */
+  const sells = (what: 'sells_packages' | 'sells_memberships') => !brand() || brand()?.[what];
+  const moreHelp = $derived(id === 'help' ? [sells('sells_packages') ? tell('text.help.subscriptions') : '', sells('sells_memberships') ? tell('text.help.memberships') : ''] : []);
+  const builtIn = $derived([(brand() && sayIf(`text.${id}.own`)) || sayIf(`text.${id}`, { seller, contact: tell(brand() ? 'text.contact.own' : 'text.contact') }), ...moreHelp, brand()?.sells_continuing ? sayIf(`text.${id}.continuing`) : '', brand()?.sells_gifts || brand()?.sells_memberships ? sayIf(`text.${id}.withdrawal`) : ''].join('\n'));
   /** Headings and texts in turn, with a line between paragraphs: the organization's own, if it has any. */
   const parts = $derived((brand()?.texts?.[id as Own] || builtIn).split('\n').filter((part) => part.trim()));
 </script>
