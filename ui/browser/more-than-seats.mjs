@@ -98,6 +98,9 @@ export const moreThanSeats = (demo) => ({
     await payButton(page, '€8.00').click();
     await pay(page);
     await page.locator('[data-line=extra]', { hasText: /2 × Programme\s*To collect.*Added with order/s }).waitFor();
+    await page.goto(`${demo.url}/find`);
+    await page.locator('[data-to-collect]', { hasText: /2 × Wine.*2 × Programme/s }).waitFor();
+    await checkAllViews(page, 'extras on the card');
     assert.deepEqual(page.complaints, []);
   },
 
@@ -335,7 +338,9 @@ export const moreThanSeats = (demo) => ({
     await button(page, 'Donate €10.00').tap();
     await pay(page);
     await state(page, 'paid');
-    await receiptRow(page, 'Donation: Schools Fund', '€10.00');
+    await receiptRow(page, 'Total', '€10.00');
+    assert.equal(await page.getByText('Donation: Schools Fund').count(), 1);
+    await checkAllViews(page, 'donation');
 
     await buy(page, demo.url, showtime);
     await button(page, 'Request a refund').tap();

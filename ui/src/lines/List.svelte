@@ -5,7 +5,7 @@
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
   import { lineName, linesOf } from './lines';
-  import { statusOf } from './status';
+  import { statusOf, wasDonated } from './status';
   import { tell } from 'texts:lines';
 
   type Props = {
@@ -44,6 +44,7 @@
       {#if status}
         <span class="tag" class:ok={status === 'to_collect'} class:warn={status === 'unpaid'}>
           {#if part}<Filled text={tell('lines.partly_refunded')} sum={money(part)} />
+          {:else if status === 'refunded' && !addition && wasDonated(order, line)}{tell('lines.donated')}
           {:else}{tell(`lines.${status}`)}{/if}
         </span>
       {/if}

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Schemas } from '../api/client';
 import { loadWords } from '../i18n/words.svelte';
 import { chargedLines, giftLineOf, hasOnlyLines, lineName, refundedLines, showsLines } from './lines';
-import { goingWith, statusOf } from './status';
+import { goingWith, statusOf, toCollect, wasDonated } from './status';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const line = (more: Partial<Schemas['OrderLine']> = {}): Schemas['OrderLine'] => ({
@@ -60,4 +60,17 @@ test('extras that were bought later go only with the last ticket for their perfo
   const whole = order({ tickets, additions });
   expect(goingWith(whole, ['a'])).toEqual([]);
   expect(goingWith(whole, ['a', 'b']).map(lineName)).toEqual(['2 × Wine']);
+});
+
+test('an extra counts as donated only if all its refunds were', () => {
+  const lines = [{ line: 0 }];
+  const donation = { lines, donated: eur(500) };
+  const cases = [[donation], [donation, { lines }], []];
+  expect(cases.map((refunds) => wasDonated(order({ refunds }), line()))).toEqual([true, false, false]);
+});
+
+test('a show’s card lists the extras that are still to collect there', () => {
+  const additions = [{ state: 'paid', lines: [line(), line({ showtime: 's2' })] }];
+  const whole = order({ state: 'partly_refunded', lines: [line({ refunded: 1 })], additions });
+  expect(toCollect(whole, 's1').map(lineName)).toEqual(['2 × Wine', '3 × Wine']);
 });

@@ -29,3 +29,18 @@ export function goingWith(order: Pick<Order, 'additions' | 'tickets'>, ticketIds
       .map((line) => ({ ...line, quantity: line.quantity - line.refunded })),
   );
 }
+
+/** Whether all the money that went back for a line was donated. */
+export function wasDonated({ refunds }: Pick<Order, 'refunds'>, { line }: Line): boolean {
+  const own = refunds.filter(({ lines = [] }) => lines.some((one) => one.line === line));
+  return own.length > 0 && own.every(({ donated }) => donated);
+}
+
+/** The extras that wait at a performance, including those that were bought later. */
+export function toCollect(order: Pick<Order, 'lines' | 'state' | 'additions'>, showtime: string): Line[] {
+  return [order, ...(order.additions ?? [])].flatMap(({ lines = [], state }) =>
+    lines
+      .filter((line) => line.showtime === showtime && statusOf(line, state) === 'to_collect')
+      .map((line) => ({ ...line, quantity: line.quantity - line.refunded })),
+  );
+}

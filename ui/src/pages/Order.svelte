@@ -16,7 +16,7 @@
   import Title from '../parts/Title.svelte';
   import { go, here, rename, seatsLink } from '../router.svelte';
   import { forgetsSites } from './keep-offline';
-  import { headingOf } from './order/heading';
+  import { headingOf, isJustPaid } from './order/heading';
   import { packagesIn } from './order/items';
   import Notices from './order/Notices.svelte';
   import OneTicket from './order/OneTicket.svelte';
@@ -173,7 +173,7 @@
         {#if headline?.more}<p class="say">{headline.more}</p>
         {:else if order.state === 'paid' && !headline}
           <p class="say">
-            {say('order.paid.more', { email: order.buyer.email ?? '' })}
+            {#if isJustPaid(order)}{say('order.paid.more', { email: order.buyer.email ?? '' })}{/if}
             {say(forgetsSites() ? 'order.save' : 'order.offline')}
           </p>
         {:else if !open.tickets.length}

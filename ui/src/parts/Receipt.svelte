@@ -39,6 +39,6 @@
     {#each lines as line, n (n)}<tr><th scope="row">{line.name}</th><td><Exact text={money(line.total)} /></td></tr>{/each}
     {#each receipt.taxes.filter((t) => !t.included) as tax (tax.name)}<tr><th scope="row">{tax.name}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}
     <tr class="all"><th scope="row">{say('total')}</th><td data-total><Exact text={money(total)} /></td></tr>
-    {#each receipt.taxes.filter((t) => t.included) as tax, n (n)}<tr class="small dim"><th scope="row">{say('including', { name: taxName(tax, lines.length > 0) })}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}
+    {#each receipt.taxes.filter((t) => t.included) as tax, n (n)}<tr class="small dim"><th scope="row">{say('including', { name: taxName(tax, lines.length > 0 || groups?.length === 0) })}</th><td><Exact text={money(tax.amount)} /></td></tr>{/each}
   </tbody>
 </table>

@@ -13,7 +13,7 @@
   import { whenOf } from './describe';
   import Invitation from './Invitation.svelte';
   import NightRow from './NightRow.svelte';
-  import { allowanceOf, countToCome, hasEnded, nightsOf } from './nights';
+  import { allowanceOf, countToCome, hasEnded, nightsOf, renewalOf } from './nights';
   import { tell } from 'texts:subscriptions';
 
   type Order = Schemas['Order'];
@@ -30,7 +30,7 @@
   const tickets = $derived(
     open.seasonTickets.filter((ticket) => ticket.package === id).sort((a, b) => byNumber(a.label, b.label)),
   );
-  const renewal = $derived(tickets.find((ticket) => ticket.renewal)?.renewal);
+  const renewal = $derived(renewalOf(tickets));
   const minute = $derived(Math.floor(now() / MINUTE_MS) * MINUTE_MS);
   const { coming, past } = $derived(nightsOf(tickets, minute));
   const toCome = $derived(countToCome(coming));

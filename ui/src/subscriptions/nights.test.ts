@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Schemas } from '../api/client';
-import { allowanceOf, countToCome, nextEvening, nightsOf, type SeasonTicket, soldSeats } from './nights';
+import { allowanceOf, countToCome, nextEvening, nightsOf, renewalOf, type SeasonTicket, soldSeats } from './nights';
 
 const at = (day: number, hour = 19) => `2027-03-${day}T${hour}:00:00Z`;
 const evening = (day: number, status = 'upcoming', more: object = {}) => ({
@@ -77,4 +77,9 @@ test('a seat counts as sold only if the ticket has moved since it was last given
     [returned, moved('104', { by: 'usr_1' })],
   ])
     expect(soldSeats(own, history)).toEqual([]);
+});
+
+test('nothing leads to a renewal whose seats have been released', () => {
+  const shown = (state: string) => renewalOf([{ renewal: { state } } as SeasonTicket])?.state;
+  expect(['open', 'paused', 'lapsed', 'ended'].map(shown)).toEqual(['open', 'paused', undefined, undefined]);
 });

@@ -56,6 +56,10 @@ export const soldSeats = (
 export const hasEnded = (tickets: SeasonTicket[]): boolean =>
   tickets.every(({ continuing, state }) => continuing && state === 'ended');
 
+/** The renewal to lead to. There is none once the seats have been released. */
+export const renewalOf = (tickets: SeasonTicket[]): SeasonTicket['renewal'] =>
+  tickets.find(({ renewal }) => renewal && !['ended', 'lapsed', 'cancelled'].includes(renewal.state))?.renewal;
+
 /** What is left of the allowances. Season tickets count separately, and this is what all of them still have. */
 export function allowanceOf(tickets: SeasonTicket[]) {
   const rules = tickets.flatMap(({ exchanges }) => exchanges ?? []);

@@ -21,6 +21,9 @@
       !!order.unpaid ||
       order.refunds.some(({ deducted }) => deducted),
   );
+  // The page has just listed it, and the total says the same again.
+  const isOneLine = $derived(hasOnlyLines(order) && receiptLines(order).length === 1);
+  const lines = $derived(isOneLine ? [] : receiptLines(order));
   const groups = $derived(
     open.items.map(({ showtime, places, areas }) => ({
       title: open.hasSeveral ? open.titleOf(open.showtimes[showtime]) : '',
@@ -39,7 +42,7 @@
   }
 </script>
 
-{#snippet receipt()}<Receipt {groups} lines={receiptLines(order)} receipt={order.receipt} {total} {explain} />{/snippet}
+{#snippet receipt()}<Receipt {groups} {lines} receipt={order.receipt} {total} {explain} />{/snippet}
 
 <h2 class="rule">{say(isUnpaid ? 'receipt' : 'receipt.paid')}</h2>
 {#if isFolded}

@@ -53,6 +53,7 @@
             </a>
           {/if}
         </p>
+        {#if open?.lines && open.order}<open.lines.ToCollect order={open.order} showtime={showtime.id} />{/if}
       {/snippet}
       {#if open.order}<ShowActions {open} order={open.order} {showtime} onrefunded={showRefunded} />{/if}
     </ShowCard>
