@@ -33,7 +33,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'base', test: /node_modules\/|src\/(router|pages\/(browse\/when|event\/address)|show\/(directions|letters|payment-method)|seats\/(alike|quotas|tiers)|(api|i18n|parts)\/(?!Answered|download|Month|Prose|[Qq]uestions|SaleTerms|weeks).*\.(ts|svelte)$)/, minShareCount: 2 },
-            { name: 'seating', test: /src\/(live|seats)\/(?!SeatList|best|cart|party)/ },
+            { name: 'seating', test: /src\/(live|seats)\/(?!SeatList|SeatMark|list\.css|best|cart|party)/ },
             // A group takes all that it imports, unless an earlier group has it. Other pages need the store without the picker.
             { name: 'store', test: /src\/basket\/store/ },
             { name: 'picker', test: /src\/pages\/Seats/ },

@@ -6,6 +6,7 @@
   import { AISLE, COMPANION, FREE, HELD, type House, type Money, NO_TIER, RESTRICTED, type Row, type Shows, SOLD, WHEELCHAIR } from './house';
   import './list.css';
   import SeatMark from './SeatMark.svelte';
+  import { tell } from 'texts:seat-list';
 
   /** With `isPlanOnly`, nothing is said of what is available. With `follows`, the page scrolls to chosen seats. */
   type Props = { house: House; section: number; mine: ReadonlySet<number>; shows: Shows; version: number; ontoggle: (seat: number) => void; onfocus: (seat: number) => void; onsection: (section: number) => void; onpick?: (section: number, part: number) => void; ontell: (text: string) => void; any?: boolean; follows?: boolean; isPlanOnly?: boolean };
@@ -190,7 +191,7 @@
     const all = rows.flatMap((row) => row.seats);
     const at = all.indexOf(stop);
     const next = [...all.slice(at + 1), ...all.slice(0, at + 1)].find((i) => isFree(i) && !mine.has(i));
-    if (next === undefined) ontell(say('list.none'));
+    if (next === undefined) ontell(tell('list.none'));
     else void focus(next);
   }
   function toggle(seat: number): void {
@@ -208,17 +209,17 @@
 </script>
 
 <section class="list" aria-labelledby="list-title">
-  <h2 id="list-title">{say('list.title')}</h2>
+  <h2 id="list-title">{tell('list.title')}</h2>
   <div class="row">
     <label class="field"><span>{say('section')}</span>
       <select id="section" value="{of?.index ?? 0} {part}" onchange={(e) => choose(e.currentTarget.value)}>
         {#each parts as one (`${one.section} ${one.part}`)}<option value="{one.section} {one.part}">{free(one)}</option>{/each}
       </select>
     </label>
-    {#if !isPlanOnly}<label class="check"><input type="checkbox" bind:checked={onlyFree} /> {say('list.onlyfree')}</label>{/if}
+    {#if !isPlanOnly}<label class="check"><input type="checkbox" bind:checked={onlyFree} /> {tell('list.onlyfree')}</label>{/if}
   </div>
-  <p class="small dim" id="list-hint">{say('list.hint')}</p>
-  {#if !rows.length}<p>{say('list.nomatch')}</p>{/if}
+  <p class="small dim" id="list-hint">{tell('list.hint')}</p>
+  {#if !rows.length}<p>{tell('list.nomatch')}</p>{/if}
   {#if rows.length && marks.length}
     <div class="seat-key small dim" aria-hidden="true">
       {#each marks as [bit, key] (bit)}<span><SeatMark attributes={bit} /> {say(key)}</span>{/each}

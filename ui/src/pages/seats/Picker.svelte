@@ -212,7 +212,9 @@
           />
           {tell('pick.wheelchair')}
         </label>
-        {#if later && selection.spaces}<later.Spaces {selection} />{/if}
+        {#if selection.spaces}
+          {#await import('./Spaces.svelte') then { default: Spaces }}<Spaces {selection} />{:catch}{/await}
+        {/if}
       {/if}
     {/if}
     {#if house.count}

@@ -2,8 +2,8 @@
 <script lang="ts">
   import { say } from '../../i18n/words.svelte';
   import { WHEELCHAIR } from '../../seats/house';
-  import { setSpaces } from './finding';
   import type { Selection } from './selection.svelte';
+  import { setSpaces } from './spaces';
 
   let { selection }: { selection: Selection } = $props();
   const id = $props.id();

@@ -4,7 +4,7 @@ import { areTogether, bestSeats } from '../../seats/best';
 import type { Line } from '../../seats/cart';
 import { type Area, COMPANION, type Tier, WHEELCHAIR } from '../../seats/house';
 import { freeSpaces } from '../../seats/need';
-import { type Place, placesOf, withCompanion, withinSpaces } from '../../seats/party';
+import { type Place, placesOf, withCompanion } from '../../seats/party';
 import type { Filter, Selection } from './selection.svelte';
 import { tell } from 'texts:seats';
 
@@ -50,14 +50,6 @@ export function setNeed(selection: Selection, isNeeded: boolean): void {
   selection.setNeed(isNeeded);
   if (isNeeded && freeSpaces(selection.house).length) setFilter(selection, 'wheelchair', false);
   else if (selection.filter === 'wheelchair') setFilter(selection, undefined, false);
-}
-
-/** The answer to "How many wheelchair spaces?". Each of them allows a companion. */
-export function setSpaces(selection: Selection, count: number): void {
-  const { types, party, spaces, proposeAgain, lines } = selection;
-  [selection.spaces, selection.isNeedGuessed, selection.goesWithout] = [count, false, false];
-  selection.party = count > spaces ? withCompanion(types, party, count) : withinSpaces(types, party, count);
-  selection.choose(proposeAgain ? [] : placesOf(lines));
 }
 
 /** Gives up places that lack a wheelchair space, and shows where the spaces are. */

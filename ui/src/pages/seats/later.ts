@@ -7,5 +7,4 @@ export { default as PromoCode } from './PromoCode.svelte';
 export { default as Questions } from './Questions.svelte';
 export { applyPromoCode } from './requests';
 export { default as Sight } from './Sight.svelte';
-export { default as Spaces } from './Spaces.svelte';
 export { statusLine } from './status';

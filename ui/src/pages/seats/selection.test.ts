@@ -5,9 +5,10 @@ import type { Hold } from '../../basket/store.svelte';
 import { loadWords } from '../../i18n/words.svelte';
 import { COMPANION, FREE, House, SOLD } from '../../seats/house';
 import { tiersOf } from '../../seats/tiers';
-import { findBest, findWithoutSpace, setFilter, setNeed, setSpaces, toggleSeat } from './finding';
+import { findBest, findWithoutSpace, setFilter, setNeed, toggleSeat } from './finding';
 import type { LiveSeats } from './live-seats.svelte';
 import { savedSelection, Selection } from './selection.svelte';
+import { setSpaces } from './spaces';
 import { statusLine } from './status';
 import { totalLine } from './summary';
 
