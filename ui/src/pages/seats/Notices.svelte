@@ -5,6 +5,7 @@
   import { now } from '../../api/now.svelte';
   import { sells } from '../../api/sells.svelte';
   import { ticketCount } from '../../basket/store.svelte';
+  import { problemOf } from '../../api/problem';
   import { day, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
@@ -16,7 +17,6 @@
   import { inWords } from '../../show/rows';
   import { costsMoney } from '../../show/sale';
   import { findBest } from './finding';
-  import NextTime from './NextTime.svelte';
   import NoSpace from './NoSpace.svelte';
   import type { Selection } from './selection.svelte';
   import { tell } from 'texts:seats';
@@ -77,7 +77,11 @@
     {#if selection.house.count}<p>{tell('look.only')}</p>{/if}
   </div>
 {:else if tooLittleRoom !== undefined}
-  <NextTime {selection} room={tooLittleRoom} />
+  {#await import('./NextTime.svelte') then { default: NextTime }}
+    <NextTime {selection} room={tooLittleRoom} />
+  {:catch error}
+    <ProblemBox problem={problemOf(error)} retry={() => location.reload()} />
+  {/await}
 {:else if soldOut && !unpaid.length}
   <div class="note warn" data-sold-out>
     <h2>{say('state.soldout')}</h2>
