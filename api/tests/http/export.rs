@@ -307,7 +307,16 @@ async fn subscribers_and_members_move_to_another_usher() {
     }
 
     let (new, _, [package, scheme]) = open_house().await;
-    import_list(&new, "customer-imports", "customers", &files, |_| json!({})).await;
+    let people = |files: &Files| -> Vec<Value> {
+        let person =
+            |row: &BTreeMap<String, String>| json!({"details": {"name": row["Name"], "emails": [row["E-mail"]]}});
+        let mut people: Vec<_> = rows(files, "customers.csv").iter().map(person).collect();
+        people.sort_by_key(Value::to_string);
+        people
+    };
+    new.staff("POST", "/api/v1/customer-imports", &json!({"customers": people(&files), "households": true}))
+        .await
+        .expect(200);
     import_list(&new, &format!("{package}/subscriber-imports"), "subscribers", &files, |row| {
         json!({"place": row["place"], "ticket_type": row["ticket_type"], "since": row["since"], "paid": row["paid"] == "yes"})
     })
@@ -322,10 +331,6 @@ async fn subscribers_and_members_move_to_another_usher() {
     .await;
     let moved = export(&new).await;
     assert_eq!(counts(&moved), counts(&files));
-    let people = |files: &Files| {
-        let person = |row: &BTreeMap<String, String>| [row["name"].clone(), row["email"].clone()];
-        rows(files, "customers.csv").iter().map(person).collect::<std::collections::BTreeSet<_>>()
-    };
     assert_eq!(people(&moved), people(&files));
     for name in ["subscribers.csv", "members.csv"] {
         let lines = |files: &Files| std::collections::BTreeSet::from_iter(rows(files, name));

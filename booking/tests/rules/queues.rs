@@ -414,7 +414,7 @@ fn a_hold_gets_further_extensions_only_while_nobody_queues() {
     room.join_many(1..2);
     room.advance_to_opening();
     room.advance(2_000);
-    let extend = ExtendHold { id: HoldId(room.hold(0, 2).unwrap()), organization: None };
+    let extend = ExtendHold { id: HoldId(room.hold(1, 2).unwrap()), organization: None };
     let extend = |room: &mut QueueFixture| {
         room.advance(4 * MINUTE);
         room.apply(extend.clone().into_command()).map(drop)

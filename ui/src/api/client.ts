@@ -61,7 +61,7 @@ async function attempt(node: string, path: string, request: Request, body: Array
   const least = request.method === 'GET' && (node === location.origin ? written : seen);
   if (least) headers.set('x-min-log-index', String(least));
   const size = body?.byteLength ?? 0;
-  const isLong = size > LARGE_BYTES || CUSTOMER_SCAN.test(path) || headers.get('content-type')?.startsWith('image/') || /\/test(-payment)?$|cluster\/\w+\/settings$/.test(path);
+  const isLong = size > LARGE_BYTES || CUSTOMER_SCAN.test(path) || headers.get('content-type')?.startsWith('image/') || /\/test(-payment)?$|subscriber-imports$|cluster\/\w+\/settings$/.test(path);
   const signal = deadline((EXPORT.test(path) ? EXPORT_MS : REPORTS.test(path) ? REPORT_MS : isLong ? LONG_MS : PATIENCE_MS) + Math.floor(size / UPLOAD_RATE_MIN) * 1_000, request.signal);
   try {
     return await globalThis.fetch(node + path, { method: request.method, headers, body, signal, credentials: 'same-origin' });

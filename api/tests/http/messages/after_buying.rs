@@ -149,7 +149,7 @@ async fn a_refund_that_goes_two_ways_names_its_sum() {
     node.staff("POST", &format!("/api/v1/orders/{}/refunds", id(&order)), &json!({})).await.expect(201);
     let email = newest_email(&node);
     assert_eq!(email.subject, "Your refund: Play");
-    assert_says(&email, &["comes to €46.50 in all", "€20.00 on the gift voucher", "€26.50"]);
+    assert_says(&email, &["comes to €46.50 in all", "€20.00 to your credit", "€26.50"]);
 }
 
 #[tokio::test]

@@ -51,7 +51,10 @@ async fn tickets_are_swapped_and_their_codes_stay_valid() {
     let about: Vec<&str> = messages["items"].as_array().unwrap().iter().map(|l| l["about"].as_str().unwrap()).collect();
     assert_eq!(about, ["tickets", "reseated"]);
     let text = latest_link(&node, "1-1@example.org").await.1["text"].to_string();
-    assert!(text.contains("Hall, Row 2, Seat 1\\nHall, Row 1, Seat 2") && !text.contains("Floor"), "{text}");
+    assert!(
+        text.contains("Hall, Row 2, Seat 1 (restricted view)\\nHall, Row 1, Seat 2") && !text.contains("Floor"),
+        "{text}"
+    );
     node.staff("POST", &path, &json!({"moves": [{"ticket": ticket(&ada, 1), "area": "GA"}]})).await.expect(200);
 
     let seats = format!("/api/v1/showtimes/{}/seats", fixture.showtime);

@@ -9,7 +9,7 @@ use booking::finance::books::balance::Balance;
 use booking::finance::books::ledger::PostingKind;
 use booking::finance::lost_sales::{LostOrder, LostSale, RefundPaid};
 use booking::ids::{GiftId, OrderId};
-use booking::selling::orders::{Order, TicketPlace};
+use booking::selling::orders::{Order, Payment, TicketPlace};
 use booking::state::invariants;
 use booking::{Added, Payload, State};
 
@@ -84,8 +84,14 @@ fn balance(state: &State, order: &Order, has_dispute: bool) -> Balance {
     balance
 }
 
+fn has_imports(backup: &State, old: &State) -> bool {
+    let mut imported = old.orders_of(SHOP, OrderId::ALL).filter(|order| matches!(order.payment, Payment::Imported(_)));
+    imported.all(|order| backup.order(order.id).is_some())
+}
+
 /// Whether the report asks staff to enter something again on which seats or money depend: a ticket has moved without an
 /// exchange, extras were handed out, a payment was reversed, or the undoing of a merge has given credit back.
+/// Imports are entered again too.
 fn has_counted_change(lost: &[Arc<Entry>], old: &State) -> bool {
     let has_moved = |earlier: &Arc<Order>| {
         let later = old.order(earlier.id).unwrap();
@@ -93,7 +99,8 @@ fn has_counted_change(lost: &[Arc<Entry>], old: &State) -> bool {
             || earlier.extras().zip(later.extras()).any(|((.., one), (.., other))| one.collected != other.collected)
     };
     let mut postings = old.postings(SHOP, 0..u64::MAX, u64::MAX).filter(|(id, _)| id.index >= lost[0].index);
-    postings.any(|(_, one)| one.correction.is_some() || matches!(one.kind, PostingKind::CreditRestored(_)))
+    !has_imports(&lost[0].before, old)
+        || postings.any(|(_, one)| one.correction.is_some() || matches!(one.kind, PostingKind::CreditRestored(_)))
         || lost.iter().any(|entry| entry.before.orders_of(SHOP, OrderId::ALL).any(has_moved))
 }
 
@@ -111,6 +118,10 @@ impl Story {
         // Refunds of cancelled dates may still be under way.
         (0..2).for_each(|_| old.advance(1_000));
         let log = old.fixture.log.take().unwrap();
+        // The two houses can be compared exactly only if no import is lost, so the other sources try that.
+        let is_usable =
+            |nth: &usize| sources != Sources::LogThenProvider || has_imports(&log[*nth].before, &old.fixture.state);
+        let moment = (moment..log.len()).find(is_usable).unwrap_or(moment);
         let mut backup = old.clone();
         (backup.fixture.state, backup.fixture.now_ms) = (log[moment].before.clone(), log[moment].before.now_ms());
         let (provider, (refunded, done)) = (self.world.provider.clone(), Default::default());

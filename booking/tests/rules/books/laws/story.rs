@@ -564,7 +564,10 @@ impl Story {
             *counts.entry(("uses of a code", 1, *customer, 0)).or_default() += u32::from(has_code);
             for ticket in order.tickets.iter().filter(|ticket| ticket.is_paid_for()) {
                 let (date, (_, ticket_type)) = date_and_kind(&order, ticket);
-                *counts.entry(("tickets of a customer", CUSTOMER_LIMIT, *customer, date)).or_default() += 1;
+                // The limit cannot undo what another system has sold.
+                let is_imported = matches!(order.payment, booking::selling::orders::Payment::Imported(_));
+                *counts.entry(("tickets of a customer", CUSTOMER_LIMIT, *customer, date)).or_default() +=
+                    u32::from(!is_imported);
                 *counts.entry(("children", CHILD_QUOTA, 0, date)).or_default() += u32::from(ticket_type == CHILD);
             }
         }

@@ -126,7 +126,7 @@ impl Story {
             wanted = wanted.with_access(Access::Staff { organization: SHOP, overrides: Overrides::default() });
         }
         let mut holds = vec![wanted.id];
-        let is_paid = is_renewal && rng.one_in(3);
+        let is_paid = is_renewal && rng.one_in(4);
         let right = is_renewal.then(|| self.house.import(customer, &wanted, is_paid)).transpose()?;
         let imported =
             right.as_ref().and_then(|right| if let RightState::Kept(id) = right.state { Some(id) } else { None });

@@ -92,7 +92,8 @@ impl World {
         self.flows.range((order, GiftId(0))..=(order, GiftId(u128::MAX))).map(|((_, gift), flow)| (*gift, *flow))
     }
 
-    /// The money that the house has from an order: what came by card and in cash, less what went back as money.
+    /// The money that the house has from an order: what came by card, in cash or in another system, less what went
+    /// back as money.
     fn money_kept(&self, order: &Order) -> i64 {
         let by_card: i64 = self.cards_of(order.id).map(|(_, card)| card.captured - card.refunded).sum();
         let with_vouchers = |tenders: &[Tender]| -> i64 {
@@ -101,7 +102,7 @@ impl World {
         let in_cash = if let Payment::Desk(paid) = &order.payment {
             order.first_total() - with_vouchers(&paid.tenders)
         } else {
-            i64::from(order.payment.is_at_desk()) * order.first_total()
+            i64::from(order.payment.is_at_desk() || matches!(order.payment, Payment::Imported(_))) * order.first_total()
         };
         by_card + in_cash + self.repaid.get(&order.id).unwrap_or(&0)
             - self.paid_out.get(&order.id).unwrap_or(&0)
@@ -315,13 +316,16 @@ impl Story {
             .iter()
             .flat_map(|month| month.tickets.iter().chain(&month.fees).chain(month.extras()).chain(month.memberships()));
         let money = PRESENT + orders.iter().map(|order| world.money_kept(order)).sum::<i64>();
+        // What was paid in another system is an opening balance, and belongs to no month.
+        let imported = orders.iter().filter(|order| matches!(order.payment, Payment::Imported(_)));
+        let opening: i64 = imported.map(|order| order.first_total()).sum();
         let reported = office.report(GroupBy::Event).payments.unwrap();
         let received: i64 = reported.flows.iter().map(|flow| flow.received - flow.paid_out).sum();
         let mut views = vec![
             ("the report's money", received + reported.chargebacks, money),
             ("reported", office.report(GroupBy::Event).total.takings(), costs),
-            ("the month's sales", sales.map(|sum| sum.gross).sum(), costs),
-            ("the month's money", months.iter().map(MonthFigures::takings).sum(), money - given),
+            ("the month's sales", sales.map(|sum| sum.gross).sum(), costs - opening),
+            ("the month's money", months.iter().map(MonthFigures::takings).sum(), money - given - opening),
             ("the month's donations", months.iter().filter_map(|month| *month.donations).sum(), given),
             ("given", orders.iter().flat_map(|order| state.donated(order)).map(|(_, amount)| amount).sum(), given),
             ("reported donations", office.report(GroupBy::Event).total.donations, donations),
