@@ -117,8 +117,8 @@ export const widget = (demo) => ({
     await state(page, 'paid');
   }),
 
-  'widget: the list follows other buyers, and a basket is changed, extended and released': async () => {
-    const { id, event } = await row(demo, { hold_ttl_seconds: 100, orphan_rule: 'strict', max_places_per_order: 3 });
+  'widget: the list follows other buyers, and a basket is changed and released': async () => {
+    const { id, event } = await row(demo, { hold_ttl_seconds: 600, orphan_rule: 'strict', max_places_per_order: 3 });
     await api(demo, 'PUT', `/api/v1/showtimes/${id}/queue/settings`, { enabled: false, proof: 'normal' });
     const page = await visitor(DESK);
     await page.goto(await pageWith(demo, code(demo.url, event)));
@@ -147,12 +147,26 @@ export const widget = (demo) => ({
     assert.deepEqual(methods, ['PATCH']);
     await look(page, 'list');
 
-    const [extended] = await Promise.all([page.waitForResponse((answer) => answer.url().endsWith('/extend') && answer.request().method() === 'POST'), button(page, 'Get more time').click()]);
-    assert.equal(extended.status(), 200);
-    await page.locator('#basket:focus').waitFor();
     await button(page, 'Release seats').click();
     await page.getByRole('timer').waitFor({ state: 'detached' });
     assert.deepEqual([await lines(page), await held(demo, id)], [[], 1]);
+  },
+
+  'widget: the warning offers more time, then is the last one, and the end takes the focus': async () => {
+    const { event } = await row(demo, { hold_ttl_seconds: 30, max_extensions: 1 });
+    const page = await visitor(PHONE);
+    await page.goto(await pageWith(demo, code(demo.url, event)));
+    await button(page, 'Find best 2 seats').tap();
+    await button(page, 'Add to basket').tap();
+    const dialog = page.getByRole('dialog');
+    await button(dialog, 'Get more time').tap();
+    await dialog.waitFor({ state: 'hidden' });
+    await button(page, 'Release seats').focus();
+    await dialog.getByText('We can’t give you more time').waitFor();
+    await look(page, 'last-warning');
+    await button(dialog, 'Carry on').tap();
+    await page.locator('button:focus', { hasText: 'Release seats' }).waitFor();
+    await page.locator('[data-ended]:focus', { hasText: 'Your seats have been released' }).waitFor();
   },
 
   'widget: on a phone, seats are tapped, a lost answer holds them once, and a hold that ends is noticed': async () => {

@@ -13,18 +13,16 @@ import { inWords, seatNamed } from '../show/rows';
 import { buyable, zone } from '../show/sale';
 import type { Choice } from './choice';
 import { type Child, exact, h, icon } from './dom';
-import { basketFor, canShareOrder, ended, extendHold, type Held, loadHold, releaseHold, timeLeft } from './holds';
+import { basketFor, canShareOrder, ended, type Held, loadHold, releaseHold, timeLeft } from './holds';
 import { notesOf } from './list';
 import { leaveFor } from './nodes';
 import { link, note, problemNote, whenSoldOut } from './parts';
 import { noSpaceNote, otherTimes, replaceQuestion, spaceQuestion } from './questions';
 import { leftText } from '../seats/quotas';
+import { isSoon, type Warning } from './warning';
 import { word } from './words';
 
 type Showtime = Schemas['Showtime'];
-
-/** From here on the visitor is warned, and offered more time. */
-const SOON_MS = 120_000;
 
 const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + number, 0);
 const ticketsIn = ({ hold }: Held) => hold.places.length + sumOf((hold.areas ?? []).map(({ quantity }) => quantity));
@@ -72,6 +70,7 @@ export class Basket {
   constructor(
     private readonly frame: HTMLElement,
     private readonly changed: () => void,
+    private readonly warning: Warning,
   ) {}
 
   /** For when the button that had the focus goes away. */
@@ -179,7 +178,8 @@ export class Basket {
     const over = ended.filter((held) => canShareOrder(held.showtime, showtime));
     // Several holds become one order, which needs only one note.
     const notes = [...new Map(over.map((held) => [held.hold.order ?? held.hold.id, held])).values()].map(endedView);
-    if (!choice && !all.length) return notes;
+    const endings = h('div', { tabindex: -1, 'data-ended': '' }, ...notes);
+    if (!choice && !all.length) return [endings];
 
     const held = choice?.held;
     const own = choice?.isHeld && held ? ticketsTotal(held.hold) : total(lines);
@@ -195,7 +195,11 @@ export class Basket {
     const saving = held?.hold.voucher ? (total(lines)?.amount ?? 0) - (own?.amount ?? 0) : 0;
     const price = currency ? money({ amount, currency }) : '';
     const left = Math.min(...all.map(timeLeft));
-    const extendable = all.filter(({ hold }) => hold.extensions_left > 0);
+    const soon = all.filter(isSoon);
+    const extend = () => {
+      this.focus();
+      void this.warning.extend();
+    };
     const busy = this.busy || choice?.busy;
     const selling = buyable(showtime, cluster.now());
     const isPending = !!choice && !choice.isHeld && (lines.length > 0 || !!held);
@@ -263,24 +267,18 @@ export class Basket {
     const bar = h(
       currency || choice?.refusal || choice?.notice || notes.length ? 'div.next.stuck' : 'div.next',
       {},
-      h('div', {}, ...notes),
+      endings,
       !!choice?.notice && note('warn', choice.notice),
       this.problem ? problemNote(this.problem) : choice && refusalView(choice),
       h('div', { 'data-question': '' }, choice && this.questionView(choice)),
-      left < SOON_MS &&
-        note(
-          'warn',
-          word(showtime.timed_entry ? 'basket.soon.slot' : 'basket.soon'),
-          '',
-          extendable.some((one) => timeLeft(one) < SOON_MS) &&
-            h('button.button.small', { onclick: this.thenFocus(extendable, extendHold) }, word('basket.extend')),
-        ),
       all.length > 0 &&
         h(
           'p.held.small',
           {},
           h('span', {}, word('basket.held')),
-          h(left < SOON_MS ? 'span.timer.soon' : 'span.timer', { role: 'timer', translate: 'no' }, minutes(left)),
+          soon.some(({ hold }) => hold.extensions_left) &&
+            h('button.button.quiet.small', { onclick: extend }, word('basket.extend')),
+          h(soon.length ? 'span.timer.soon' : 'span.timer', { role: 'timer', translate: 'no' }, minutes(left)),
         ),
       h(
         'div.row',

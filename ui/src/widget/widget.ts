@@ -11,11 +11,12 @@ import { Basket } from './basket';
 import { Choice } from './choice';
 import { Dates } from './dates';
 import { type Child, exact, h, icon, patch } from './dom';
-import { basketFor, listeners, refreshHolds, timeLeft } from './holds';
+import { basketFor, listeners, refreshHolds } from './holds';
 import { isHolding, keepOpenDate, keepOpenDay, openDate, openDay } from './kept';
 import { readEvent } from './nodes';
 import { link, note, problemNote } from './parts';
 import { Seats } from './seats';
+import { Warning } from './warning';
 import { word } from './words';
 
 export class Widget {
@@ -24,6 +25,7 @@ export class Widget {
   /** Any date of the event. It tells which holds belong in this widget's basket. */
   private anyDate: Schemas['Showtime'] | undefined;
   private readonly basket: Basket;
+  private readonly warning: Warning;
   private seats: Seats | undefined;
   private problem: Problem | undefined;
   /** Counts what was asked to be shown: only the latest is. */
@@ -33,7 +35,12 @@ export class Widget {
 
   constructor(private readonly id: string, private readonly frame: HTMLElement) {
     const { signal } = this.stopped;
-    this.basket = new Basket(frame, this.render);
+    const holds = () => {
+      const showtime = this.seats?.choice.showtime ?? this.anyDate;
+      return showtime ? basketFor(showtime) : [];
+    };
+    this.warning = new Warning(frame, holds, this.render);
+    this.basket = new Basket(frame, this.render, this.warning);
     listeners.add(this.render);
     void refreshHolds();
     // Back from checkout, or from another tab.
@@ -59,9 +66,7 @@ export class Widget {
 
   private tick(): void {
     if (document.hidden) return;
-    const showtime = this.seats?.choice.showtime ?? this.anyDate;
-    // The cluster's clock decides whether a hold is over.
-    if (showtime && basketFor(showtime).some((held) => !timeLeft(held))) void refreshHolds();
+    this.warning.watch();
     this.render();
   }
 
@@ -155,6 +160,7 @@ export class Widget {
       payment?.sales_closed ? h('p.note.warn', { role: 'status' }, word('closed')) : h(seats ? 'div.choice' : 'div', {}, seats ? seats.view() : dates?.view(), ...(showtime ? this.basket.view(showtime, seats?.choice, hasOthers ? back : undefined) : [])),
       !!event?.seller && dates && h('p.small.dim', {}, `${word('seller', { name: event.seller.name })} · `,
         h('a', { href: `${answering()}/legal?of=${event.organization}`, target: '_blank' }, word('seller.legal'))),
+      this.warning.view(),
     ]);
   };
 }
