@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { api } from './demo.mjs';
 import { houseWithAccount, isSound } from './transfer.mjs';
 import { checkAllViews } from './views.mjs';
-import { DESK, fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { DESK, fillIn, pay, PHONE, reachPaymentPage, state, takeBest, visitor } from './visitor.mjs';
 
 /** Stands in for a dispute, which the demo's payment provider cannot open. */
 export function answerWithheld(page, balance, withheld) {
@@ -64,6 +64,10 @@ export const gifts = (demo) => ({
     // A refused code that stays in the field does not stop the payment.
     await redeem('NO-SUCH-CODE');
     await page.getByText('You can also carry on without this code').waitFor();
+    await page.getByRole('button', { name: 'Pay €6.00' }).tap();
+    await reachPaymentPage(page);
+    await page.goBack();
+    await page.getByRole('button', { name: 'Change my order' }).tap();
     await page.getByRole('button', { name: 'Pay €6.00' }).tap();
     await pay(page);
     await state(page, 'paid');

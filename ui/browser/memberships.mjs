@@ -157,6 +157,24 @@ export const memberships = (demo) => ({
     await payButton(page, '€80.00').waitFor();
   },
 
+  'memberships: a basket that another tab has priced for a member offers no membership': async () => {
+    const [{ call, later, presale }, page, email] = [await withFriends(demo), await visitor(PHONE), address('sofia')];
+    const { id: customer } = await call('POST', '/customers', { name: 'Sofia Kovalevskaya', emails: [email] });
+    await call('POST', '/memberships', { scheme: presale.presales[0].scheme, customer });
+    await page.goto(`${demo.url}/s/${later}`);
+    await takeBest(page);
+    await page.getByText('Join, or book as a member').waitFor();
+
+    const tab = await page.context().newPage();
+    await tab.goto(await linkFor(demo, email));
+    await tab.locator('[data-card=active]').waitFor();
+    await tab.goto(`${demo.url}/basket`);
+    await payButton(tab, '€30.00').waitFor();
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+    await page.getByText('Booking as a member: Sofia Kovalevskaya').waitFor();
+    assert.equal(await page.getByText('Join, or book as a member').count(), 0);
+  },
+
   'memberships: joining counts for the whole basket, and is not sold twice': async () => {
     const [house, page, email] = [await withFriends(demo), await visitor(PHONE), address('mary')];
     const joinAndBook = async () => {

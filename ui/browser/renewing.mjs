@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { api, until } from './demo.mjs';
 import { signInByLink } from './sign-in-link.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
-import { addToBasket, chooseFromList, fillIn, live, pay, state, visitor } from './visitor.mjs';
+import { addToBasket, chooseFromList, fillIn, live, pay, reachPaymentPage, state, visitor } from './visitor.mjs';
 
 const euros = (whole) => ({ amount: whole * 100, currency: 'EUR' });
 const inSeconds = (seconds) => new Date(Date.now() + seconds * 1_000).toISOString();
@@ -139,6 +139,7 @@ export const renewing = (demo) => ({
       places: ids('A-1', 'A-2'),
       reason: 'Orchestra pit',
     });
+    await call('POST', '/funds', { name: 'Schools Fund', amounts: [500] });
     const codes = await openRenewal();
 
     await page.reload();
@@ -161,6 +162,13 @@ export const renewing = (demo) => ({
     assert.equal(await page.locator('[data-hold]').count(), 1);
     const email = page.getByRole('textbox', { name: 'E-mail' });
     await until('the address is filled in', async () => (await email.inputValue()) === 'ada.renews@example.org');
+    await button(page, 'Pay €60.00').click();
+    await reachPaymentPage(page);
+    await page.goBack();
+    await button(page, 'Change my order').click();
+    await link(page, 'Back to your renewal').waitFor();
+    await button(page, 'Pay €60.00').waitFor();
+    assert.equal(await page.locator('[data-offer]').count(), 0, 'a renewal asks for no donation');
     await button(page, 'Pay €60.00').click();
     await pay(page);
     await state(page, 'paid');

@@ -383,7 +383,7 @@
     }
     .checkout > .check,
     .checkout :global(#order > .check) {
-      margin-block-start: var(--s1);
+      margin-block-start: var(--s2);
     }
   }
   .pay {

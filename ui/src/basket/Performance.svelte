@@ -214,7 +214,6 @@
             >
               {tell('remove.all')}
             </button>
-            <strong class="num sum"><Exact text={money(ticketsTotal(hold))} /></strong>
           </div>
         {:else}
           <div role="alert" tabindex="-1" data-why>
@@ -305,7 +304,7 @@
     align-content: center;
   }
   .torn > .stub {
-    padding: var(--s5) var(--s4) var(--s2);
+    padding: var(--s4) var(--s4) var(--s1);
   }
   li {
     display: flex;
@@ -335,16 +334,14 @@
     background: none;
   }
   .stub > .row {
-    gap: 0 var(--s2);
+    gap: 0 var(--s4);
   }
   .stub > .ways-back {
     row-gap: var(--s2);
   }
-  .sum {
-    margin-inline-start: auto;
-  }
   @media (max-width: 18em) {
-    li strong {
+    li strong,
+    li select.input {
       flex-basis: 100%;
     }
   }

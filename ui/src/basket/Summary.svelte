@@ -86,4 +86,14 @@
   .receipt td[data-total] {
     font: 750 var(--t-xl) / 1.1 var(--display);
   }
+  /* With large text, an amount beside its name would leave that a few letters for each line. */
+  @media (max-width: 18em) {
+    .receipt :is(th, td:last-child) {
+      display: block;
+      inline-size: auto;
+    }
+    .receipt .all > td {
+      border: 0;
+    }
+  }
 </style>

@@ -14,5 +14,5 @@
     <label class="check"><input type="radio" name="way" checked={!byTransfer} onchange={() => (byTransfer = false)} /> {tell('way.card')}</label>
     <label class="check"><input type="radio" name="way" checked={byTransfer} onchange={() => (byTransfer = true)} aria-describedby="way-more" /> {tell('way.transfer')}</label>
   {/if}
-  <div class="small" class:dim={takesCards && !byTransfer} id="way-more"><Filled text={tell(`way.transfer.${buying}`)} day={day(payBy, zone)} /></div>
+  <div class="small" class:vh={takesCards && !byTransfer} id="way-more"><Filled text={tell(`way.transfer.${buying}`)} day={day(payBy, zone)} /></div>
 </fieldset>
