@@ -68,7 +68,7 @@ pub(crate) struct ShowtimeJson {
     /// Lowest ticket price, including fees.
     #[serde(skip_serializing_if = "Option::is_none")]
     price_from: Option<MoneyJson>,
-    tickets: TicketsLeft,
+    pub(crate) tickets: TicketsLeft,
 }
 
 #[derive(Debug, Serialize, ToSchema)]

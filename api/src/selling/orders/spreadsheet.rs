@@ -11,6 +11,7 @@ use documents::spreadsheet::{BOM, CsvLine, Locale};
 use documents::{labels, time};
 
 use super::answers;
+use crate::finance::books::accounting::settings_of;
 use crate::finance::spreadsheet::locale_in_query;
 use crate::http::problem::Problem;
 
@@ -64,9 +65,16 @@ fn push_buyer(line: &mut CsvLine, order: &Order) {
     line.text(order.buyer.phone.as_deref().unwrap_or_default());
 }
 
-/// Formats a time in the showtime's time zone, or in UTC without a showtime.
-fn local_time(ms: u64, view: Option<&ShowtimeView>) -> String {
-    time::format_wall_time(ms, view.map_or("UTC", |view| &view.showtime.details.zone))
+fn start_time(view: &ShowtimeView) -> String {
+    time::format_wall_time(view.showtime.details.starts_at_ms, &view.showtime.details.zone)
+}
+
+/// When an order was placed, in the time zone of its showtime, or else of the house.
+fn placed_time(state: &State, order: &Order, view: Option<&ShowtimeView>) -> String {
+    match view {
+        Some(view) => time::format_wall_time(order.placed_at_ms, &view.showtime.details.zone),
+        None => time::format_wall_time(order.placed_at_ms, &settings_of(state, order.organization).zone),
+    }
 }
 
 fn title(state: &State, view: &ShowtimeView) -> String {
@@ -206,7 +214,7 @@ impl OrderSpreadsheet {
             refunded.filter(|one| one.line == nth).fold((0, 0), |sum, one| (sum.0 + one.quantity, sum.1 + one.amount));
         let mut line = self.locale.line();
         line.text(&order.id.to_string());
-        line.raw(&local_time(order.placed_at_ms, view));
+        line.raw(&placed_time(state, order, view));
         line.text(state_label(state, order, self.locale));
         push_buyer(&mut line, order);
         line.text(match sold.kind() {
@@ -232,12 +240,12 @@ impl OrderSpreadsheet {
     fn order(&self, state: &State, order: &Order, showtimes: &[ShowtimeView]) -> String {
         let mut line = self.locale.line();
         line.text(&order.id.to_string());
-        line.raw(&local_time(order.placed_at_ms, showtimes.first()));
+        line.raw(&placed_time(state, order, showtimes.first()));
         line.text(state_label(state, order, self.locale));
         push_buyer(&mut line, order);
         line.text(payment_label(order, self.locale));
         line.text(&join_distinct(showtimes.iter().map(|view| title(state, view)), ", "));
-        let dates = showtimes.iter().map(|view| local_time(view.showtime.details.starts_at_ms, Some(view)));
+        let dates = showtimes.iter().map(start_time);
         line.raw(&join_distinct(dates, " / "));
         line.text(&answers::labels(order, showtimes).join(", "));
         line.number(order.tickets.len());
@@ -258,7 +266,7 @@ impl OrderSpreadsheet {
         let mut line = self.locale.line();
         line.text(&order.id.to_string());
         line.text(&ticket.id.to_string());
-        line.raw(&local_time(order.placed_at_ms, view));
+        line.raw(&placed_time(state, order, view));
         line.text(if ticket.is_valid() {
             state_label(state, order, self.locale)
         } else if order.was_exchanged(ticket) {
@@ -273,7 +281,7 @@ impl OrderSpreadsheet {
         push_buyer(&mut line, order);
         line.text(ticket.holder.as_ref().map_or("", |holder| &holder.name));
         line.text(&view.map(|view| title(state, view)).unwrap_or_default());
-        line.raw(&view.map(|view| local_time(view.showtime.details.starts_at_ms, Some(view))).unwrap_or_default());
+        line.raw(&view.map(start_time).unwrap_or_default());
         line.text(&view.map(|view| view.label(ticket.place)).unwrap_or_default());
         line.text(&priced.map(|(view, line)| view.ticket_kind_name(line.tier, line.ticket_type)).unwrap_or_default());
         line.text(&order.total.currency.to_string());

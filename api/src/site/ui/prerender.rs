@@ -338,7 +338,7 @@ impl Renderer {
         };
         let facts = [
             next_venue(state, hit).and_then(name_of),
-            hit.tickets.and_then(|tickets| self.price(tickets, self.texts.price_from)),
+            hit.next_showtime.as_ref().and_then(|next| self.price(next.tickets, self.texts.price_from)),
             hit.tickets.and_then(|tickets| self.shortage(tickets)).map(str::to_owned),
         ];
         let count = if hit.timed_entry.is_some() { self.texts.timed_entry } else { self.texts.date_count };

@@ -231,3 +231,18 @@ async fn another_organization_gets_no_figures() {
         house.node.with_token(key, "GET", &format!("/api/v1/events/{path}"), &Value::Null).await.expect(404);
     }
 }
+
+#[tokio::test]
+async fn a_campaign_counts_what_was_paid_with_a_promo_code_also_after_its_buyer_is_erased() {
+    let (house, code) = (House::new().await, json!({"code": "TEN", "discount": {"basis_points": 1_000}}));
+    call(&house.node, "POST", "vouchers", &code).await.expect(201);
+    let order = json!({"holds": [house.hold(0, 2).await], "buyer": {"name": "Ada", "email": "ada@example.org"},
+        "voucher": "TEN", "payment": {"method": "box_office", "kind": "cash"}, "utm_campaign": "winter"});
+    let order = call(&house.node, "POST", "orders", &order).await.expect(201);
+    let expected = BTreeMap::from([("winter".to_owned(), 2 * (PRICE - 450))]);
+    assert_eq!(house.campaigns(0).await, expected);
+    house.go_to(60);
+    let erasures = format!("organizations/{}/erasures", order["organization"].as_str().unwrap());
+    let erased = call(&house.node, "POST", &erasures, &json!({"customer": order["customer"]})).await.expect(200);
+    assert_eq!((&erased["orders"], house.campaigns(0).await), (&json!(1), expected));
+}

@@ -149,6 +149,10 @@ async fn a_donation_by_itself_or_instead_of_a_refund_gets_a_receipt() {
         .expect(200);
     assert!(mail(node, "donation of €25.00").await.contains("Donation: Roof"));
     assert!(has_heading(node, "Donation: Roof"));
+    let placed =
+        order["placed_at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap().in_tz("Europe/Berlin").unwrap();
+    let table = String::from_utf8(node.staff("GET", "/api/v1/orders.csv?each=line", &Value::Null).await.body).unwrap();
+    assert!(table.contains(&placed.strftime("%H:%M").to_string()), "{placed} is not in {table}");
 
     let (order, _) = bar.buy().await;
     let (path, donate) = (format!("orders/{}/refunds", id(&order)), json!({"donate_to": bar.fund}));

@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use booking::catalogue::ShowtimeState::{Cancelled, OnSale, Postponed};
-use booking::command::{DeleteShowtime, EraseBuyer, EraseCustomer, SetRung};
+use booking::command::{
+    ChangeCustomer, CreateCustomer, CustomerChange, DeleteShowtime, EraseBuyer, EraseCustomer, SetRung,
+};
+use booking::customers::CustomerDetails;
 use booking::finance::books::tenders::Method::Cash;
 use booking::finance::refunds::choice::ChoiceDefault;
 use booking::ids::{CustomerId, HoldId, OrderId, OrganizationId};
@@ -134,4 +137,23 @@ fn nothing_is_kept_before_all_nodes_know_of_it() {
     office.reserved(1);
     office.update_showtime(SHOW, |details| details.state = Cancelled);
     assert_eq!((office.calls(), *office.fixture.state.showtime(SHOW).unwrap().rescheduled_at_ms), (vec![], None));
+}
+
+#[test]
+fn a_caller_stays_on_the_list_through_a_merge_and_is_rung_again_if_a_restore_lost_the_call() {
+    let mut office = BoxOffice::new();
+    let (hold, caller) = office.reserved(2);
+    office.update_showtime(SHOW, |details| details.state = Cancelled);
+    let details =
+        CustomerDetails { name: "Ann".into(), emails: ["ann@example.org".into()].into(), ..CustomerDetails::default() };
+    office.apply(CreateCustomer { organization: SHOP, details }.into_command()).unwrap();
+    let id = office.fixture.state.customer_by_email(SHOP, "ann@example.org").unwrap().id;
+    let (backup, party) = (office.clone(), Party::Reservation(hold));
+    office.ring(party, true).unwrap();
+    for (change, owner) in [(CustomerChange::Merge(caller), id), (CustomerChange::Unmerge(caller), caller)] {
+        office.apply(ChangeCustomer { organization: SHOP, id, change }.into_command()).unwrap();
+        assert_eq!(office.calls(), [(party, 2, true)]);
+        assert_eq!(office.fixture.state.cancelled_reservations_of(owner).count(), 1);
+    }
+    assert_eq!(backup.restored(office.fixture.now_ms).calls(), [(party, 2, false)]);
 }
