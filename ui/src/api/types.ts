@@ -12587,6 +12587,8 @@ export interface components {
         OrderedSeasonSeat: components["schemas"]["SeasonSeat"] & {
             package: string;
             package_name: string;
+            /** @description `true` if it renews a seat right; otherwise absent. */
+            renewal?: boolean | null;
             season_ticket: string;
         };
         Organization: {

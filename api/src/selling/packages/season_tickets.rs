@@ -78,6 +78,9 @@ pub(crate) struct OrderedSeatJson {
     #[schema(value_type = String)]
     package: PackageId,
     package_name: String,
+    /// `true` if it renews a seat right; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    renewal: Option<bool>,
     #[serde(flatten)]
     seat: SeatJson,
 }
@@ -88,6 +91,7 @@ impl OrderedSeatJson {
             season_ticket: seat.id,
             package: seat.package,
             package_name: state.package_name(seat.package).to_owned(),
+            renewal: seat.right.map(|_| true),
             seat: SeatJson::new(seat),
         };
         order.season_seats().iter().map(json).collect()

@@ -1,7 +1,7 @@
 <!-- How an order's payment stands, and what the buyer can do while it is not paid. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { allKept, isOffer } from '../../api/kept';
+  import { allKept, isOffer, ofHold } from '../../api/kept';
   import { now } from '../../api/now.svelte';
   import { localZone as ownZone, money, time } from '../../i18n/format';
   import { say } from 'texts:order';
@@ -29,8 +29,11 @@
     });
 
   // The seats of an offer go to the next person on the waitlist, so they cannot be held again.
+  // A renewal's seats need its code, which only the device that ordered them has.
   const canRefill = $derived(
     !order.tickets.length &&
+      (!order.season_tickets?.some(({ renewal }) => renewal) ||
+        order.items.some(({ hold }) => ofHold(hold)?.renewal)) &&
       order.items.some(({ starts_at }) => now() < Date.parse(starts_at) + ON_SALE_AFTER_START_MS) &&
       !order.items.some(({ hold }) => isOffer(hold)),
   );
