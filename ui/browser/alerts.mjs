@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { api, houseOf, letters, signIn, until } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { DESK, PHONE, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const MINUTE = 60_000;
 
@@ -50,7 +51,7 @@ export const alerts = (demo) => ({
   },
 
   'staff: quiet hours are read and changed': async () => {
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/reminders`);
     const from = page.getByLabel('From', { exact: true });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { api, houseOf, letters, signIn, until } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { alone, barriers, DESK, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** A house in which some have tickets: the first has two orders, the last one's ticket was scanned. */
 async function audience(demo) {
@@ -53,7 +54,7 @@ export const audiences = (demo) => ({
   'staff: whoever is not in yet is written to, after a look at what they read': () => write(demo),
 
   'staff: a house says when people are reminded, and whether they are thanked': alone(async () => {
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/reminders`);
     await page.getByText('Reminders and thank-yous').click();

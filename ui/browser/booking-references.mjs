@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { api, linkTo, showtimeLike, signIn, until } from './demo.mjs';
 import { checkAllViews } from './views.mjs';
 import { DESK, PHONE, state, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** Sells two tickets for a new performance that starts at this time. */
 async function sell(demo, email, startsAt) {
@@ -44,7 +45,7 @@ export const bookingReferences = (demo) => ({
     await page.locator(`[data-ticket=${sooner.tickets[0].id}] img[src^="data:"]`).first().waitFor();
     assert.deepEqual(refused, []);
 
-    const staff = await visitor(DESK);
+    const staff = await visitor(onAnotherDay(DESK));
     await signIn(demo, staff);
     await staff.goto(`${demo.url}/admin/orders`);
     await staff.getByLabel('Name, e-mail or booking reference').waitFor();

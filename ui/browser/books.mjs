@@ -5,12 +5,13 @@ import { api, signIn } from './demo.mjs';
 import { eventWithDates, sell } from './programme.mjs';
 import { newHouse } from './season.mjs';
 import { DESK, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** An owner at a desk, with one date on sale at €10 a ticket. */
 async function boxOffice(demo, name) {
   const { house, owner } = await newHouse(demo, `${name} ${Date.now()}`);
   const [, showtime] = await eventWithDates(house, 'The Tempest', ['2099-06-01T18:00:00Z']);
-  const page = await visitor(DESK);
+  const page = await visitor(onAnotherDay(DESK));
   await signIn(demo, page, owner);
   return { house, showtime, page };
 }

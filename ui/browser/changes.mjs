@@ -4,6 +4,7 @@ import { api, letters, signIn, until } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { checkAllViews } from './views.mjs';
 import { DESK, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const tiers = (amount) => [
   { id: 'stalls', name: 'Stalls', price: { amount, currency: 'EUR' }, categories: ['Stalls'] },
@@ -52,7 +53,7 @@ async function theatre(demo, name, details = { state: 'on_sale' }) {
     const buyer = { name: 'Ada Lovelace', email: 'ada@example.org' };
     return call('POST', '/orders', { holds: [await hold(0)], buyer, payment: { method: 'box_office', kind: 'cash' } });
   };
-  const page = await visitor(DESK);
+  const page = await visitor(onAnotherDay(DESK));
   await signIn(demo, page, owner);
   const preview = page.locator('dialog[data-current=true]');
   return {

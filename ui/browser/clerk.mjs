@@ -3,10 +3,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { signIn, until } from './demo.mjs';
 import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** A signed-in page that records in `printed` what it would print. */
 export async function clerk(demo, path, who = undefined, options = DESK) {
-  const page = await visitor(options);
+  const page = await visitor(onAnotherDay(options));
   await page.addInitScript(() => {
     window.printed = [];
     window.print = () => {

@@ -4,6 +4,7 @@ import { sendNow } from './changes.mjs';
 import { api, signIn, until } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { barriers, DESK, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** A venue with two categories of 20 seats each, an event without dates, and one that is in its way. */
 async function stage(demo) {
@@ -31,7 +32,7 @@ export const dates = (demo) => ({
     // In the demo's organisation, the undo bar would appear on the pages of other scenarios.
     const { house, owner } = await newHouse(demo, `Orchard ${Date.now()}`);
     const it = await stage(house);
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page, owner);
 
     // A run across the change of clocks, without what clashes.

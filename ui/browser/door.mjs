@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { api, showtimeLike, signIn, until } from './demo.mjs';
 import { barriers, DESK, PHONE, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** A door of a showtime with so many tickets sold, and their codes. */
 async function doorOf(demo, quantity, options) {
@@ -10,7 +11,7 @@ async function doorOf(demo, quantity, options) {
   const hold = await api(demo, 'POST', `/api/v1/showtimes/${id}/holds`, { best_available: { quantity } });
   const { tickets } = await api(demo, 'POST', '/api/v1/orders', { holds: [hold.id], payment: { method: 'box_office', kind: 'cash' } });
   const codes = await Promise.all(tickets.map(async (of) => (await api(demo, 'GET', `/api/v1/tickets/${of.id}`)).code));
-  const page = await visitor(options);
+  const page = await visitor(onAnotherDay(options));
   await signIn(demo, page);
   await page.goto(`${demo.url}/admin/door/${id}`);
   const said = (verdict, word) => page.locator(`.verdict[data-verdict=${verdict}]`).getByText(word, { exact: true }).waitFor();
@@ -84,7 +85,7 @@ export const door = (demo) => ({
 
   'staff: a briefing written at the desk appears at a door that is already open': async () => {
     const { id, page: atDoor } = await doorOf(demo, 1, PHONE);
-    const desk = await visitor(DESK);
+    const desk = await visitor(onAnotherDay(DESK));
     await signIn(demo, desk);
     await desk.goto(`${demo.url}/admin/house/${id}`);
     await desk.getByRole('button', { name: 'Brief the door staff' }).click();

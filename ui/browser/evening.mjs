@@ -5,6 +5,7 @@ import { api } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 import { DESK, PHONE } from './visitor.mjs';
+import { avoidMidnight } from './zones.mjs';
 
 const POINTS_PER_MM = 72 / 25.4;
 const DAY_MS = 86_400_000;
@@ -18,11 +19,6 @@ async function printedWidths(page, what) {
   return [...pdf.toString('latin1').matchAll(/\/MediaBox \[0 0 ([\d.]+)/g)].map(([, width]) => Math.round(width / POINTS_PER_MM));
 }
 
-/** A time zone in which it is about noon, so that the day does not end during the scenario. */
-function farFromMidnight() {
-  const behind = new Date().getUTCHours() - 12;
-  return `Etc/GMT${behind < 0 ? '' : '+'}${behind}`;
-}
 /** Pages take the time from the server's answers, so from now on those are dated a day later. */
 async function nextDay(page) {
   await page.route('**/api/v1/**', async (route) => {
@@ -200,7 +196,8 @@ export const evening = (demo) => ({
   'an evening: tickets are reserved, sold, refunded and collected, the till is €5 short, and the next day the figures are right': async () => {
     const { house, owner } = await newHouse(demo, `Tallow Lane ${Date.now()}`);
     const [, date] = await eventWithDates(house, 'The Tempest', ['2099-06-01T18:00:00Z']);
-    const page = await clerk(demo, `/admin/desk/${date}`, owner, { ...PHONE, hasTouch: false, serviceWorkers: 'block', timezoneId: farFromMidnight() });
+    await avoidMidnight(house);
+    const page = await clerk(demo, `/admin/desk/${date}`, owner, { ...PHONE, hasTouch: false, serviceWorkers: 'block' });
     await reserve(page);
     await page.setViewportSize(DESK.viewport);
     await page.emulateMedia({ colorScheme: DESK.colorScheme });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { api, signIn, until } from './demo.mjs';
 import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const title = (page) => page.getByLabel('Title', { exact: true });
 const saved = (page) => page.locator('.head [data-saved=true]').waitFor();
@@ -14,7 +15,7 @@ export const events = (demo) => {
   const make = (body) => api(demo, 'POST', '/api/v1/events', body);
   /** Opens an event's page as staff do. */
   async function open(id) {
-    const page = await visitor();
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/event/${id}`);
     await title(page).waitFor();

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { api, houseOf, letters, signIn, until } from './demo.mjs';
 import { barriers, buy, DESK, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const DAY_MS = 86_400_000;
 const inDays = (days) => new Date(Date.now() + days * DAY_MS).toISOString();
@@ -26,7 +27,7 @@ const look = async (page, what) => {
 export const extra = (demo) => ({
   'staff invite everybody on a waitlist to an extra date, and one of them books it': async () => {
     const { old, waiting, add } = await soldOut(demo);
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/waitlist/${old.id}`);
     await page.getByText('Add a performance to this event that goes on sale later').waitFor();
@@ -70,7 +71,7 @@ export const extra = (demo) => ({
 
   'staff write notes about a venue, and visitors read them': async () => {
     const showtime = await api(demo, 'PATCH', `/api/v1/showtimes/${await houseOf(demo, 200)}`, { hold_ttl_seconds: 600 });
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/house/${showtime.id}`);
     await page.getByRole('link', { name: 'Notes for visitors' }).click();

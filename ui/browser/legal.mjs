@@ -4,6 +4,7 @@ import { api, signIn } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { DESK, fillIn, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const ACCOUNT = { holder: 'Lantern', iban: 'DE89370400440532013000', bic: '', days: 7, grace_days: 3, share: 100 };
 const SHOP = { amounts: [2_000], min: 1_000, max: 5_000 };
@@ -25,7 +26,7 @@ export const legal = (demo) => ({
     await buyGift(house, id, email);
     const byLetter = await buyGift(house, id, 'by.letter@example.org');
 
-    const staff = await visitor(DESK);
+    const staff = await visitor(onAnotherDay(DESK));
     await signIn(demo, staff, owner);
     await staff.goto(`${demo.url}/admin`);
     await staff.getByRole('link', { name: 'Add the seller’s details' }).click();

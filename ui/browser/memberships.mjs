@@ -21,6 +21,7 @@ import {
   visitor,
 } from './visitor.mjs';
 import { originOf, pageWith } from './website.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const payButton = (page, amount) => page.getByRole('button', { name: `Pay ${amount}`, disabled: false });
@@ -262,7 +263,7 @@ export const memberships = (demo) => ({
     await page.getByText('I hereby cancel this contract for the end of its current term').waitFor();
     await checkAllViews(page, 'cancellation sent');
 
-    const staff = await visitor(DESK);
+    const staff = await visitor(onAnotherDay(DESK));
     await signIn(demo, staff, await newOwner(demo, house));
     await staff.goto(`${demo.url}/admin`);
     await staff.locator('[data-need=notices]', { hasText: '1 withdrawal or cancellation' }).getByRole('link').click();

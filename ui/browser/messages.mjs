@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { api, letters, showtimeLike, signIn, until } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { alone, barriers, DESK, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 async function owner(demo, path, options = DESK) {
-  const page = await visitor(options);
+  const page = await visitor(onAnotherDay(options));
   await signIn(demo, page);
   await page.goto(demo.url + path);
   await page.getByLabel('Subject', { exact: true }).waitFor();

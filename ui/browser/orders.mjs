@@ -6,6 +6,7 @@ import { letters, signIn, until } from './demo.mjs';
 import { openWatched, smallHouse } from './small-house.mjs';
 import { checkAllViews } from './views.mjs';
 import { DESK, fillIn, pay, PHONE, state, takeBest, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 export const orders = (demo) => ({
   'orders: the box office transfers a ticket again after a mistyped address, and an accountant cannot': async () => {
@@ -53,7 +54,7 @@ export const orders = (demo) => ({
   'orders: Back from an order returns to the same place, also after "Show more"': async () => {
     const { sell, owner } = await smallHouse(demo, 'Long List');
     for (let nth = 0; nth < 60; nth += 1) await sell(['adult'], 'cash', { name: 'Robin Ash' });
-    const page = await visitor(PHONE);
+    const page = await visitor(onAnotherDay(PHONE));
     await signIn(demo, page, owner);
     await page.goto(`${demo.url}/admin/orders`);
     await button(page, 'Show more').tap();
@@ -77,7 +78,7 @@ export const orders = (demo) => ({
     const { sell, owner } = await smallHouse(demo, 'Slow List');
     await sell(['adult'], 'cash', { name: 'Robin Ash' });
     const newer = await sell(['adult'], 'cash', { name: 'Kim Lee' });
-    const page = await visitor({ ...PHONE, serviceWorkers: 'block' });
+    const page = await visitor(onAnotherDay({ ...PHONE, serviceWorkers: 'block' }));
     await signIn(demo, page, owner);
     let isScanning = true;
     await page.route('**/api/v1/orders?*', (route) =>
@@ -117,7 +118,7 @@ export const orders = (demo) => ({
     const types = [...Array(190).fill('child'), ...Array(10).fill('adult')];
     const order = await sell(types, 'invoice', { name: 'Fernhill Primary School', email: 'office@fernhill.example' });
     const url = `${demo.url}/admin/order/${order.id}`;
-    const page = await visitor({ ...DESK, viewport: { width: 1440, height: 900 } });
+    const page = await visitor(onAnotherDay({ ...DESK, viewport: { width: 1440, height: 900 } }));
     await signIn(demo, page, await member('box_office'));
     const refused = await openWatched(page, url);
     await page.getByRole('cell', { name: '190 × Child' }).waitFor();
@@ -170,7 +171,7 @@ export const orders = (demo) => ({
     const { owner, showtime, call, sell } = await smallHouse(demo, 'Last Season');
     const order = await sell(['adult', 'adult'], 'cash', { name: 'Robin Ash' });
     const { event } = await call('PATCH', `/showtimes/${showtime}`, { starts_at: new Date().toISOString() });
-    const page = await visitor(PHONE);
+    const page = await visitor(onAnotherDay(PHONE));
     await signIn(demo, page, owner);
     await page.goto(`${demo.url}/admin/order/${order.id}`);
     await page.getByLabel('Select all tickets').check();

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { confirmPassword } from './clerk.mjs';
 import { api, houseOf, signIn, until } from './demo.mjs';
 import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** Letters and digits that nobody else has. */
 const mark = () => Date.now().toString(36).toUpperCase().slice(-6) + Math.random().toString(36).slice(2, 5).toUpperCase();
@@ -118,7 +119,7 @@ async function apps(demo, page) {
 
 /** On a phone: the invitation as it was written, and the way in that it has; then its new member changes and goes. */
 async function outbox(demo, { ada, house }) {
-  const page = await visitor(PHONE);
+  const page = await visitor(onAnotherDay(PHONE));
   await signIn(demo, page);
   await page.goto(`${demo.url}/admin/outbox`);
   await page.getByLabel('Sent by').selectOption('All houses');
@@ -143,7 +144,7 @@ async function outbox(demo, { ada, house }) {
 
 export const people = (demo) => ({
   'staff: vouchers are made, people invited, an app connected, and the outbox has the invitation': async () => {
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page);
     await vouchers(demo, page);
     const invited = await staff(demo, page);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { api, signIn } from './demo.mjs';
 import { barriers, DESK, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const look = async (page, what) => {
   assert.deepEqual(await barriers(page), [], what);
@@ -12,7 +13,7 @@ const look = async (page, what) => {
 export const plans = (demo) => ({
   'staff draw a seating plan, and see what a change does to sold seats': async () => {
     const venue = await api(demo, 'POST', '/api/v1/venues', { name: 'Paper house', address: 'Test 1', city: 'Vienna', country: 'AT', zone: 'Europe/Vienna' });
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     const button = (name) => page.getByRole('button', { name });
     const asked = page.getByRole('dialog');
     const status = (text) => page.locator('#plan-status').filter({ hasText: text }).waitFor();

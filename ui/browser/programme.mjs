@@ -4,6 +4,7 @@ import { sendNow } from './changes.mjs';
 import { api, signIn, until } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const HALF_HOUR_MS = 1_800_000;
 const read = (demo, id) => api(demo, 'GET', `/api/v1/showtimes/${id}`);
@@ -31,7 +32,7 @@ export const programme = (demo) => ({
     const { house, owner } = await newHouse(demo, `Globe ${Date.now()}`);
     const [event, tonight, first, second] = await eventWithDates(house, title, [new Date(Date.now() + HALF_HOUR_MS).toISOString(), '2099-10-24T18:30:00Z', '2099-10-25T19:30:00Z']);
     await Promise.all([sell(house, tonight, 2), sell(house, first, 3)]);
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page, owner);
     const row = (id) => page.locator(`tr[data-date=${id}]`);
     const dialog = page.getByRole('dialog');
@@ -91,7 +92,7 @@ export const programme = (demo) => ({
 
     // The day has this evening's figures, also at the thumb.
     await api(house, 'PATCH', `/api/v1/showtimes/${tonight}`, { state: 'postponed' });
-    const phone = await visitor(PHONE);
+    const phone = await visitor(onAnotherDay(PHONE));
     await signIn(demo, phone, owner);
     await phone.goto(`${demo.url}/admin`);
     assert.equal(await phone.locator(`[data-date=${tonight}] [data-count=sold]`).textContent(), '2');

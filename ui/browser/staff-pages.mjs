@@ -6,6 +6,7 @@ import { layoutFlaws, nextFrames, watch } from './flaws.mjs';
 import { longContent } from './long-content.mjs';
 import { onThreeNodes } from './nodes.mjs';
 import { DESK, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** A tablet gets the larger type and controls that are meant for fingers. */
 const SIZES = {
@@ -83,7 +84,7 @@ function addressesFor(role, addresses) {
 }
 
 async function enter(demo, member, locale, start = '') {
-  const page = await visitor({ ...DESK, locale });
+  const page = await visitor(onAnotherDay({ ...DESK, locale }));
   const watcher = watch(page);
   const settle = async (address) => {
     await page.waitForFunction(() => document.querySelector('main h1') && !document.querySelector('main .skeleton'));

@@ -6,10 +6,11 @@ import { api, linkTo, showtimeLike, signIn, until } from './demo.mjs';
 import { onThreeNodes } from './nodes.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { alone, barriers, DESK, fillIn, live, openList, pay, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** Somebody of staff: the demo's clerk. */
 async function clerk(demo, path, options = DESK) {
-  const page = await visitor(options);
+  const page = await visitor(onAnotherDay(options));
   await signIn(demo, page);
   await page.goto(demo.url + path);
   return page;
@@ -188,7 +189,7 @@ export const staff = (demo) => ({
       const token = (await linkTo(demo, who.email)).split('#')[1];
       const body = JSON.stringify({ token, name: 'Grace Hopper', password: who.password });
       assert.equal((await fetch(`${demo.url}/api/v1/account/links/follow`, { method: 'POST', headers: { 'content-type': 'application/json' }, body })).status, 200);
-      const page = await visitor(PHONE);
+      const page = await visitor(onAnotherDay(PHONE));
       await signIn(demo, page, who);
       await page.goto(demo.url + path);
       await page.getByRole('heading', { name: told }).waitFor();

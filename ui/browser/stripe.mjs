@@ -8,6 +8,7 @@ import { withOwnNode } from './own-node.mjs';
 import { newOperator } from './services.mjs';
 import { KEYS, startStripe } from './stripe-stand-in.mjs';
 import { barriers, DESK, fillIn, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 /** Runs something with a cluster of one node and the stand-in that it takes for Stripe. */
 async function withNode(run) {
@@ -91,7 +92,7 @@ export const stripeAccounts = () => ({
     const { house, owner } = await newOperator(cluster, 'Neuhof');
     const showtime = await houseOf(house, 200);
     await api(house, 'PATCH', `/api/v1/showtimes/${showtime}`, { hold_ttl_seconds: 600 });
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(house, page, owner);
     const button = (name) => page.getByRole('button', { name });
     const save = async (mode, { key, secret }) => {
@@ -211,7 +212,7 @@ export const stripeAccounts = () => ({
     await button('Check the account again').click();
     await page.locator('[data-alert=refused]').waitFor({ state: 'detached' });
 
-    const phone = await visitor({ ...PHONE, locale: 'de-DE' });
+    const phone = await visitor(onAnotherDay({ ...PHONE, locale: 'de-DE' }));
     await signIn(house, phone, owner);
     await phone.goto(`${house.url}/admin/payments`);
     await phone.locator('[data-stripe=live]').waitFor();

@@ -4,6 +4,7 @@ import { button, clerk, look } from './clerk.mjs';
 import { signIn } from './demo.mjs';
 import { openWatched, smallHouse } from './small-house.mjs';
 import { buy, DESK, live, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const INTERCEPTED = { ...DESK, serviceWorkers: 'block' };
 const need = (page, text) => page.locator('[data-need]', { hasText: text }).waitFor();
@@ -16,7 +17,7 @@ const answerWith = (page, change) =>
 export const today = (demo) => ({
   'today: open money is to do, and erasing its customer warns first': async () => {
     const { owner, call, sell, member } = await smallHouse(demo, 'Glass Orchard');
-    const page = await visitor(INTERCEPTED);
+    const page = await visitor(onAnotherDay(INTERCEPTED));
     await signIn(demo, page, owner);
     await page.route('**/sending-pauses', (route) => route.fulfill({ json: { has_mail_server: true, pauses: [] } }));
     await page.goto(`${demo.url}/admin`);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { api, houseOf, letters, signIn, until } from './demo.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { barriers, DESK, openLarge, pay, PHONE, state, tooWide, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const eur = (amount) => ({ amount, currency: 'EUR' });
 /** Price tiers for a date from `houseOf`: adults pay €15 and children €8. */
@@ -175,7 +176,7 @@ export const waitlist = (demo) => ({
     const { showtimes: [showtime], last } = await soldOut(demo);
     const wait = (name, quantity) => api(demo, 'POST', `/api/v1/showtimes/${showtime.id}/waitlist`, { quantity, buyer: { name, email: `${name}@example.org` } });
     const [grace, alan] = [await wait('grace', 3), await wait('alan', 1)];
-    const page = await visitor(DESK);
+    const page = await visitor(onAnotherDay(DESK));
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/house/${showtime.id}`);
     await page.getByRole('link', { name: 'Waitlist (2)' }).click();

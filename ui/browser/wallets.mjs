@@ -7,13 +7,14 @@ import { tmpdir } from 'node:os';
 import { button, look } from './clerk.mjs';
 import { api, showtimeLike, signIn } from './demo.mjs';
 import { alone, DESK, PHONE, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 async function use(demo, folder) {
   const openssl = (words) => execFileSync('openssl', `req -x509 -newkey rsa:2048 -nodes ${words}`.split(' '), { cwd: folder, stdio: 'ignore' });
   openssl('-days 90 -subj /CN=WWDR -keyout wwdr.key -out wwdr.pem');
   openssl('-days 20 -subj /UID=pass.org.example/OU=TEAM -CA wwdr.pem -CAkey wwdr.key -keyout pass.key -outform DER -out pass.cer');
 
-  const page = await visitor(DESK);
+  const page = await visitor(onAnotherDay(DESK));
   await signIn(demo, page);
   await page.goto(`${demo.url}/admin/wallets`);
   const apple = page.locator('[data-wallet=apple]');

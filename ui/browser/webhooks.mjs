@@ -7,12 +7,13 @@ import { text } from 'node:stream/consumers';
 import { look } from './clerk.mjs';
 import { api, signIn, until } from './demo.mjs';
 import { DESK, visitor } from './visitor.mjs';
+import { onAnotherDay } from './zones.mjs';
 
 const signed = (secret, { headers, body }) =>
   `v1,${createHmac('sha256', Buffer.from(secret.slice('whsec_'.length), 'base64')).update(`${headers['webhook-id']}.${headers['webhook-timestamp']}.${body}`).digest('base64')}`;
 
 async function manage(demo, server) {
-  const page = await visitor(DESK);
+  const page = await visitor(onAnotherDay(DESK));
   await signIn(demo, page);
   await page.goto(`${demo.url}/admin/webhooks/new`);
   await page.getByLabel('URL').fill(server.url.replace('//', '//ada:secret@'));

@@ -13,7 +13,7 @@
   import Briefing from './Briefing.svelte';
   import Camera from './Camera.svelte';
   import { scanOf } from './codes';
-  import { ago } from './days';
+  import { ago } from './door/ago';
   import { accessName } from './door/access';
   import Find from './door/Find.svelte';
   import { type Outcome, outcomeOf, verdictOf } from './door/outcome';

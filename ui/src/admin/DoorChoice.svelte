@@ -4,7 +4,8 @@
   import { type Problem, problemOf } from '../api/problem';
   import { dayShort, time } from '../i18n/format';
   import Exact from '../parts/Exact.svelte';
-  import { firstDoors, oncePerDay } from './entry-slots';
+  import { byEntry } from './dates/days';
+  import { firstDoors } from './entry-slots';
   import { keptShowtimes } from './kept-door';
   import Head from './frame/Head.svelte';
   import { type Listed, OVER_MS } from './programme';
@@ -20,7 +21,7 @@
     } catch (error) {
       problem = problemOf(error);
       const kept = (await keptShowtimes().catch(() => [])).map(({ showtime, event }) => ({ ...showtime, title: event.title }));
-      all = oncePerDay(kept).sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
+      all = byEntry(kept).map(([first]) => first).sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
     }
   });
 </script>

@@ -1,7 +1,6 @@
 <!-- The API keys of one's organization: which there are and whether they are used, new ones, ending one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
-  import { date, localZone as zone } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import { Work } from '../parts/work.svelte';
   import Head from './frame/Head.svelte';
@@ -9,6 +8,8 @@
   import Refusal from './Refusal.svelte';
   import { operates } from './session.svelte';
   import Copy from './books/Copy.svelte';
+  import { dateTime, houseZone } from './days';
+  import { momentOf } from './wall';
   import { tell } from 'texts:admin';
 
   let { id: _ }: { id: string } = $props();
@@ -24,7 +25,7 @@
   let [name, expires] = $state(['', '']);
   let scopes: Scope[] = $state(['read']);
 
-  const at = (moment: string | null | undefined, none: string) => (moment ? date(moment, zone, { dateStyle: 'medium', timeStyle: 'short' }) : none);
+  const at = (moment: string | null | undefined, none: string) => (moment ? dateTime(moment) : none);
   async function load(cursor?: string): Promise<void> {
     const answer = await given(client.GET('/api/v1/keys', { params: { query: { limit: PAGE, ...(cursor ? { cursor } : {}) } } }));
     items = [...(cursor ? (items ?? []) : []), ...answer.items];
@@ -34,7 +35,7 @@
   const create = (event: Event) => {
     event.preventDefault();
     void work.do(async () => {
-      const expires_at = expires ? new Date(`${expires}T23:59:59`).toISOString() : null;
+      const expires_at = expires ? momentOf(`${expires}T23:59:59`, houseZone) : null;
       made = await given(client.POST('/api/v1/keys', { body: { name: name.trim(), scopes, expires_at } }));
       [name, expires] = ['', ''];
       await load();

@@ -3,8 +3,8 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../api/client';
   import { every } from '../api/every';
-  import { date, localZone } from '../i18n/format';
   import { Work } from '../parts/work.svelte';
+  import { dateTime } from './days';
   import { word } from 'texts:admin-orders';
   import Refusal from './Refusal.svelte';
   import { may } from './session.svelte';
@@ -12,7 +12,6 @@
 
   let { order, valid }: { order: string; valid: boolean } = $props();
   const params = $derived({ path: { order } });
-  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
 
   let letters: Schemas['OrderLetter'][] = $state.raw([]);
   const work = new Work();
@@ -29,7 +28,7 @@
 {#if work.problem}<Refusal problem={work.problem} />{/if}
 <ul class="plain" data-letters>
   {#each letters as letter (letter.id)}
-    <li><span>{tell(`letter.${letter.detail ?? letter.about}` as StaffKey)} <span class="tag" class:ok={letter.state === 'sent'} class:warn={letter.state === 'failed'}>{letter.state === 'waiting' ? word('order.letter.waiting') : tell(`letters.${letter.state}` as StaffKey)}</span><br /><span class="small dim">{at(letter.settled_at ?? letter.at)} · {letter.to}</span>{#if letter.why}<br />{letter.why}{/if}</span></li>
+    <li><span>{tell(`letter.${letter.detail ?? letter.about}` as StaffKey)} <span class="tag" class:ok={letter.state === 'sent'} class:warn={letter.state === 'failed'}>{letter.state === 'waiting' ? word('order.letter.waiting') : tell(`letters.${letter.state}` as StaffKey)}</span><br /><span class="small dim">{dateTime(letter.settled_at ?? letter.at)} · {letter.to}</span>{#if letter.why}<br />{letter.why}{/if}</span></li>
   {:else}<li class="dim">{tell('letters.none')}</li>{/each}
 </ul>
 {#if valid && may('sell')}<p><button class="button quiet" type="button" disabled={work.busy} onclick={send}>{tell('letters.send')}</button></p>{/if}

@@ -5,7 +5,7 @@
   import { client, given, type Schemas } from '../api/client';
   import { now as clock } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
-  import { date, localZone as zone, money } from '../i18n/format';
+  import { date, money } from '../i18n/format';
   import { hasOnlyLines, showsLines } from '../lines/lines';
   import Answered from '../parts/Answered.svelte';
   import Exact from '../parts/Exact.svelte';
@@ -14,6 +14,7 @@
   import Buyer from './Buyer.svelte';
   import Confirm from './Confirm.svelte';
   import OrderCustomer from './customers/OrderCustomer.svelte';
+  import { dateTime, houseZone } from './days';
   import ExchangeActions from './exchange/Actions.svelte';
   import Resale from './exchange/Resale.svelte';
   import type { OrderPage } from './exchange/task.svelte';
@@ -66,7 +67,6 @@
 
   let { id }: { id: string } = $props();
   const STEPS_SHOWN = 6;
-  const at = (when: string) => date(when, zone, { dateStyle: 'medium', timeStyle: 'short' });
 
   let order: Schemas['Order'] | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
@@ -194,7 +194,7 @@
   /** Empty if the order has only one performance, which the heading names. */
   function performanceOf(showtime: string): string {
     const item = shows.length > 1 && shows.find((one) => one.showtime === showtime);
-    return item ? `${item.title}, ${date(item.starts_at, item.zone, { dateStyle: 'medium', timeStyle: 'short' })}` : '';
+    return item ? `${item.title}, ${dateTime(item.starts_at, item.zone)}` : '';
   }
   function labelOf(ticket: string | null | undefined): string | undefined {
     const found = order?.tickets.find((one) => one.id === ticket);
@@ -220,7 +220,7 @@
   <Refusal {problem} retry={load} />
 {:else if order}
   <Head title={order.buyer.name || tell('orders.desk')} window="{tell('order')} {order.booking_reference}" state={order.state} back={list}>
-    {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each subscriptions as { id: subscription, name }, i (subscription)}{i ? ' · ' : ''}<a href="/admin/subscription/{subscription}">{name}</a>{/each}{#each order ? singlePerformances(order) : [] as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i || subscriptions.length ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={date(starts, local, { dateStyle: 'medium', timeStyle: 'short' })} />{/each}{/snippet}
+    {#snippet sub()}{#if order}<span class="vh">{tell('orders.number')}</span> <strong class="num"><Exact text={order.booking_reference} /></strong> <State {order} {isOverdue} />{/if} {#each subscriptions as { id: subscription, name }, i (subscription)}{i ? ' · ' : ''}<a href="/admin/subscription/{subscription}">{name}</a>{/each}{#each order ? singlePerformances(order) : [] as { showtime, title, starts_at: starts, zone: local }, i (showtime)}{i || subscriptions.length ? ' · ' : ''}<a href="/admin/house/{showtime}">{title}</a>, <Exact text={dateTime(starts, local)} />{/each}{/snippet}
     {#if !picked.length && valid.some((ticket) => ticket.season_ticket) && may('sell')}<button class="button" type="button" onclick={printCards}>{word('order.print.cards', { n: order.season_tickets?.length ?? 0 })}</button>{/if}
     {#if valid.length && may('sell')}<AddExtras {order} {performanceOf} />{/if}
     {#if toPrint.length && may('sell')}<button class="button" type="button" onclick={() => (asks = 'print')}>{word('reprint.do', { n: toPrint.length })}</button>{/if}
@@ -241,7 +241,7 @@
   {/each}
   {#if order.additions}<AdditionsDue additions={order.additions} />{/if}
   {#if order.unpaid?.amount}
-    <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, zone, { dateStyle: 'long' })} /></span>{/if}{#if recordsPayments}<span class="row push">{#if due && may('bank')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}{#if may('sell') || !due}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('bank') ? 'owed.record.other' : 'owed.record')}</button>{/if}</span>{/if}</div>
+    <div class="note warn row"><strong><Filled text={word(isOnInvoice(order) ? 'owed.unpaid.more' : 'owed.payment.more')} amount={money(order.unpaid)} /></strong>{#if payBy}<span data-due><Filled text={word(isOverdue ? 'owed.overdue.since' : 'owed.by')} day={date(payBy, houseZone, { dateStyle: 'long' })} /></span>{/if}{#if recordsPayments}<span class="row push">{#if due && may('bank')}<button class="button" type="button" onclick={() => (asks = 'transfer')}>{word('owed.transfer.record')}</button>{/if}{#if may('sell') || !due}<button class="button" type="button" onclick={() => (asks = 'payment')}>{word(due && may('bank') ? 'owed.record.other' : 'owed.record')}</button>{/if}</span>{/if}</div>
   {/if}
   {#if order.invoice_missing?.length && !moving}<MissingInvoice missing={order.invoice_missing} onissue={() => (issuing = true)} />{/if}
   <PendingExchange {order} onchange={(now) => settled(now, '')} />
@@ -303,7 +303,7 @@
           {#if order.history.length > STEPS_SHOWN && !showsAllSteps}<button class="button quiet" type="button" onclick={() => (showsAllSteps = true)}>{word('order.history.all', { n: order.history.length })}</button>{/if}
           <ol class="plain history">
             {#each order.history.slice(showsAllSteps ? 0 : -STEPS_SHOWN) as step, n (n)}
-              <li><span class="small dim">{at(step.at)} · {by(step)}</span><span><strong>{tell(`step.${stepName(order, step)}` as StaffKey)}</strong>{#if !step.from && labelOf(step.ticket)}<br /><Exact text={labelOf(step.ticket) ?? ''} />{/if}{#if step.step === 'exchanged' && step.exchange}<ExchangeStep {order} id={step.exchange} bands={tiers} />{/if}{#if step.from}<br />{step.from} → {step.to}{/if}{#if step.why}<br />{step.step === 'refund_failed' ? failureText(step.why) : step.why}{/if}</span></li>
+              <li><span class="small dim">{dateTime(step.at)} · {by(step)}</span><span><strong>{tell(`step.${stepName(order, step)}` as StaffKey)}</strong>{#if !step.from && labelOf(step.ticket)}<br /><Exact text={labelOf(step.ticket) ?? ''} />{/if}{#if step.step === 'exchanged' && step.exchange}<ExchangeStep {order} id={step.exchange} bands={tiers} />{/if}{#if step.from}<br />{step.from} → {step.to}{/if}{#if step.why}<br />{step.step === 'refund_failed' ? failureText(step.why) : step.why}{/if}</span></li>
             {/each}
           </ol>
         </section>

@@ -3,16 +3,17 @@
   import { client, given } from '../api/client';
   import { now } from '../api/now.svelte';
   import { type Problem, problemOf } from '../api/problem';
-  import { date as shown, dayKey, localZone as mine, percent } from '../i18n/format';
+  import { date as shown, percent } from '../i18n/format';
   import { language } from '../i18n/words.svelte';
   import Exact from '../parts/Exact.svelte';
-  import { entriesOf } from './dates/days';
+  import { daysAmong, entriesOf } from './dates/days';
+  import { houseZone } from './days';
   import Head from './frame/Head.svelte';
   import { method } from './payments/method';
   import { every, isNew, type Listed, toCome } from './programme';
   import Evening from './programme/Evening.svelte';
   import { seats, sold, takings } from './programme/events';
-  import { dayOf } from './programme/months';
+  import { dayOf, playsToday } from './programme/months';
   import Needs from './programme/Needs.svelte';
   import { type Sales, SalesOfToday } from './programme/sales';
   import { isPaymentSkipped } from './programme/skipped.svelte';
@@ -50,9 +51,10 @@
   const at = $derived(Math.floor(now() / EVERY_MS) * EVERY_MS);
   const iso = (ms: number) => new Date(ms).toISOString();
   /** Also what began yesterday and is not over. */
-  const isToday = (date: Listed) => dayOf(date) === dayKey(iso(at), date.zone ?? 'UTC') || (Date.parse(date.starts_at) < at && !isOver(date, at));
-  const today = $derived(entriesOf((all ?? []).filter(isToday), at));
-  const next = $derived(entriesOf((all ?? []).filter((date) => !isToday(date) && Date.parse(date.starts_at) > at), at).slice(0, NEXT));
+  const isToday = (date: Listed) => playsToday(date, at) || (Date.parse(date.starts_at) < at && !isOver(date, at));
+  const today = $derived(entriesOf(all ?? [], at).filter(isToday));
+  const later = (dates: Listed[]) => entriesOf(dates, at).filter((date) => !isToday(date) && Date.parse(date.starts_at) > at);
+  const next = $derived(later(all ?? []).slice(0, NEXT));
   const plays = (date: Listed) => !['draft', 'postponed', 'cancelled'].includes(date.state ?? 'draft');
   const tonight = $derived(today.filter(plays));
   const week = $derived(season?.filter((date) => plays(date) && Date.parse(date.starts_at) < at + 7 * DAY_MS) ?? []);
@@ -65,8 +67,8 @@
 
   /** Whether the list reaches beyond the last day that is shown, so that no time slot of that day is missing. */
   function isEnough(found: Listed[]): boolean {
-    const [shownLast, readLast] = [entriesOf(found.filter((date) => !isToday(date) && Date.parse(date.starts_at) > at), at)[NEXT - 1], found.at(-1)];
-    return !!shownLast && !!readLast && dayOf(readLast) > dayOf(shownLast);
+    const [shownLast, readLast] = [later(found)[NEXT - 1], found.at(-1)];
+    return !!shownLast && !!readLast && daysAmong(found)(readLast) > dayOf(shownLast);
   }
   repeat(EVERY_MS, async () => {
     try {
@@ -105,7 +107,7 @@
   }
 </script>
 
-<Head title={tell('today')} sub={shown(iso(at), mine, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' })}>
+<Head title={tell('today')} sub={shown(iso(at), houseZone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' })}>
   {#if manages}<a class="button" href="/admin/programme">{word('programme.today.all')}</a><a class="button" href="/admin/event/new">{word('programme.new')}</a>{/if}
 </Head>
 {#if staff}{#await import('./register/RegisterNote.svelte') then { default: RegisterNote }}<RegisterNote />{/await}{/if}
@@ -122,7 +124,7 @@
       <header><h2>{tell('today.now')}</h2>{#if tonight.length}<span class="dim push" data-tonight={sold(tonight)}>{word('programme.today.of', { sold: sold(tonight), n: seats(tonight) })}{#if takings(tonight)}, <Exact text={takings(tonight, true)} />{/if}</span>{/if}</header>
       {#if today.length}<ul class="plain">{#each today as date (date.id)}<Evening {date} {at} {staff} next={date === soonest} inside={inside[date.id]} />{/each}</ul>{:else}<p class="in dim">{tell('today.none')}</p>{/if}
     </section>
-    {#if staff}<div class="beside"><Needs dates={needing} {at} {chores} {datesAre} />{#await import('./renewal/Running.svelte') then { default: Running }}<Running zone={all[0]?.zone ?? mine} />{/await}{#if may('finance')}{#await import('./programme/Advance.svelte') then { default: Advance }}<Advance dates={season ?? []} />{/await}{/if}</div>{/if}
+    {#if staff}<div class="beside"><Needs dates={needing} {at} {chores} {datesAre} />{#await import('./renewal/Running.svelte') then { default: Running }}<Running zone={all[0]?.zone ?? houseZone} />{/await}{#if may('finance')}{#await import('./programme/Advance.svelte') then { default: Advance }}<Advance dates={season ?? []} />{/await}{/if}</div>{/if}
     {#if staff && season}
       <dl class="figures">
         {#if sales}

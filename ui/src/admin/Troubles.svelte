@@ -2,9 +2,10 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../api/client';
   import { type Problem, problemOf } from '../api/problem';
-  import { dayShort, localZone as zone, time } from '../i18n/format';
+  import { dayShort, time } from '../i18n/format';
   import Confirm from './Confirm.svelte';
   import Exact from '../parts/Exact.svelte';
+  import { houseZone } from './days';
   import { failureText } from './orders/failure';
   import Refusal from './Refusal.svelte';
   import { repeat } from './repeat.svelte';
@@ -69,7 +70,7 @@
       {#each tasks as task (task.id)}
         <li data-task={task.id}>
           <p><strong>{tell(`duty.${task.duty}` as 'duty.refund')}</strong> · <a href="/admin/order/{task.order}">{tell('trouble.order')}</a><br />
-            <span class="small">{failureText(task.trouble?.why ?? '')} · {dayShort(task.since, zone)}, <Exact text={time(task.since, zone)} />{#if !task.trouble?.for_good}{' · '}{tell('trouble.goes.on')}{/if}</span></p>
+            <span class="small">{failureText(task.trouble?.why ?? '')} · {dayShort(task.since, houseZone)}, <Exact text={time(task.since, houseZone)} />{#if !task.trouble?.for_good}{' · '}{tell('trouble.goes.on')}{/if}</span></p>
           <p class="row"><button class="button small" type="button" disabled={busy} onclick={() => again(task)}>{tell('trouble.again')}</button>
             <button class="button small" type="button" disabled={busy} onclick={() => (asks = { task, done: true })}>{tell('trouble.done')}</button>
             {#if refunds[task.id] === 'failed'}<a class="button small" href="/admin/order/{task.order}?payout={task.refund}">{tell('trouble.payout')}</a>

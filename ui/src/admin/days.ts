@@ -1,18 +1,32 @@
-//! Days of a search, as the reader's calendar has them, and how long ago something was.
-import { language } from '../i18n/words.svelte';
+// Days and times on the staff pages are the house's, wherever the browser is. A performance has the zone of its venue,
+// which callers pass. `wall.ts` does the arithmetic.
+import { cluster } from '../api/clock';
+import { now } from '../api/now.svelte';
+import { date, dayKey, localZone } from '../i18n/format';
+import { addDays, momentOf } from './wall';
 
-/** When a day, or one so many later, begins where the reader is; nothing for no day. */
-export function startOf(day: string, later = 0): string {
-  if (!day) return '';
-  const at = new Date(`${day}T00:00`);
-  at.setDate(at.getDate() + later);
-  return at.toISOString();
+/** The zone in which the server counts the house's days. `frame/zone.ts` sets it before a page is shown. */
+export let houseZone = localZone;
+
+/** A house without a venue has no zone yet, so it gets the browser's, which its first venue then proposes. */
+export function setHouseZone(zone: string | undefined): void {
+  houseZone = zone ?? localZone;
 }
 
-const MINUTE_MS = 60_000;
-/** How long ago something was, in words: in minutes, and in hours from the second one on. */
-export function ago(ms: number): string {
-  const minutes = Math.max(0, Math.floor(ms / MINUTE_MS));
-  const words = new Intl.RelativeTimeFormat(language(), { numeric: 'auto' });
-  return minutes < 120 ? words.format(-minutes, 'minute') : words.format(-Math.floor(minutes / 60), 'hour');
-}
+/** The day of a time in ms, such as `2027-01-08`. */
+export const dayAt = (ms: number, zone = houseZone): string => dayKey(new Date(ms).toISOString(), zone);
+
+/** By the server's clock. Whatever is derived from it follows at midnight. */
+export const today = (zone = houseZone): string => dayAt(now(), zone);
+
+export const isThisYear = (at: string, zone: string): boolean =>
+  dayKey(at, zone).slice(0, 4) === dayAt(cluster.now(), zone).slice(0, 4);
+
+/** When a day begins, or the one so many days later. It is empty for an empty field. */
+export const startOf = (day: string, later = 0): string =>
+  Number.isNaN(Date.parse(`${day}T00:00Z`)) ? '' : momentOf(`${addDays(day, later)}T00:00`, houseZone);
+
+export const dateOnly = (at: string, zone = houseZone): string => date(at, zone, { dateStyle: 'medium' });
+
+export const dateTime = (at: string, zone = houseZone): string =>
+  date(at, zone, { dateStyle: 'medium', timeStyle: 'short' });

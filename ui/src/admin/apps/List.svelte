@@ -1,10 +1,10 @@
 <!-- Programs of others that the house has connected: what each may do, and ending one. -->
 <script lang="ts">
   import { client, given } from '../../api/client';
-  import { date, localZone } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import { every } from '../../api/every';
+  import { dateOnly } from '../days';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
@@ -15,7 +15,6 @@
   let apps: App[] | undefined = $state.raw();
   let ends: App | undefined = $state.raw();
 
-  const day = (at: string) => date(at, localZone, { dateStyle: 'medium' });
   const may = (app: App) => (app.scopes ?? []).map((scope) => (scope === 'cluster' ? scope : tell(`scope.${scope}`))).join(' · ') || word('apps.may.none');
   const load = () => work.do(async () => {
     apps = await every((query) => given(client.GET('/api/v1/clients', { params: { query } })));
@@ -38,8 +37,8 @@
       <tbody>
         {#each apps as app (app.id)}
           <tr data-app={app.name}>
-            <th scope="row" class="whole"><a href="/admin/apps/{app.id}">{app.name}</a>{#if app.secret_expires_at}<br /><span class="tag warn">{word('apps.expires', { date: day(app.secret_expires_at) })}</span>{/if}</th>
-            <td class="whole grow">{may(app)}</td><td class="day" data-name={word('apps.since')}>{day(app.created_at)}</td>
+            <th scope="row" class="whole"><a href="/admin/apps/{app.id}">{app.name}</a>{#if app.secret_expires_at}<br /><span class="tag warn">{word('apps.expires', { date: dateOnly(app.secret_expires_at) })}</span>{/if}</th>
+            <td class="whole grow">{may(app)}</td><td class="day" data-name={word('apps.since')}>{dateOnly(app.created_at)}</td>
             <td><span class="acts"><button type="button" disabled={work.busy} aria-label={word('apps.end.of', { name: app.name })} onclick={() => (ends = app)}>{word('apps.end')}</button></span></td>
           </tr>
         {/each}

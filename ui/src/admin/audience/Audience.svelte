@@ -2,11 +2,12 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { date, day, time } from '../../i18n/format';
+  import { day, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
   import Confirm from '../Confirm.svelte';
+  import { dateTime } from '../days';
   import { type Shown, shown } from '../programme';
   import Head from '../frame/Head.svelte';
   import Performances from '../house/Performances.svelte';
@@ -127,7 +128,7 @@
       {@const status = statusOf(message)}
       <li data-message={status}>
         <div class="row between"><strong>{message.subject}</strong><span class="tag" class:ok={status === 'sent'} class:warn={status === 'waiting' || status === 'unsent'}>{word(`audience.is.${status}`)}</span></div>
-        <p class="small dim">{named(message.audience)}{message.showtime_count > 1 ? `, ${word('audience.performances', { n: message.showtime_count })}` : ''} · {date(message.at, one.zone, { dateStyle: 'medium', timeStyle: 'short' })} · <span data-sent={message.accepted}>{word('audience.progress', { sent: message.accepted, people: message.people })}</span>{#if message.failed}&nbsp;· {word('audience.failed', { n: message.failed })}{/if}</p>
+        <p class="small dim">{named(message.audience)}{message.showtime_count > 1 ? `, ${word('audience.performances', { n: message.showtime_count })}` : ''} · {dateTime(message.at, one.zone)} · <span data-sent={message.accepted}>{word('audience.progress', { sent: message.accepted, people: message.people })}</span>{#if message.failed}&nbsp;· {word('audience.failed', { n: message.failed })}{/if}</p>
         {#if message.state === 'sending'}
           <span class="bar" aria-hidden="true"><i style:inline-size="{(message.accepted / Math.max(1, message.people)) * 100}%"></i></span>
           <button class="button small" type="button" disabled={work.busy} aria-label={word('audience.stop.of', { subject: message.subject })} onclick={() => stop(message.id)}>{word('audience.stop')}</button>

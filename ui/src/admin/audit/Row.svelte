@@ -1,23 +1,24 @@
 <!-- One audit entry: when, what happened, and the values that changed. -->
 <script lang="ts">
-  import { date, localZone as zone } from '../../i18n/format';
+  import { date } from '../../i18n/format';
+  import { dateOnly, dateTime, houseZone } from '../days';
   import { type Deed, sentence } from '../deeds';
   import ChangedFields from './ChangedFields.svelte';
   import { word } from './words';
 
   let { deed, onfilter }: { deed: Deed; onfilter: (only: { actor?: string; object?: string }) => void } = $props();
-  const venueZone = $derived(deed.performance?.zone ?? zone);
+  const venueZone = $derived(deed.performance?.zone ?? houseZone);
 </script>
 
 <tr data-deed={deed.action}>
   <td class="num when">
-    {date(deed.at, zone, { dateStyle: 'medium' })}<br />
-    <span class="small dim">{date(deed.at, zone, { timeStyle: 'medium' })}</span>
+    {dateOnly(deed.at)}<br />
+    <span class="small dim">{date(deed.at, houseZone, { timeStyle: 'medium' })}</span>
   </td>
   <td class="whole what">
     {sentence(deed)}
     {#if deed.performance}<span class="dim">
-        ({date(deed.performance.starts_at, venueZone, { dateStyle: 'medium', timeStyle: 'short' })})
+        ({dateTime(deed.performance.starts_at, venueZone)})
       </span>
     {:else if deed.object.startsWith('ord_')}<a class="when" href="/admin/order/{deed.object}">
         {deed.object_name ?? word('sale.order')}

@@ -1,6 +1,7 @@
 // The old and new values of an audit entry, in words.
-import { date, lasting, locale, type Money, money } from '../../i18n/format';
+import { lasting, locale, type Money, money } from '../../i18n/format';
 import { sayIf } from '../../i18n/words.svelte';
+import { dateTime } from '../days';
 
 type Value = { text?: string; keyword?: string; number?: number; seconds?: number; time?: string; money?: Money };
 type Change = { field: string; of?: string | null; before?: Value | null; after?: Value | null };
@@ -14,7 +15,7 @@ function format(value: Value | null | undefined, zone: string): string {
     return sayIf(`audit.is.${keyword}`) ?? sayIf(`member.${keyword}`) ?? sayIf(`state.${keyword}`) ?? plain(keyword);
   if (number !== undefined) return number.toLocaleString(locale());
   if (seconds !== undefined) return lasting(seconds);
-  if (time) return date(time, zone, { dateStyle: 'medium', timeStyle: 'short' });
+  if (time) return dateTime(time, zone);
   return amount ? money(amount) : text || '–';
 }
 

@@ -1,5 +1,5 @@
 //! Figures and times as the till, the reports and the invoices show them.
-import { date, localZone, money, percent } from '../../i18n/format';
+import { date, money, percent } from '../../i18n/format';
 import { language } from '../../i18n/words.svelte';
 
 export const count = (value: number): string => value.toLocaleString(language());
@@ -10,6 +10,5 @@ export const amountIn = (currency: string) => (amount: number, short = false): s
 /** The same, with a plus sign before positive amounts. */
 export const signedIn = (currency: string) => (amount: number): string => (amount > 0 ? '+' : '') + amountIn(currency)(amount);
 
-export const dateTime = (at: string, zone = localZone): string => date(at, zone, { dateStyle: 'medium', timeStyle: 'short' });
 /** A calendar day such as `2027-01-08`. */
 export const calendarDay = (day: string): string => date(day, 'UTC', { dateStyle: 'medium' });

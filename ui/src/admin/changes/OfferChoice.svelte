@@ -4,8 +4,8 @@
   import { cluster } from '../../api/clock';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { dateTime } from '../books/format';
   import Confirm from '../Confirm.svelte';
+  import { dateTime } from '../days';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { type ChoiceDraft, choiceOf, newChoice } from './choice';

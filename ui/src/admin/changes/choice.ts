@@ -1,5 +1,6 @@
 // The choice that customers of a cancelled or postponed performance can be offered.
 import type { Schemas } from '../../api/client';
+import { dayAt } from '../days';
 import { addDays, momentOf, wallOf } from '../wall';
 
 export type Choice = NonNullable<Schemas['Showtime']['choice']>;
@@ -15,7 +16,7 @@ export function newChoice(
   now: number,
 ): ChoiceDraft {
   const zone = showtime?.zone ?? 'UTC';
-  const today = wallOf(new Date(now).toISOString(), zone).slice(0, 10);
+  const today = dayAt(now, zone);
   const open = showtime?.choice;
   const outcome = open?.default ?? 'keep';
   return {

@@ -1,7 +1,7 @@
 // The rows of a preview, and what staff have decided about them.
 import type { Schemas } from '../../api/client';
-import { cluster } from '../../api/clock';
 import { date, time } from '../../i18n/format';
+import { isThisYear } from '../days';
 import { CHANGED_SEATS_MAX, CHANGED_SHOWTIMES_MAX } from '../limits';
 
 export type Edit = Schemas['ShowtimeEdit'];
@@ -39,6 +39,6 @@ export function withNewWarnings(rows: Row[], decisions: Decisions): string[] {
 }
 
 export function when(at: string, zone: string): string {
-  const year = new Date(at).getFullYear() === new Date(cluster.now()).getFullYear() ? undefined : 'numeric';
+  const year = isThisYear(at, zone) ? undefined : 'numeric';
   return `${date(at, zone, { weekday: 'short', day: 'numeric', month: 'short', year })}, ${time(at, zone)}`;
 }

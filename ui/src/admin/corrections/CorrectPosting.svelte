@@ -5,9 +5,10 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Amount from '../books/Amount.svelte';
-  import { amountIn, dateTime, signedIn } from '../books/format';
+  import { amountIn, signedIn } from '../books/format';
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';
+  import { dateTime } from '../days';
   import { Once } from '../kit/once';
   import { Payment, recordsOnlyTransfers } from '../paying/payment.svelte';
   import type { Method } from '../paying/tenders';

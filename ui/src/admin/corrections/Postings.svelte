@@ -1,8 +1,9 @@
 <!-- What staff recorded by hand, each entry with its corrections and a button to correct it. -->
 <script lang="ts">
   import Exact from '../../parts/Exact.svelte';
-  import { amountIn, dateTime } from '../books/format';
+  import { amountIn } from '../books/format';
   import { methodName } from '../books/words';
+  import { dateTime } from '../days';
   import CodeLink from '../gifts/CodeLink.svelte';
   import { recordsOnlyTransfers } from '../paying/payment.svelte';
   import CorrectPosting from './CorrectPosting.svelte';

@@ -1,14 +1,15 @@
 <!-- A booking that was made while two customers were merged, and the choice of whose it is. -->
 <script lang="ts">
-  import { date, money } from '../../i18n/format';
+  import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import { dateTime } from '../days';
   import { type Booking, type Names, SIDES } from './unmerge';
   import { word } from 'texts:admin-customers';
 
   let { booking, names, onmove }: { booking: Booking; names: Names; onmove: () => void } = $props();
   const { id, kind, booking_reference, title, starts_at, zone, total, owner } = $derived(booking);
-  const when = $derived(starts_at && date(starts_at, zone ?? 'UTC', { dateStyle: 'medium', timeStyle: 'short' }));
+  const when = $derived(starts_at && dateTime(starts_at, zone ?? 'UTC'));
 </script>
 
 <fieldset data-booking={id}>

@@ -2,8 +2,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Schemas } from '../../api/client';
+  import { dateOnly } from '../days';
   import type { Answer, Channel } from './caller';
-  import { localDay } from './customer';
   import RefusedBy from './RefusedBy.svelte';
   import { word } from 'texts:admin-customers';
 
@@ -41,7 +41,7 @@
     <div class="row">
       {name}
       <span class="tag" class:ok={earlier.state === 'granted'}>{word(`cus.state.${earlier.state}`)}</span>
-      <span class="small dim">{localDay(earlier.at)}</span>
+      <span class="small dim">{dateOnly(earlier.at)}</span>
       {#if !isChanging && !answer}
         <button class="button quiet push" type="button" aria-label="{word('cus.change')}: {name}" onclick={change}>
           {word('cus.change')}

@@ -1,11 +1,11 @@
 <!-- A customer's answer about marketing for each channel, with its proof, and recording a new one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone as zone } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { CHANNELS } from '../../marketing/channels';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { dateTime } from '../days';
   import Refusal from '../Refusal.svelte';
   import { pathOf, type Profile } from './customer';
   import RefusedBy from './RefusedBy.svelte';
@@ -54,7 +54,7 @@
         <RefusedBy {consent} />
       {:else if consent}
         <div class="small dim">
-          {word(`cus.source.${consent.source}`)}, {date(consent.at, zone, { dateStyle: 'medium', timeStyle: 'short' })}
+          {word(`cus.source.${consent.source}`)}, {dateTime(consent.at)}
           {#if consent.wording}<br /><q>{consent.wording}</q>{/if}
         </div>
       {/if}

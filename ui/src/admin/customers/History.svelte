@@ -6,10 +6,11 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { signedIn } from '../books/format';
+  import { dateOnly } from '../days';
   import { Paged } from '../kit/paged.svelte';
   import State from '../orders/State.svelte';
   import Refusal from '../Refusal.svelte';
-  import { localDay, type Profile } from './customer';
+  import { type Profile } from './customer';
   import { type Entry, historyOf } from './history';
   import UndoMerge from './UndoMerge.svelte';
   import { word } from 'texts:admin-customers';
@@ -38,7 +39,7 @@
   <ol class="plain todo">
     {#each entries as { at, text, more, link, amount, order, record }, nth (nth)}
       <li>
-        <time class="dim" datetime={at}>{localDay(at)}</time>
+        <time class="dim" datetime={at}>{dateOnly(at)}</time>
         <div class="what">
           <strong>{text}</strong>
           {#if link}<a href={link.href}><Exact text={link.text} /></a>{/if}

@@ -8,8 +8,9 @@
   import Exact from '../../parts/Exact.svelte';
   import { inWords } from '../../show/rows';
   import { outcomesInWords } from '../calls/outcomes';
+  import { dateOnly } from '../days';
   import { saleItem, timeLeft } from '../desk/items.svelte';
-  import { localDay, type Profile, startOf } from './customer';
+  import { type Profile, startOf } from './customer';
   import { word } from 'texts:admin-customers';
 
   /** `children` go between the two lists. */
@@ -79,7 +80,7 @@
           </div>
         </div>
         {#if day}<span class="tag warn">{word('cus.postponed.choose', { day })}</span>{/if}
-        {#if visit.held_until}<span class="tag warn">{word('cus.held', { day: localDay(visit.held_until) })}</span>{/if}
+        {#if visit.held_until}<span class="tag warn">{word('cus.held', { day: dateOnly(visit.held_until) })}</span>{/if}
         {#if visit.order}
           <a href="/admin/order/{visit.order}"><Exact text={visit.booking_reference ?? ''} /></a>
         {:else}

@@ -1,6 +1,6 @@
 // Reading customers, and how their details are shown.
 import { client, given, type Schemas } from '../../api/client';
-import { date, list, localZone, type Money, money, time } from '../../i18n/format';
+import { date, list, type Money, money, time } from '../../i18n/format';
 import { tell } from 'texts:admin';
 import { hasEmail } from './household';
 
@@ -34,6 +34,5 @@ export const contactLine = (details: Details): string =>
     .join(' · ');
 
 export const amounts = (all: Money[]): string => list(all.map((one) => money(one)));
-export const localDay = (at: string): string => date(at, localZone, { dateStyle: 'medium' });
 export const startOf = ({ starts_at: at, zone }: Pick<Schemas['CustomerShowtime'], 'starts_at' | 'zone'>): string =>
   `${date(at, zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, ${time(at, zone)}`;

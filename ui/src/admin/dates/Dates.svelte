@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { date, dayKey, money, time } from '../../i18n/format';
+  import { date, money, time } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { go, here } from '../../router.svelte';
@@ -14,6 +14,7 @@
   import { followPending, pending } from '../changes/pending.svelte';
   import PendingTag from '../changes/PendingTag.svelte';
   import type { Edit, Row } from '../changes/rows';
+  import { today } from '../days';
   import Published from '../event/Published.svelte';
   import Publishing from '../event/Publishing.svelte';
   import Tabs from '../event/Tabs.svelte';
@@ -79,7 +80,7 @@
   const cheapest = (of: Showtime) => of.prices.filter((price) => of.price_tiers.some((tier) => tier.id === price.tier && tier.categories.length)).flatMap((price) => price.from ?? []).sort((a, b) => a.amount - b.amount)[0];
   /** What could be on sale, and is not. */
   const drafts = $derived(past ? [] : shown.filter((of) => of.state === 'draft' && isPriced(of)));
-  const year = dayKey(new Date().toISOString(), 'UTC').slice(0, 4);
+  const year = today().slice(0, 4);
   const named = (of: Showtime) => date(of.starts_at, of.zone ?? 'UTC', { weekday: 'short', day: 'numeric', month: 'short', ...(of.starts_at.startsWith(year) ? {} : { year: 'numeric' }) });
 
   async function load(): Promise<void> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Listed } from '../programme';
 import { clashesWith, slotOf } from './clashes';
-import { entriesOf } from './days';
+import { entriesOf, entryKey, idsOf } from './days';
 
 const slot = (at: string, more: Partial<Listed> = {}) =>
   ({
@@ -29,6 +29,13 @@ test('a day of slots is one entry, which leads to the next slot on sale', () => 
     ['01T19:00', 8],
     ['02T10:00', 8],
   ]);
+});
+
+test('slots after midnight stay with the evening that leads up to them', () => {
+  const dates = ['01T23:00', '02T00:00', '02T01:00', '02T23:00', '03T05:00'].map((at) => slot(at));
+  const entries = entriesOf(dates, Date.parse('2027-03-02T00:30Z'));
+  expect(entries.map(idsOf)).toEqual([['01T23:00', '02T00:00', '02T01:00'], ['02T23:00'], ['03T05:00']]);
+  expect(new Set(entries.map((entry) => entryKey(entry))).size).toBe(3);
 });
 
 test('a slot only clashes with one of its event that starts with it', () => {

@@ -1,15 +1,34 @@
-// Lists show the time slots of one event and day as one entry.
+// Lists show the time slots of one event and evening as one entry.
 import type { Schemas } from '../../api/client';
 import { sum, time } from '../../i18n/format';
 import { grouped } from '../../parts/grouped';
+import { eveningOf } from '../../show/evenings';
 import type { Listed } from '../programme';
 import { takesPlace } from './clashes';
 
 /** With `slots` it stands for them all: it has their sums, and the id and state of the next one that is on sale. */
 export type Entry = Listed & { slots?: Listed[] };
 
-export const entryKey = (one: Schemas['Showtime']): string =>
-  one.timed_entry ? `${one.event} ${one.venue} ${one.local_starts_at.slice(0, 10)}` : one.id;
+type Showtime = Schemas['Showtime'];
+const placeOf = ({ event, venue }: Showtime) => `${event} ${venue}`;
+
+export const entryKey = (one: Showtime, day = one.local_starts_at.slice(0, 10)): string =>
+  one.timed_entry ? `${placeOf(one)} ${day}` : one.id;
+
+/** Tells under which day one of `all` is listed. A slot after midnight may belong to the evening before. */
+export function daysAmong(all: Showtime[]): (one: Showtime) => string {
+  const slots = grouped(
+    all.filter((one) => one.timed_entry),
+    placeOf,
+  );
+  return (one) => eveningOf(one, one.timed_entry ? (slots.get(placeOf(one)) ?? []) : []);
+}
+
+/** Those of `all` that are listed as one entry. */
+export function byEntry<T extends Showtime>(all: T[]): [T, ...T[]][] {
+  const dayOf = daysAmong(all);
+  return [...grouped(all, (one) => entryKey(one, dayOf(one))).values()];
+}
 
 function merged(slots: [Listed, ...Listed[]], now: number): Entry {
   const [first] = slots;
@@ -23,6 +42,7 @@ function merged(slots: [Listed, ...Listed[]], now: number): Entry {
     ...next,
     slots,
     starts_at: first.starts_at,
+    local_starts_at: first.local_starts_at,
     ends_at: slots.at(-1)?.ends_at ?? slots.at(-1)?.starts_at,
     places: { free: total('free'), held: total('held'), sold: total('sold'), blocked: total('blocked') },
     reserved: counted.reduce((n, one) => n + (one.reserved ?? 0), 0) || undefined,
@@ -36,8 +56,7 @@ function merged(slots: [Listed, ...Listed[]], now: number): Entry {
 }
 
 /** `dates` has the earliest first. */
-export const entriesOf = (dates: Listed[], now: number): Entry[] =>
-  [...grouped(dates, entryKey).values()].map((slots) => merged(slots, now));
+export const entriesOf = (dates: Listed[], now: number): Entry[] => byEntry(dates).map((slots) => merged(slots, now));
 
 export const idsOf = (entry: Entry): string[] => (entry.slots ?? [entry]).map(({ id }) => id);
 

@@ -4,8 +4,9 @@
   import { now } from '../../api/now.svelte';
   import { time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { isAtNight } from '../../show/evenings';
   import { endOf } from '../door/times';
-  import { dayOf, slotsOn } from '../entry-slots';
+  import { slotsOn } from '../entry-slots';
   import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { word } from 'texts:admin-desk';
@@ -13,19 +14,26 @@
   /** `free` is the live count for the current slot, and unknown at first. */
   let { current, free }: { current: Schemas['Showtime']; free: number | undefined } = $props();
   const READ_EVERY_MS = 15_000;
-  let day = $derived(dayOf(current));
+  // Only the slots around it tell which evening a slot after midnight belongs to.
+  let day = $derived(isAtNight(current) ? undefined : current.local_starts_at.slice(0, 10));
   const slots = new Query(
     // While a year is being typed, the field passes through 0002 and 0020.
-    () => (day < '2000' ? undefined : day),
-    (asked) => slotsOn(current, asked),
+    () => (day !== undefined && day < '2000' ? undefined : { day }),
+    (asked) => slotsOn(current, asked.day),
     { everyMs: READ_EVERY_MS },
   );
 </script>
 
 <nav aria-label={word('desk.slots')}>
-  <input class="input" type="date" max="9999-12-31" aria-label={word('desk.slots.day')} bind:value={day} />
+  <input
+    class="input"
+    type="date"
+    max="9999-12-31"
+    aria-label={word('desk.slots.day')}
+    bind:value={() => day ?? slots.value?.day ?? '', (typed) => (day = typed ?? '')}
+  />
   {#if slots.current}
-    {#each slots.current.filter((slot) => slot.id === current.id || endOf(slot) > now()) as slot (slot.id)}
+    {#each slots.current.slots.filter((slot) => slot.id === current.id || endOf(slot) > now()) as slot (slot.id)}
       {@const n = (slot.id === current.id ? free : undefined) ?? slot.places.free}
       <a href="/admin/desk/{slot.id}" aria-current={slot.id === current.id ? 'true' : undefined}>
         <b><Exact text={time(slot.starts_at, slot.zone ?? 'UTC')} /></b>

@@ -10,8 +10,8 @@ const LATE_MS = 3 * 3_600_000;
 
 /** The next dates that can be sold, from a day on or from now, and whether there are more. */
 export async function nextDates(most: number, { from = '', title = '' } = {}): Promise<{ dates: Listed[]; more: boolean }> {
-  const search = { from: from || new Date(cluster.now() - LATE_MS).toISOString(), state: 'on_sale,closed' };
+  const earliest = from ? Date.parse(from) : cluster.now() - LATE_MS;
   const isOver = (date: Listed) => date.timed_entry && endOf(date) <= cluster.now();
-  const dates = await firstEntries(search, most + 1, (date) => date.event_state !== 'draft' && has(date.title, title) && !isOver(date));
+  const dates = await firstEntries(earliest, most + 1, (date) => date.event_state !== 'draft' && has(date.title, title) && !isOver(date));
   return { dates: dates.slice(0, most), more: dates.length > most };
 }

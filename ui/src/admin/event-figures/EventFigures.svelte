@@ -1,8 +1,8 @@
 <!-- The four questions about an event: its pace, its slow nights, its first-timers and its campaigns. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { localZone } from '../../i18n/format';
   import { go } from '../../router.svelte';
+  import { houseZone } from '../days';
   import Loaded from '../kit/Loaded.svelte';
   import { Query } from '../kit/query.svelte';
   import { readReport } from '../reports/reading';
@@ -24,7 +24,7 @@
   const ofEvent = <T,>(read: () => Promise<T>) => new Query(() => event, read);
   const nights = ofEvent(() => given(client.GET('/api/v1/events/{event}/occupancy', { params })));
   const firstTimers = ofEvent(() => given(client.GET('/api/v1/events/{event}/first-timers', { params })));
-  const campaigns = ofEvent(() => readReport({ by: 'campaign', event, time_zone: localZone }));
+  const campaigns = ofEvent(() => readReport({ by: 'campaign', event, time_zone: houseZone }));
   const change = (to: Partial<Filter>) => go(urlOf({ ...filter, ...to }), true);
 </script>
 

@@ -1,9 +1,10 @@
 <!-- How many of an event's customers came for the first time, how many of them came back, and what is not known. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { date, localZone, percent } from '../../i18n/format';
+  import { date, percent } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { count } from '../books/format';
+  import { houseZone } from '../days';
   import Twin from '../sales/Twin.svelte';
   import { word as sales } from 'texts:admin-sales';
   import Columns from './Columns.svelte';
@@ -33,7 +34,7 @@
     [
       word('run.first.counted'),
       unknown && word('run.first.unknown', { n: unknown }),
-      since && word('run.first.since', { day: date(since, localZone, { dateStyle: 'long' }) }),
+      since && word('run.first.since', { day: date(since, houseZone, { dateStyle: 'long' }) }),
     ]
       .filter(Boolean)
       .join(' '),

@@ -2,10 +2,11 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { localZone, time } from '../../i18n/format';
+  import { time } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
   import Confirm from '../Confirm.svelte';
+  import { houseZone } from '../days';
   import ExtrasOfEvent from '../extras/OfEvent.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
@@ -74,7 +75,7 @@
   const status = $derived.by(() => {
     if (!ready || !editing.id) return '';
     const { changes: { length: n }, live, savedAt } = editing;
-    const saved = savedAt ? word('event.saved', { time: time(savedAt, localZone) }) : '';
+    const saved = savedAt ? word('event.saved', { time: time(savedAt, houseZone) }) : '';
     const now = live && n ? word('event.unpublished', { n }) : editing.problem || editing.both.length || editing.lacks.length ? word('event.kept') : n ? word('event.saving') : saved;
     return [word(`event.is.${editing.state}`), now].filter(Boolean).join(' · ');
   });

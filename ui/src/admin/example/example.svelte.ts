@@ -1,7 +1,7 @@
 //! The example that a house may have been filled with: what belongs to it, and making it.
 import { client, given, type Schemas } from '../../api/client';
-import { localZone as zone } from '../../i18n/format';
 import { language } from '../../i18n/words.svelte';
+import { houseZone } from '../days';
 import { organization } from '../session.svelte';
 
 export type Example = NonNullable<Schemas['ExampleFound']['example']>;
@@ -20,7 +20,7 @@ export async function look(): Promise<Example | undefined> {
 }
 
 export async function fill(): Promise<void> {
-  const { example: made } = await given(client.POST('/api/v1/organizations/{organization}/example', { ...path(), body: { language: language(), zone } }));
+  const { example: made } = await given(client.POST('/api/v1/organizations/{organization}/example', { ...path(), body: { language: language(), zone: houseZone } }));
   state.now = made ?? undefined;
 }
 

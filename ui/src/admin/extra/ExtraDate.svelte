@@ -2,16 +2,17 @@
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { date, day, localZone as mine, time } from '../../i18n/format';
+  import { date, day, time } from '../../i18n/format';
   import Confirm from '../Confirm.svelte';
+  import { houseZone } from '../days';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
+  import { momentOf, wallOf } from '../wall';
   import { tell } from 'texts:admin-extra';
 
   type Extra = Schemas['ExtraDate'];
   let { showtime, people, tickets }: { showtime: string; people: number; tickets: number } = $props();
   const READ_EVERY_MS = 4_000;
-  const MINUTE_MS = 60_000;
 
   let dates: Extra[] | undefined = $state.raw();
   let chosen = $state('');
@@ -24,9 +25,8 @@
   const possible = $derived((dates ?? []).filter((one) => one.latest));
   const extra = $derived(possible.find((one) => one.showtime === chosen) ?? possible[0]);
   const latest = $derived(extra?.latest ?? '');
-  /** As the browser's field for a date and a time has it: by the clock on the wall. */
-  const local = (at: string) => (at ? new Date(Date.parse(at) - new Date(at).getTimezoneOffset() * MINUTE_MS).toISOString().slice(0, 16) : '');
-  const ends = $derived(until || local(latest));
+  const zone = $derived(extra?.zone ?? houseZone);
+  const ends = $derived(until || wallOf(latest, zone));
   const named = (one: Extra) => `${day(one.starts_at, one.zone)}, ${time(one.starts_at, one.zone)}`;
   const moment = (at: string, zone: string) => date(at, zone, { weekday: 'long', day: 'numeric', month: 'long', hour: 'numeric', minute: '2-digit' });
 
@@ -44,7 +44,7 @@
     busy = true;
     refused = undefined;
     try {
-      await given(client.POST('/api/v1/showtimes/{showtime}/waitlist/invitations', { ...path, body: { showtime: extra.showtime, until: new Date(ends).toISOString() } }));
+      await given(client.POST('/api/v1/showtimes/{showtime}/waitlist/invitations', { ...path, body: { showtime: extra.showtime, until: momentOf(ends, zone) } }));
       await load();
     } catch (error) {
       refused = problemOf(error);
@@ -65,7 +65,7 @@
       <form class="row" onsubmit={(e) => { e.preventDefault(); asking = true; }}>
         <label class="field"><span>{tell('invite.date')}</span>
           <select class="input" value={extra.showtime} onchange={(e) => { [chosen, until] = [e.currentTarget.value, '']; }}>{#each possible as one (one.showtime)}<option value={one.showtime}>{named(one)}</option>{/each}</select></label>
-        <label class="field"><span>{tell('invite.until')}</span><input type="datetime-local" required max={local(latest)} value={ends} onchange={(e) => (until = e.currentTarget.value)} /><span class="hint">{tell('invite.until.hint', { time: moment(latest, mine) })}</span></label>
+        <label class="field"><span>{tell('invite.until')}</span><input type="datetime-local" required max={wallOf(latest, zone)} value={ends} onchange={(e) => (until = e.currentTarget.value)} /><span class="hint">{tell('invite.until.hint', { time: moment(latest, zone) })}</span></label>
         <button class="button" disabled={busy}>{tell('invite.ask')}</button>
       </form>
       <p class="dim" data-sum>{tell('invite.sum', { people, tickets, free: extra.free })}</p>
@@ -76,7 +76,7 @@
 {/if}
 {#if asking && extra}
   <Confirm title={tell('invite.title', { n: people, date: named(extra) })} does={tell('invite.send')} {busy} onyes={invite} onno={() => (asking = false)}>
-    <p>{tell('invite.more', { until: moment(new Date(ends).toISOString(), extra.zone) })}</p>
+    <p>{tell('invite.more', { until: moment(momentOf(ends, zone), extra.zone) })}</p>
     <p>{tell('invite.sum', { people, tickets, free: extra.free })}</p>
   </Confirm>
 {/if}

@@ -10,16 +10,19 @@
   import { untrack } from 'svelte';
   import { say } from '../../i18n/words.svelte';
   import Head from './Head.svelte';
+  import { learnZone } from './zone';
 
   let props: { place: Place; id: string } = $props();
   // Read once: a page that is being left must not make requests with the id of the next one.
   const { place, id } = untrack(() => ({ ...props }));
-  const page =
+  const loading =
     loaded.get(place) ??
     place.load().then((module) => {
       loaded.set(place, module);
       return module;
     });
+  const zone = learnZone();
+  const page = zone ? zone.then(() => loading) : loading;
 </script>
 
 {#await page}

@@ -2,11 +2,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone, money } from '../../i18n/format';
+  import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import GiftPayment from '../corrections/GiftPayment.svelte';
+  import { dateTime } from '../days';
   import { spendable } from '../paying/credit';
   import { printer, printOut } from '../printing/printer.svelte';
   import Receipts from '../receipts/Receipts.svelte';
@@ -23,7 +24,6 @@
   let asks: 'block' | 'unblock' | 'replace' | 'void' | undefined = $state();
   const work = new Work();
   let gift: Schemas['GiftVoucher'] | undefined = $state.raw();
-  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
 
   const load = () => work.do(async () => (gift = await given(client.GET('/api/v1/gift-vouchers/{gift}', { params: { path: { gift: id } } }))));
   onMount(load);
@@ -70,7 +70,7 @@
     <ol class="plain">
       {#each historyOf(gift) as entry, n (n)}
         {@const what = word(`gifts.entry.${entry.key}` as GiftsKey)}
-        <li><span>{#if entry.href}<a href={entry.href}>{what}</a>{:else}{what}{/if}{#if entry.detail}<br /><span class="small">{entry.detail}</span>{/if}<br /><span class="dim small">{at(entry.at)}</span></span>{#if entry.amount}<span class="num"><Exact text={money({ amount: entry.amount, currency })} /></span>{/if}</li>
+        <li><span>{#if entry.href}<a href={entry.href}>{what}</a>{:else}{what}{/if}{#if entry.detail}<br /><span class="small">{entry.detail}</span>{/if}<br /><span class="dim small">{dateTime(entry.at)}</span></span>{#if entry.amount}<span class="num"><Exact text={money({ amount: entry.amount, currency })} /></span>{/if}</li>
       {/each}
     </ol>
     {#key gift}<Receipts source={{ gift: id }} />{/key}

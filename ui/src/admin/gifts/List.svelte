@@ -1,11 +1,12 @@
 <!-- Gift vouchers: the list, finding one by its code, and selling one. `/admin/gifts/ID` shows one beside the list. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone as zone, money } from '../../i18n/format';
+  import { money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { go, here } from '../../router.svelte';
+  import { dateOnly } from '../days';
   import Head from '../frame/Head.svelte';
   import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
@@ -51,7 +52,7 @@
             {#each list.items as gift (gift.id)}
               <tr data-gift={gift.id} aria-current={gift.id === shown ? 'true' : undefined}>
                 <th scope="row"><a href="/admin/gifts/{gift.id}"><Exact text={gift.code} /></a></th>
-                <td>{date(gift.issued_at, zone, { dateStyle: 'medium' })}</td><td class="whole dim">{gift.note}</td>
+                <td>{dateOnly(gift.issued_at)}</td><td class="whole dim">{gift.note}</td>
                 <td class="n" data-name={word('gifts.value')}><Exact text={money(gift)} /></td>
                 <td class="n" data-name={word('gifts.balance')}>{#if gift.balance}<Exact text={money({ ...gift, amount: gift.balance })} />{:else if gift.state === 'active'}<span class="tag">{word('gifts.spent')}</span>{/if}
                   {#if gift.state !== 'active'}<span class="tag warn">{word(`gifts.state.${gift.state}`)}</span>{/if}

@@ -1,7 +1,8 @@
 <!-- A gift voucher on paper. It shows what is left on it. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { date, localZone, money } from '../../i18n/format';
+  import { date, money } from '../../i18n/format';
+  import { houseZone } from '../days';
   import { houseName } from '../printing/tickets';
   import { usesOtherRegister } from '../session.svelte';
   import { word } from 'texts:admin-gifts';
@@ -15,7 +16,7 @@
   <div class="value" translate="no">{money({ amount: gift.balance, currency: gift.currency }, true)}</div>
   <div class="code">{gift.code}</div>
   <div>{word(usesOtherRegister() ? 'gifts.how.online' : 'gifts.how')}</div>
-  <div class="issued">{word('gifts.issued')}: {date(gift.issued_at, localZone, { dateStyle: 'long' })}</div>
+  <div class="issued">{word('gifts.issued')}: {date(gift.issued_at, houseZone, { dateStyle: 'long' })}</div>
 </article>
 
 <style>

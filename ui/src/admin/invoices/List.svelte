@@ -2,12 +2,12 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone } from '../../i18n/format';
   import { save } from '../../parts/download';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { amountIn } from '../books/format';
   import { shared } from '../books/words';
+  import { dateOnly } from '../days';
   import Head from '../frame/Head.svelte';
   import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
@@ -25,7 +25,6 @@
       needsSeller = !seller.name || !seller.address || !seller.tax_id;
     });
   });
-  const day = (at: string) => date(at, localZone, { dateStyle: 'medium' });
   const download = ({ sequence, number }: Schemas['Invoice'], format: 'pdf' | 'xml') =>
     work.do(() => save(`/api/v1/invoices/${sequence}`, { ...credentials(), accept: `application/${format}` }, `${number}.${format}`));
 </script>
@@ -48,8 +47,8 @@
           <tr data-invoice={invoice.number}>
             <th scope="row" class="whole"><Exact text={invoice.number} /> {#if isCredit}<span class="tag">{word('invoices.credit', { number: invoice.corrects ?? '' })}</span>{/if}</th>
             <td class="whole">{invoice.buyer.name}</td>
-            <td data-name={word('invoices.issued')}><Exact text={day(invoice.issued_at)} /></td>
-            <td data-name={word('invoices.due')}><Exact text={invoice.due_at ? day(invoice.due_at) : '–'} /></td>
+            <td data-name={word('invoices.issued')}><Exact text={dateOnly(invoice.issued_at)} /></td>
+            <td data-name={word('invoices.due')}><Exact text={invoice.due_at ? dateOnly(invoice.due_at) : '–'} /></td>
             <td class="n strong"><Exact text={amountIn(invoice.currency)(isCredit ? -Math.abs(invoice.total) : invoice.total)} /></td>
             <td class="n">
               <span class="acts">

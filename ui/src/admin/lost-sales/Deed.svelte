@@ -1,10 +1,9 @@
 <!-- A lost change in words: who did what, for whom, and when. -->
 <script lang="ts">
-  import { localZone } from '../../i18n/format';
   import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import ChangedFields from '../audit/ChangedFields.svelte';
-  import { dateTime } from '../books/format';
+  import { dateTime, houseZone } from '../days';
   import { actorOf, sentence } from '../deeds';
   import type { Change } from './changes';
   import { word } from 'texts:admin-lost-sales';
@@ -42,7 +41,7 @@
       {#if person.email && person.email !== label}<span class="dim"><Exact text={person.email} /></span>{/if}
     </p>
   {/each}
-  <ChangedFields changes={change.changes} zone={performance?.zone ?? localZone} />
+  <ChangedFields changes={change.changes} zone={performance?.zone ?? houseZone} />
   <p class="small dim"><Exact text={dateTime(change.at)} /></p>
 </div>
 

@@ -3,7 +3,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { say } from '../../i18n/words.svelte';
-  import { count, dateTime } from '../books/format';
+  import { count } from '../books/format';
+  import { dateTime } from '../days';
   import Head from '../frame/Head.svelte';
   import Loaded from '../kit/Loaded.svelte';
   import { Query } from '../kit/query.svelte';

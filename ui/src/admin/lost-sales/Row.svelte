@@ -4,7 +4,7 @@
   import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { dateTime } from '../books/format';
+  import { dateTime } from '../days';
   import Advice from './Advice.svelte';
   import type { Wait } from './plan';
   import { amountOf, type Decision, isSale, isUnbooked, labelOf, listPlaces, restoreKey, type Sale } from './sales';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { client, given } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
-  import { dateTime } from '../books/format';
+  import { dateTime } from '../days';
   import Refusal from '../Refusal.svelte';
   import type { Search } from './sales';
   import { may } from '../session.svelte';

@@ -1,7 +1,7 @@
 <!-- The tickets that have a membership's benefits. -->
 <script lang="ts">
   import Exact from '../../parts/Exact.svelte';
-  import { dateTime } from '../books/format';
+  import { dateTime } from '../days';
   import type { Membership } from './read';
   import { word } from 'texts:admin-memberships';
 

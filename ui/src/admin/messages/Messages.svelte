@@ -12,11 +12,12 @@
   import { onDestroy, onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
-  import { localZone, time } from '../../i18n/format';
+  import { time } from '../../i18n/format';
   import { LANGUAGES, language as spoken } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { houseZone } from '../days';
   import Refusal from '../Refusal.svelte';
   import { organization, who } from '../session.svelte';
   import Condition from './Condition.svelte';
@@ -181,7 +182,7 @@
   const chips = $derived(wantsCode || needsCode ? undefined : fields);
   const lacksLink = $derived(occasion === 'tickets' && ![wording.text, wording.html.trim() || wording.text].every(linksToOrder));
   let warning = $state(false);
-  const status = $derived(wrong ? tell('unsaved.wrong') : dirty ? tell('saving') : template?.changed_at ? tell('saved', { time: time(template.changed_at, localZone) }) : '');
+  const status = $derived(wrong ? tell('unsaved.wrong') : dirty ? tell('saving') : template?.changed_at ? tell('saved', { time: time(template.changed_at, houseZone) }) : '');
   const inUse = $derived(template?.draft || dirty ? 'use.draft' : template?.own ? 'use.now' : 'use.original');
 </script>
 

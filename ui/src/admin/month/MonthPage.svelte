@@ -5,8 +5,8 @@
   import { language } from '../../i18n/words.svelte';
   import { save } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
-  import { dateTime } from '../books/format';
   import ArchiveGap from '../archive/ArchiveGap.svelte';
+  import { dateTime } from '../days';
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
   import { tell } from 'texts:admin';

@@ -7,6 +7,7 @@
   import { Work } from '../../parts/work.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
+  import { keepZone } from '../frame/zone';
   import Refusal from '../Refusal.svelte';
   import { word } from 'texts:admin-month';
 
@@ -42,6 +43,7 @@
     };
     void work.do(async () => {
       show(await given(client.PUT('/api/v1/accounting-settings', { body })));
+      keepZone(body.time_zone);
       isSaved = true;
     });
   }

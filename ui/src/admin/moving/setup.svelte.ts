@@ -1,8 +1,8 @@
 //! The form for new dates: what the organization has, what the user has entered, and what would be created.
 import { client, given } from '../../api/client';
 import { problemOf } from '../../api/problem';
-import { localZone } from '../../i18n/format';
 import { events, venues } from '../dates/reading';
+import { houseZone } from '../days';
 import { amountOf } from '../prices/amounts';
 import { currencyOf } from '../prices/sheet';
 import { type Listed, toCome } from '../programme';
@@ -31,7 +31,7 @@ export class Setup {
   readonly shows = $derived.by(() => this.wanted());
   private readonly names = $derived({ section: word('moving.name.section'), area: word('moving.name.area'), type: word('moving.name.type'), plan: word('moving.name.plan') });
   private readonly sources = $derived(sourcesOf(this.shows, this.names));
-  readonly halls = $derived(this.sources.map((of) => hallOf(of, this.chosen[of.key] ?? {}, this.catalogue, localZone)));
+  readonly halls = $derived(this.sources.map((of) => hallOf(of, this.chosen[of.key] ?? {}, this.catalogue, houseZone)));
   readonly currency = $derived(this.chosenCurrency || (currencyIn(this.shows.flatMap(({ entries }) => entries)) ?? currencyOf(this.dates[0] ?? { price_tiers: [] }) ?? 'EUR'));
   readonly proposal = $derived(proposalOf(this.halls, this.catalogue, this.plans, {
     entered: this.entered, time: this.time, currency: this.currency, type: this.names.type, fallback: amountOf(this.price, this.currency), now: Date.now(),

@@ -1,7 +1,7 @@
 <!-- Every payment and refund of an order, with the way it was made. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone, money } from '../../i18n/format';
+  import { money } from '../../i18n/format';
   import { say, sayIf } from '../../i18n/words.svelte';
   import { refundedLines } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
@@ -9,6 +9,7 @@
   import { isOnlyDeducted } from '../../paying/cancellation';
   import { fromBank } from '../corrections/effect';
   import Postings from '../corrections/Postings.svelte';
+  import { dateTime } from '../days';
   import CodeLink from '../gifts/CodeLink.svelte';
   import 'texts:admin-paying';
   import { Query } from '../kit/query.svelte';
@@ -26,7 +27,6 @@
   const isPaidFromBank = $derived(fromBank(order.invoice_payments ?? [], postings).length > 0 || order.payments.some(({ method, captured }) => method === 'transfer' && captured.amount > (order.unpaid?.amount ?? 0)));
   const hasPosting = ({ exchange, method }: Schemas['OrderPayment']) => postings.some(({ kind }) => (exchange ? kind === 'exchange' && method === 'box_office' : kind === 'sale'));
   const WAITING = ['awaiting_transfer', 'reserved'];
-  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
   const show = (amount: number) => money({ amount, currency: order.total.currency });
   const way = (method: string) => sayIf(`tender.${method === 'comp' ? 'free' : method}`) ?? method;
   function nameOf({ kind, method, reference }: Schemas['OrderPayment']): string {
@@ -60,7 +60,7 @@
   <h2 class="rule">{isOnlyDeducted(order) && !order.exchanges?.length ? word('owed.cancel.list') : tell('order.refunds')}</h2>
   <ul class="plain" data-refunds>
     {#each order.refunds as refund (refund.id)}
-      <li><span>{at(refund.asked_at)} {#if refund.state === 'failed'}<span class="tag bad">{word('owed.failed')}</span>{:else if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else if !refund.donated && refund.deducted?.amount !== refund.amount.amount}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
+      <li><span>{dateTime(refund.asked_at)} {#if refund.state === 'failed'}<span class="tag bad">{word('owed.failed')}</span>{:else if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else if !refund.donated && refund.deducted?.amount !== refund.amount.amount}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
         {#if refund.exchange}<br />{word('order.refund.exchange')}{:else if refund.resale}<br />{word('order.resale.sold')}{:else if refund.part_of}<br />{word('order.refund.part')}{/if}
         {#if refund.tickets.length}<br />{say('places.n', { n: refund.tickets.length })}{/if}
         {#each refundedLines(order, refund.lines) as { name }, n (n)}<br />{name}{/each}

@@ -3,10 +3,11 @@
   import { SvelteSet } from 'svelte/reactivity';
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { date, money, time } from '../../i18n/format';
+  import { money, time } from '../../i18n/format';
   import { sayIf } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { dateTime } from '../days';
   import { placesIn } from '../desk/places';
   import { OVER_MS } from '../programme';
   import { may } from '../session.svelte';
@@ -54,7 +55,7 @@
   const itemOf = (ticket: Ticket) => order.items.find(({ showtime }) => showtime === ticket.showtime);
   function performanceOf(ticket: Ticket): string {
     const item = itemOf(ticket);
-    return item ? `${item.title}, ${date(item.starts_at, item.zone, { dateStyle: 'medium', timeStyle: 'short' })}` : '';
+    return item ? `${item.title}, ${dateTime(item.starts_at, item.zone)}` : '';
   }
   function seatsOf(group: Group): string {
     const sections = groupBy(group, ({ seat, label }) => seat?.section ?? label);

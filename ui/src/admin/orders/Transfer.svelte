@@ -3,7 +3,7 @@
   import type { Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
-  import { dateTime } from '../books/format';
+  import { dateTime } from '../days';
   import { may } from '../session.svelte';
   import { awaitsTransfer, transferDue } from './owed';
   import { word } from 'texts:admin-orders';

@@ -2,9 +2,9 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { client, given } from '../../api/client';
-  import { date, localZone as zone } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
+  import { dateTime } from '../days';
   import Head from '../frame/Head.svelte';
   import { Latest } from '../kit/latest';
   import Refusal from '../Refusal.svelte';
@@ -23,7 +23,6 @@
   const latest = new Latest();
 
   let wanted: Wanted = $state(wantedOf(here.query));
-  const when = (at: string) => date(at, zone, { dateStyle: 'medium', timeStyle: 'short' });
 
   const load = (cursor?: string) => work.do(async () => {
     const signal = latest.start();
@@ -69,16 +68,16 @@
       <li data-mail={mail.to}>
         <details>
           <summary>
-            <span class="dim at">{when(mail.at)}</span>
+            <span class="dim at">{dateTime(mail.at)}</span>
             <span class="strong to">{mail.way === 'push' ? word('outbox.push') : reached(mail)}</span>
             <span class="subject">{mail.subject || word('outbox.over')}</span>
             <span class="tag" class:ok={mail.state === 'sent'} class:bad={mail.state === 'failed'}>{word(`outbox.is.${mail.state}` as OutboxKey)}</span>
           </summary>
           <div class="stack">
             {#if mail.state === 'failed'}
-              <p class="bad">{word('outbox.failed', { when: when(mail.settled_at ?? mail.at), why: mail.why ?? '–' })}</p>
+              <p class="bad">{word('outbox.failed', { when: dateTime(mail.settled_at ?? mail.at), why: mail.why ?? '–' })}</p>
               {#if may('sell') || operates()}<button class="button" type="button" disabled={work.busy} onclick={() => again(mail)}>{word('outbox.again')}</button>{/if}
-            {:else if mail.state === 'sent'}<p class="small dim">{word('outbox.sent', { when: when(mail.settled_at ?? mail.at) })}{#if organization() && mail.way === 'email'}{' '}<a href="/admin/orders?buyer={encodeURIComponent(mail.to)}">{word('outbox.orders')}</a>{/if}</p>
+            {:else if mail.state === 'sent'}<p class="small dim">{word('outbox.sent', { when: dateTime(mail.settled_at ?? mail.at) })}{#if organization() && mail.way === 'email'}{' '}<a href="/admin/orders?buyer={encodeURIComponent(mail.to)}">{word('outbox.orders')}</a>{/if}</p>
             {:else if mail.why}<p class="bad">{word('outbox.waiting.why', { why: mail.why })}</p>
             {:else}<p class="small dim">{word('outbox.waiting')}</p>{/if}
             <div class="text" translate="no">{mail.text || word('outbox.over.more')}</div>

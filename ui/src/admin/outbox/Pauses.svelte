@@ -1,7 +1,7 @@
 <!-- Says why no e-mails or text messages are going out, if that is so. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { date, localZone as zone } from '../../i18n/format';
+  import { dateTime } from '../days';
   import { repeat } from '../repeat.svelte';
   import NoMailServer from './NoMailServer.svelte';
   import { loadSending } from './sending';
@@ -22,7 +22,7 @@
     <h2 id="paused-{way}">{word(`outbox.paused.${way}` as OutboxKey)}</h2>
     <p>
       {word(`outbox.paused.${cause}` as OutboxKey)}
-      {word('outbox.paused.kept', { when: date(since, zone, { dateStyle: 'medium', timeStyle: 'short' }) })}
+      {word('outbox.paused.kept', { when: dateTime(since) })}
     </p>
     <p class="small">{word('outbox.paused.reply')} <code translate="no">{reply}</code></p>
   </section>

@@ -1,16 +1,16 @@
 <!-- What keeps the organisation from taking or returning money online, each with its remedy. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone as zone, money } from '../../i18n/format';
+  import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { dateTime } from '../days';
   import Refusal from '../Refusal.svelte';
   import { role } from '../session.svelte';
   import { word } from 'texts:admin-payments';
 
   let { alerts, onchecked }: { alerts: Schemas['PaymentAlerts']; onchecked: () => Promise<void> } = $props();
   const work = new Work();
-  const at = (when: string) => date(when, zone, { dateStyle: 'medium', timeStyle: 'short' });
   const { refusals, account_problem: problem, refunds_awaiting_balance: waiting } = $derived(alerts);
 
   function check(): void {
@@ -24,10 +24,12 @@
 {#if problem || refusals}
   <section class="note bad" aria-labelledby="payments-refused" data-alert="refused">
     <h2 id="payments-refused">{word(problem ? 'stripe.alert.account' : 'stripe.alert.refused')}</h2>
-    {#if problem}<p>{word('stripe.alert.account.since', { when: at(problem.since), reason: problem.reason })}</p>{/if}
+    {#if problem}<p>
+        {word('stripe.alert.account.since', { when: dateTime(problem.since), reason: problem.reason })}
+      </p>{/if}
     {#if refusals}
-      <p>{word('stripe.alert.refused.count', { n: refusals.count, when: at(refusals.first_at) })}</p>
-      <p>{word('stripe.alert.refused.reason', { when: at(refusals.last_at), reason: refusals.reason })}</p>
+      <p>{word('stripe.alert.refused.count', { n: refusals.count, when: dateTime(refusals.first_at) })}</p>
+      <p>{word('stripe.alert.refused.reason', { when: dateTime(refusals.last_at), reason: refusals.reason })}</p>
     {/if}
     <p>{word(alerts.own_account ? 'stripe.alert.remedy.own' : 'stripe.alert.remedy.shared')}</p>
     {#if alerts.own_account && role() === 'owner'}
@@ -47,7 +49,7 @@
       <Filled
         text={word('stripe.alert.balance.sum')}
         sum={waiting.amounts.map((amount) => money(amount)).join(' + ')}
-        when={at(waiting.since)}
+        when={dateTime(waiting.since)}
       />
     </p>
     <p>{word(waiting.at_cluster_account ? 'stripe.alert.balance.shared' : 'stripe.alert.balance.own')}</p>

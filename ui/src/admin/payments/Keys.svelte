@@ -1,15 +1,14 @@
 <!-- The secret key and the webhook secret of one mode. They are sent once and never shown again. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
+  import { dateTime } from '../days';
   import Refusal from '../Refusal.svelte';
   import { word } from 'texts:admin-payments';
 
   type Props = { mode: Schemas['StripeMode']; account: Schemas['StripeAccount'] | undefined; onchange: (now: Schemas['StripeSettings']) => void };
   let { mode, account, onchange }: Props = $props();
-  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
   const work = new Work();
   let key = $state('');
   let secret = $state('');
@@ -33,8 +32,8 @@
       {#if !account.readable}<div class="note bad"><p>{word('stripe.keys.unreadable')}</p></div>{/if}
       <dl class="pairs">
         <dt>{word('stripe.account')}</dt><dd><Exact text={account.account} /></dd>
-        <dt>{word('stripe.keys.at')}</dt><dd>{at(account.saved_at)}</dd>
-        <dt>{word('stripe.webhook')}</dt><dd data-heard={!!account.webhook_seen_at}>{account.webhook_seen_at ? word('stripe.heard', { when: at(account.webhook_seen_at) }) : word('stripe.heard.not')}</dd>
+        <dt>{word('stripe.keys.at')}</dt><dd>{dateTime(account.saved_at)}</dd>
+        <dt>{word('stripe.webhook')}</dt><dd data-heard={!!account.webhook_seen_at}>{account.webhook_seen_at ? word('stripe.heard', { when: dateTime(account.webhook_seen_at) }) : word('stripe.heard.not')}</dd>
       </dl>
     {/if}
     <label class="field"><span>{word('stripe.key')}</span><input type="password" autocomplete="new-password" maxlength="255" placeholder="sk_{mode}_…" required={needsBoth || !secret} bind:value={key} /></label>

@@ -3,10 +3,11 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { every } from '../../api/every';
-  import { localZone, time } from '../../i18n/format';
+  import { time } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
+  import { houseZone } from '../days';
   import Head from '../frame/Head.svelte';
   import type { Dated } from '../programme';
   import Refusal from '../Refusal.svelte';
@@ -152,7 +153,7 @@
 <Head title={drawing?.plan.name ?? word('plan.title')} window={drawing ? `${word('plan.title')}: ${drawing.plan.name}` : undefined} back={venue ? { href: `/admin/venue/${venue.id}`, name: venue.name } : undefined}>
   {#snippet sub()}{#if drawing}{word('plan.places', { n: placesOf(drawing.plan) })}{#if dates.length}&nbsp;· {word('plan.dates', { n: dates.length })}{/if}{/if}{/snippet}
   {#if drawing}
-    <span class="dim" role="status">{#if told}{told}{:else if drawing.draft}{#if drawing.draft.kept}<Filled text={word('plan.draft')} at={time(new Date(drawing.draft.at).toISOString(), localZone)} />{:else}{word('plan.draft.none')}{/if}{/if}</span>
+    <span class="dim" role="status">{#if told}{told}{:else if drawing.draft}{#if drawing.draft.kept}<Filled text={word('plan.draft')} at={time(new Date(drawing.draft.at).toISOString(), houseZone)} />{:else}{word('plan.draft.none')}{/if}{/if}</span>
     {#if drawing.changed}<button class="button" type="button" onclick={() => drawing?.startOver()}>{word('plan.over')}</button>{/if}
     {#if blocking.length}<a class="bad" href="#plan-problems" onclick={(e) => { e.preventDefault(); const [first] = blocking; if (first) show(first); }}>{word('plan.blocked', { n: blocking.length })}</a>{/if}
     <button class="button main" type="button" disabled={blocking.length > 0 || !drawing.changed || !placesOf(drawing.plan)} onclick={() => { drawing?.keep(); told = ''; saving = true; }}>{word('plan.save')}</button>

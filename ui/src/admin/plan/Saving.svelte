@@ -4,10 +4,11 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { every } from '../../api/every';
-  import { localZone, time } from '../../i18n/format';
+  import { time } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { houseZone } from '../days';
   import type { Dated } from '../programme';
   import Refusal from '../Refusal.svelte';
   import MovePreview from '../venues/MovePreview.svelte';
@@ -72,7 +73,7 @@
     <p>{base ? word(compared ? 'plan.save.next' : 'plan.save.more') : word('plan.save.new')}</p>
     {#if looked}<p>{word('plan.save.places', { n: looked.places })}{#if base && base.places !== looked.places}&nbsp;<span class="dim">{word('plan.save.before', { n: base.places })}</span>{/if}</p>{/if}
     {#if work.busy}<p role="status">{looked && dates.length ? word('plan.save.dates', { done, n: dates.length }) : word('plan.save.looks')}</p>{/if}
-    {#if newer}<div class="note"><p><Filled text={word('plan.newer')} at={time(newer.created_at ?? '', localZone)} /></p></div>{/if}
+    {#if newer}<div class="note"><p><Filled text={word('plan.newer')} at={time(newer.created_at ?? '', houseZone)} /></p></div>{/if}
     {#if looked?.warnings?.length}<div class="note"><p>{word('plan.warnings')}</p><ul>{#each looked.warnings.slice(0, NAMED) as warning (warning)}<li>{warning}</li>{/each}</ul></div>{/if}
     {#each happens as effect (effect.kind)}
       <div class={['note', prevents(effect) && 'bad']} data-effect={effect.kind}>

@@ -1,8 +1,9 @@
 <!-- One envelope on the list to post. -->
 <script lang="ts">
-  import { dayShort, list, localZone } from '../../i18n/format';
+  import { dayShort, list } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
+  import { houseZone } from '../days';
   import { type Envelope, isPosted } from './post';
   import { word } from 'texts:admin-post';
 
@@ -20,7 +21,7 @@
       <strong id="envelope-{id}">{list(names)}</strong>
     </label>
     {#if posted_at}
-      <div class="small dim"><Filled text={word('post.posted_on')} when={dayShort(posted_at, localZone)} /></div>
+      <div class="small dim"><Filled text={word('post.posted_on')} when={dayShort(posted_at, houseZone)} /></div>
     {/if}
   </th>
   <td class="whole">

@@ -2,8 +2,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { asAddress } from '../../api/pictures';
-  import { day, localZone, time } from '../../i18n/format';
+  import { day, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
+  import { houseZone } from '../days';
   import { tell } from 'texts:admin';
   import { FIELDS, isCodeCut, layoutOf, PAPERS, SIDE, SIZE, standard } from './layout';
   import { printer, printOut, setPrinter } from './printer.svelte';
@@ -15,7 +16,7 @@
   const PX_PER_MM = 96 / 25.4;
   /** The corners of a QR code, which no door will accept. */
   const CODE = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 25 25"><path fill="#ddd" d="M0 0h25v25H0z"/><path fill="none" stroke="#000" d="M2.5 2.5h6v6h-6zM16.5 2.5h6v6h-6zM2.5 16.5h6v6h-6z"/><path d="M4 4h3v3H4zM18 4h3v3h-3zM4 18h3v3H4z"/></svg>';
-  const [today, zone] = [new Date().toISOString(), localZone];
+  const [today, zone] = [new Date().toISOString(), houseZone];
   const sample: Printed = { house: houseName(), title: word('printing.sample'), when: `${day(today, zone)}, ${time(today, zone)}`, seat: say('seat.name', { row: 'G', seat: '12' }), price: word('printing.free'), number: 'K7TM-4QXP-H3D', code: asAddress(CODE) };
 
   let sheet: HTMLDialogElement | undefined = $state();

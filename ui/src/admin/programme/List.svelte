@@ -7,12 +7,12 @@
   import PendingTag from '../changes/PendingTag.svelte';
   import { type Entry, idsOf, ticks, timesOf, toggled } from '../dates/days';
   import type { Listed } from '../programme';
-  import { dayOf } from './months';
+  import { dayOf, playsToday } from './months';
   import { filled, seatsOf, standing, type Standing, ways } from './ways';
   import { word } from 'texts:admin-programme';
 
-  type Props = { dates: Entry[]; chosen: ReadonlySet<string>; today: string; at: number; plans: Record<string, string[]>; onchoose: (ids: string[]) => void; onsale: (date: Listed) => void; onmore: (date: Listed, event: MouseEvent) => void };
-  let { dates, chosen, today, at, plans, onchoose, onsale, onmore }: Props = $props();
+  type Props = { dates: Entry[]; chosen: ReadonlySet<string>; at: number; plans: Record<string, string[]>; onchoose: (ids: string[]) => void; onsale: (date: Listed) => void; onmore: (date: Listed, event: MouseEvent) => void };
+  let { dates, chosen, at, plans, onchoose, onsale, onmore }: Props = $props();
   /** What is not as it should be has a colour besides its word. */
   const LOOKS: Partial<Record<Standing, string>> = { draft: 'plain', hidden: 'warn', full: 'ok', closed: 'plain', postponed: 'warn', cancelled: 'bad' };
   const n = (value: number) => new Intl.NumberFormat(language()).format(value);
@@ -40,7 +40,7 @@
         {@const on = all[0]?.name === 'programme.sell' || all[0]?.name === 'programme.slots' || all[0]?.name === 'programme.house' ? all : all.slice(0, 1)}
         <tr class:first class:past={is === 'over'} data-date={date.id} data-state={is} aria-selected={chosen.has(date.id)}>
           <td><label class="hit"><input type="checkbox" aria-label={word('programme.choose', { title: date.title, when })} {...ticks(chosen, idsOf(date))} onchange={() => toggle(idsOf(date))} /></label></td>
-          <td class="date"><span class:again={!first}>{#if dayOf(date) === today}<span class="today">{word('programme.today')}</span> {shown(date.starts_at, zone, { day: 'numeric', month: 'short' })}{:else}{day}{/if}</span></td>
+          <td class="date"><span class:again={!first}>{#if playsToday(date, at)}<span class="today">{word('programme.today')}</span> {shown(date.starts_at, zone, { day: 'numeric', month: 'short' })}{:else}{day}{/if}</span></td>
           <td class="n"><Exact text={timesOf(date.slots ?? [date])} /></td>
           <th scope="row" class="grow"><a href="/admin/event/{date.event}" class={is === 'cancelled' ? 'gone' : undefined}>{date.title}</a>{#if where}{' '}<span class="small dim venue">{date.venue_name}</span>{/if}</th>
           <td class="n">{is === 'draft' ? '–' : n(date.places.sold)}</td>

@@ -6,14 +6,15 @@
   import { now } from '../../api/now.svelte';
   import type { Problem } from '../../api/problem';
   import { store, stored, visit } from '../../api/storage';
-  import { date as shown, dayKey, dayShort, localZone as mine, time } from '../../i18n/format';
+  import { date as shown, dayShort, time } from '../../i18n/format';
   import { go, here } from '../../router.svelte';
   import Change from '../changes/Change.svelte';
   import Done from '../changes/Done.svelte';
   import { type Form, newForm } from '../changes/form';
   import { followPending } from '../changes/pending.svelte';
   import type { Row } from '../changes/rows';
-  import { entriesOf, type Entry, idsOf, toggled } from '../dates/days';
+  import { daysAmong, entriesOf, type Entry, idsOf, toggled } from '../dates/days';
+  import { dayAt } from '../days';
   import Head from '../frame/Head.svelte';
   import { isLetter } from '../frame/shortcuts.svelte';
   import { Latest } from '../kit/latest';
@@ -27,7 +28,7 @@
   import Events from './Events.svelte';
   import First from './First.svelte';
   import List from './List.svelte';
-  import { addressOf, dayOf, fits, NOTHING, span, step, type Wanted, wantedBy } from './months';
+  import { addressOf, dayOf, fits, NOTHING, playsToday, span, step, type Wanted, wantedBy } from './months';
   import More from './More.svelte';
   import Progress from './Progress.svelte';
   import { run } from './run.svelte';
@@ -64,12 +65,13 @@
   const wanted = $derived(wantedBy(here.query));
   /** By the cluster's clock; nothing here changes by the second. */
   const at = $derived(Math.floor(now() / STEP_MS) * STEP_MS);
-  const today = $derived(dayKey(new Date(at).toISOString(), mine));
+  const today = $derived(dayAt(at));
   const month = $derived(wanted.month || today.slice(0, 7));
   const all = $derived(months[month]);
   const dates = $derived((all ?? []).filter((date) => fits(date, wanted)));
+  const isAhead = (entry: Entry) => playsToday(entry, at) || Date.parse(entry.slots?.at(-1)?.starts_at ?? entry.starts_at) > at;
   /** Of this month, what is over is shown when it is asked for; in a month that is over, all is. */
-  const ahead = $derived(month === today.slice(0, 7) && !wanted.earlier ? dates.filter((date) => dayOf(date) >= today) : dates);
+  const ahead = $derived(month === today.slice(0, 7) && !wanted.earlier ? entriesOf(dates, at).filter(isAhead).flatMap((entry) => entry.slots ?? [entry]) : dates);
   const listed = $derived(ahead.length ? ahead : dates);
   const picked = $derived(Object.values(months).flat().filter((date) => chosen.has(date.id)));
   /** The selected dates that are not called off, the earliest first. */
@@ -86,11 +88,14 @@
   /** Reads a month; the first page is shown at once, and one that was read before stays until it is read again. */
   function load(of: string): Promise<void> {
     return reading.run({ onproblem: (refusal) => (problem = refusal), read: async (signal) => {
-      const found: Listed[] = [];
+      const read: Listed[] = [];
+      let found: Listed[] = [];
       for await (const page of pages(span(of))) {
         if (signal.aborted) return;
-        found.push(...page.filter((date) => dayOf(date).startsWith(of)));
-        if (!untrack(() => months[of])?.length || !whole) months = { ...months, [of]: [...found] };
+        read.push(...page);
+        const listedOn = daysAmong(read);
+        found = read.filter((date) => listedOn(date).startsWith(of));
+        if (!untrack(() => months[of])?.length || !whole) months = { ...months, [of]: found };
       }
       months = { ...months, [of]: found };
       [whole, problem] = [true, undefined];
@@ -212,7 +217,7 @@
   {:else if dates.length && wanted.view}<Calendar dates={entriesOf(dates, at)} {month} {today} {at} onmore={(date, event) => more?.ask(date, event)} />
   {:else if dates.length}
     {#if listed.length < dates.length}<p class="earlier"><a class="button quiet" href={to({ earlier: '1' })}>{word('programme.earlier', { n: dates.length - listed.length })}</a></p>{/if}
-    <List dates={entriesOf(listed, at)} {chosen} {today} {at} {plans} onchoose={choose} onsale={putOnSale} onmore={(date, event) => more?.ask(date, event)} />
+    <List dates={entriesOf(listed, at)} {chosen} {at} {plans} onchoose={choose} onsale={putOnSale} onmore={(date, event) => more?.ask(date, event)} />
   {:else if whole}
     <div class="empty">
       <h2>{word(searches ? 'programme.empty.fits' : 'programme.empty', { month: named })}</h2>

@@ -1,5 +1,6 @@
 //! Months of the programme, and what is looked for in them: all of it is in the page's address.
 import { dayKey } from '../../i18n/format';
+import { dayAt } from '../days';
 import { has } from '../fold';
 import type { Listed } from '../programme';
 
@@ -10,8 +11,11 @@ const start = (month: string, by: number): number => Date.UTC(Number(month.slice
 export const step = (month: string, by: number): string => new Date(start(month, by)).toISOString().slice(0, 7);
 /** The day of a date at its venue, and its month. */
 export const dayOf = (date: Pick<Listed, 'starts_at' | 'zone'>): string => dayKey(date.starts_at, date.zone ?? 'UTC');
-/** Within which times a month's days lie, wherever a venue is: clocks are up to 14 hours ahead of UTC, and up to 12 behind. */
-export const span = (month: string) => ({ from: new Date(start(month, 0) - 14 * HOUR_MS).toISOString(), until: new Date(start(month, 1) + 12 * HOUR_MS).toISOString() });
+/** By the calendar of its own venue. */
+export const playsToday = (date: Pick<Listed, 'starts_at' | 'zone'>, now: number): boolean => dayOf(date) === dayAt(now, date.zone ?? 'UTC');
+/** Within which times a month's days lie, wherever a venue is: clocks are up to 14 hours ahead of UTC, and up to 12 behind.
+ * It reaches two hours into the evening before, and to the end of the last night, to see where slots after midnight belong. */
+export const span = (month: string) => ({ from: new Date(start(month, 0) - 16 * HOUR_MS).toISOString(), until: new Date(start(month, 1) + 18 * HOUR_MS).toISOString() });
 
 export const NOTHING = { month: '', view: '', venue: '', state: '', event: '', q: '', earlier: '' };
 export type Wanted = typeof NOTHING;

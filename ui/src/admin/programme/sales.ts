@@ -1,7 +1,8 @@
 //! What was sold today: from the ledger, or from the day's orders for staff who may not read reports.
 import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
-import { dayKey, localZone as zone, money, sum } from '../../i18n/format';
+import { money, sum } from '../../i18n/format';
+import { houseZone, startOf, today } from '../days';
 import { readReport } from '../reports/reading';
 import { sumOf } from '../sales/glance';
 
@@ -46,10 +47,9 @@ export class SalesOfToday {
 
   async look(readsReports: boolean): Promise<Sales> {
     if (readsReports) {
-      const today = dayKey(new Date(now()).toISOString(), zone);
-      return reported(await readReport({ by: 'channel', from: today, until: today, time_zone: zone }));
+      return reported(await readReport({ by: 'channel', from: today(), until: today(), time_zone: houseZone }));
     }
-    const [midnight, began] = [new Date().setHours(0, 0, 0, 0), Date.now()];
+    const [midnight, began] = [Date.parse(startOf(today())), now()];
     if (midnight !== this.day) [this.day, this.read, this.sales] = [midnight, 0, new Map()];
     const from = new Date(Math.max(midnight, this.read - YOUNG_MS)).toISOString();
     let cursor: string | null | undefined;

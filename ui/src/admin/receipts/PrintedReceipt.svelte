@@ -3,8 +3,9 @@
   import type { Schemas } from '../../api/client';
   import { lineName } from '../../lines/lines';
   import { includedReductions } from '../../parts/reductions';
-  import { amountIn, dateTime, taxRate } from '../books/format';
+  import { amountIn, taxRate } from '../books/format';
   import { methodName } from '../books/words';
+  import { dateTime } from '../days';
   import { receiptKind } from './kind';
   import { word } from 'texts:admin-receipts';
 

@@ -3,7 +3,8 @@
   import { onMount } from 'svelte';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { amountIn, dateTime } from '../books/format';
+  import { amountIn } from '../books/format';
+  import { dateTime } from '../days';
   import Refusal from '../Refusal.svelte';
   import { receiptKind } from './kind';
   import { loadReceipts, printReceipt, type Receipt, type ReceiptSource } from './print';

@@ -3,13 +3,14 @@
   import { now } from '../../api/now.svelte';
   import { dayKey } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
+  import { today } from '../days';
   import { daysBetween } from '../wall';
   import { type Step, stepsOf } from './figures';
   import { deadline, type Renewal } from './renewal';
   import { word } from 'texts:admin-renewal';
 
   let { renewal, zone }: { renewal: Renewal; zone: string } = $props();
-  const daysLeft = (until: string) => daysBetween(dayKey(new Date(now()).toISOString(), zone), dayKey(until, zone));
+  const daysLeft = (until: string) => daysBetween(today(zone), dayKey(until, zone));
 
   function statusOf({ status, until }: Step): string {
     if (status !== 'now' || !until) return word(`renew.step.${status}`);

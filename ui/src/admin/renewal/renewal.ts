@@ -3,6 +3,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import { date, money, type Money } from '../../i18n/format';
 import { save } from '../../parts/download';
+import { dateTime } from '../days';
 import { placesIn, seatsIn } from '../desk/places';
 import { credentials } from '../session.svelte';
 import { pathOf } from '../subscriptions/subscription';
@@ -54,8 +55,7 @@ export const renewalLink = (id: string, view = 'renewal', more: Record<string, s
 
 export const seatNames = (seats: Seats): string => placesIn([{ places: seats }]);
 export const yearOf = (since: string, zone: string): string => date(since, zone, { year: 'numeric' });
-export const deadline = (at: string, zone: string): string =>
-  date(at, zone, { dateStyle: 'medium', timeStyle: 'short' });
+export const deadline = (at: string, zone: string): string => dateTime(at, zone);
 export const signed = ({ amount, currency }: Money): string =>
   (amount > 0 ? '+' : amount < 0 ? '−' : '') + money({ amount: Math.abs(amount), currency });
 /** Somebody whose seats no longer exist is known by those of last season. */

@@ -3,10 +3,9 @@
   import { onMount } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { dayKey, localZone } from '../../i18n/format';
   import { go } from '../../router.svelte';
-  import { dateTime } from '../books/format';
   import { datesOf, events as readEvents } from '../dates/reading';
+  import { dateTime, dayAt, houseZone } from '../days';
   import { Query } from '../kit/query.svelte';
   import { shown } from '../programme';
   import { type Filter, type Grouping, GROUPINGS, urlOf } from './filter';
@@ -17,8 +16,8 @@
   let { filter }: { filter: Filter } = $props();
   let events: Schemas['Event'][] = $state.raw([]);
 
-  const zone = $derived(filter.time_zone || localZone);
-  const today = $derived(dayKey(new Date(now()).toISOString(), zone));
+  const zone = $derived(filter.time_zone || houseZone);
+  const today = $derived(dayAt(now(), zone));
   const usual = $derived(periods(today));
   const period = $derived(usual.find(({ from, until }) => from === filter.from && until === filter.until)?.name ?? '');
   const event = $derived(filter.event);

@@ -2,10 +2,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { languageName, localZone } from '../../i18n/format';
+  import { languageName } from '../../i18n/format';
   import { LANGUAGES, language } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import { shared } from '../books/words';
+  import { houseZone } from '../days';
   import Head from '../frame/Head.svelte';
   import { REPORT_RECIPIENTS_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
@@ -24,7 +25,7 @@
 
   const load = () => work.do(async () => {
     const found = await given(client.GET('/api/v1/report-schedule'));
-    schedule = found.to.length ? found : { ...found, time_zone: localZone, language: language() };
+    schedule = found.to.length ? found : { ...found, time_zone: houseZone, language: language() };
     text = found.to.join('\n');
   });
   onMount(load);

@@ -1,11 +1,10 @@
 <!-- A settlement report: takings by the chosen grouping, with a section for each currency. All filters are in the URL. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { now } from '../../api/now.svelte';
-  import { dayKey, localZone } from '../../i18n/format';
   import { here } from '../../router.svelte';
   import ArchiveGap from '../archive/ArchiveGap.svelte';
   import { organizationName } from '../books/organization';
+  import { houseZone, today } from '../days';
   import '../books/print.css';
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
@@ -26,9 +25,9 @@
 
   let exporting = $state(false);
 
-  const filter = $derived(openedAt(here.query, dayKey(new Date(untrack(now)).toISOString(), localZone)));
+  const filter = $derived(openedAt(here.query, untrack(today)));
   // By the signal, the node stops adding up a report that is no longer wanted.
-  const reading = new Query(() => filter, async (asked, signal) => ({ filter: asked, report: await readReport(paramsOf({ ...asked, time_zone: asked.time_zone || localZone }), signal) }));
+  const reading = new Query(() => filter, async (asked, signal) => ({ filter: asked, report: await readReport(paramsOf({ ...asked, time_zone: asked.time_zone || houseZone }), signal) }));
   const { problem, reload: load } = $derived(reading);
   /** It stays on the page, with the filter it was made for, until the next one has arrived. */
   const shown = $derived(problem ? undefined : reading.value);

@@ -1,7 +1,8 @@
 //! What the rows and the period of a report are called in the reader's language.
 import { sayIf } from '../../i18n/words.svelte';
-import { calendarDay, dateTime, taxRate } from '../books/format';
+import { calendarDay, taxRate } from '../books/format';
 import { methodName } from '../books/words';
+import { dateTime } from '../days';
 import type { Row } from './figures';
 import type { Filter, Grouping } from './filter';
 import { word } from 'texts:admin-reports';

@@ -1,10 +1,9 @@
 <!-- Today and this week at a glance, refreshed every few seconds. -->
 <script lang="ts">
-  import { now } from '../../api/now.svelte';
-  import { dayKey, localZone } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { amountIn, count } from '../books/format';
+  import { houseZone, today } from '../days';
   import { repeat } from '../repeat.svelte';
   import { mondayOf } from '../reports/periods';
   import { readReport } from '../reports/reading';
@@ -15,28 +14,28 @@
   let { event, showtime }: { event: string; showtime: string } = $props();
   const REFRESH_MS = 5_000;
 
-  let read = $state.raw<{ today: string; channels: Sections; days: Sections }>();
+  let read = $state.raw<{ until: string; channels: Sections; days: Sections }>();
   let failed = $state(false);
 
   repeat(REFRESH_MS, async () => {
-    const today = dayKey(new Date(now()).toISOString(), localZone);
-    const query = { until: today, time_zone: localZone, ...(showtime ? { showtime } : event ? { event } : {}) };
+    const until = today();
+    const query = { until, time_zone: houseZone, ...(showtime ? { showtime } : event ? { event } : {}) };
     const report = (by: 'channel' | 'day', from: string) => readReport({ ...query, by, from });
     try {
-      const [channels, days] = await Promise.all([report('channel', today), report('day', addDays(mondayOf(today), -7))]);
-      [read, failed] = [{ today, channels: channels.sections, days: days.sections }, false];
+      const [channels, days] = await Promise.all([report('channel', until), report('day', addDays(mondayOf(until), -7))]);
+      [read, failed] = [{ until, channels: channels.sections, days: days.sections }, false];
     } catch {
       failed = true;
     }
   });
 
-  const { today, channels, days } = $derived(read ?? { today: '', channels: [], days: [] });
-  const monday = $derived(today && mondayOf(today));
+  const { until, channels, days } = $derived(read ?? { until: '', channels: [], days: [] });
+  const monday = $derived(until && mondayOf(until));
   const day = $derived(sumOf(channels));
   const online = $derived(sumOf(channels, (key) => key === 'online'));
   const desk = $derived(sumOf(channels, (key) => key === 'desk'));
   const week = $derived(sumOf(days, (key) => key >= monday));
-  const lastWeek = $derived(sumOf(days, (key) => key <= addDays(today, -7)));
+  const lastWeek = $derived(sumOf(days, (key) => key <= addDays(until, -7)));
   const suffix = (currency: string) => (days.length > 1 ? ` (${currency})` : '');
 </script>
 

@@ -4,6 +4,7 @@
   import { dayKey } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import { count } from '../books/format';
+  import { dayAt } from '../days';
   import type { Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -25,7 +26,7 @@
   async function read({ id, zone, starts_at }: Listed): Promise<Curve> {
     const time_zone = zone ?? 'UTC';
     const { sections } = await readReport({ by: 'day', showtime: id, time_zone });
-    return curveOf(sections, dayKey(starts_at, time_zone), dayKey(new Date(now()).toISOString(), time_zone));
+    return curveOf(sections, dayKey(starts_at, time_zone), dayAt(now(), time_zone));
   }
   const load = () => work.do(async () => {
     const others = comparable(date, dates);

@@ -4,13 +4,14 @@
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { date, dayKey, localZone as zone, money, percent } from '../../i18n/format';
+  import { date, money, percent } from '../../i18n/format';
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { go, here } from '../../router.svelte';
   import { events as readEvents } from '../dates/reading';
   import ArchiveGap from '../archive/ArchiveGap.svelte';
+  import { dateTime, houseZone, today } from '../days';
   import Head from '../frame/Head.svelte';
   import Waiting from '../frame/Waiting.svelte';
   import { tell } from 'texts:admin';
@@ -53,7 +54,7 @@
   async function read(asked: Filter): Promise<{ filter: Filter; current: Day[]; previous: Day[]; dates: Listed[] }> {
     const { days, event, showtime } = asked;
     const at = new Date(now()).toISOString();
-    const query = { ...rangeOf(dayKey(at, zone), days), time_zone: zone, ...(showtime ? { showtime } : event ? { event } : {}) };
+    const query = { ...rangeOf(today(), days), time_zone: houseZone, ...(showtime ? { showtime } : event ? { event } : {}) };
     const [sales, dates, all] = await Promise.all([given(client.GET('/api/v1/sales', { params: { query } })), readDates(event, at), events ?? readEvents()]);
     events = all.toSorted((a, b) => a.title.localeCompare(b.title));
     return { filter: asked, current: sales.days.slice(-days), previous: sales.days.slice(0, -days), dates };
@@ -73,7 +74,7 @@
     {#if filter.event}
       <select class="input" aria-label={word('sales.date')} value={filter.showtime} onchange={(e) => go(to({ showtime: e.currentTarget.value }), true)}>
         <option value="">{word('sales.dates.all')}</option>
-        {#each report?.dates.filter((one) => one.event === filter.event) ?? [] as one (one.id)}<option value={one.id}>{date(one.starts_at, one.zone ?? 'UTC', { dateStyle: 'medium', timeStyle: 'short' })}</option>{/each}
+        {#each report?.dates.filter((one) => one.event === filter.event) ?? [] as one (one.id)}<option value={one.id}>{dateTime(one.starts_at, one.zone ?? 'UTC')}</option>{/each}
       </select>
     {/if}
     {#if filter.showtime}<a class="button quiet" href="/admin/orders?showtime={filter.showtime}">{word('sales.orders.see')}</a>{/if}
@@ -114,7 +115,7 @@
           <Chart title={word('sales.takings.daily') + suffix(currency)} column={word('sales.takings')} days={current} value={takingsIn(currency)} format={amountIn(currency)} />
         {/each}
       </div>
-      <p class="small dim">{word('sales.counted', { zone })}</p>
+      <p class="small dim">{word('sales.counted', { zone: houseZone })}</p>
     {:else}
       {@const longest = Math.max(...PERIODS)}
       <div class="card empty">

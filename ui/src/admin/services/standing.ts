@@ -1,12 +1,13 @@
 //! How the mail server and the backup are doing, as a word and a colour, and how times are shown beside them.
 import type { Schemas } from '../../api/client';
-import { date, localZone } from '../../i18n/format';
+import { date } from '../../i18n/format';
+import { houseZone } from '../days';
 import { word } from 'texts:admin-services';
 
 export type Standing = { text: string; tone: 'ok' | 'warn' | 'bad' | '' };
 
 export const when = (at: string, timeStyle: 'short' | 'medium' = 'short'): string =>
-  date(at, localZone, { dateStyle: 'medium', timeStyle });
+  date(at, houseZone, { dateStyle: 'medium', timeStyle });
 
 export function mailStanding({ source, server, pause, secret_lost: isLost }: Schemas['MailStatus']): Standing {
   if (source === 'disabled') return { text: word('services.disabled'), tone: 'warn' };

@@ -1,10 +1,11 @@
 // Reads the current value of each setting.
 import { client, given } from '../../api/client';
 import { every } from '../../api/every';
-import { date, languageName, localZone as zone, money } from '../../i18n/format';
+import { languageName, money } from '../../i18n/format';
 import { hasMailServer } from '../../i18n/words.svelte';
 import { taxRate } from '../books/format';
 import { readSettings } from '../customers/settings';
+import { dateTime } from '../days';
 import { readExtras, readFunds } from '../extras/read';
 import { readSchemes } from '../memberships/read';
 import { may, organization, usesOtherRegister } from '../session.svelte';
@@ -134,7 +135,7 @@ export const READERS: Record<SettingName, () => Summary | Promise<Summary>> = {
     const { items } = await given(
       client.GET(may('own') ? '/api/v1/audit' : '/api/v1/cluster/audit', { params: { query: { limit: 1 } } }),
     );
-    const when = items[0] ? date(items[0].at, zone, { dateStyle: 'medium', timeStyle: 'short' }) : '–';
+    const when = items[0] ? dateTime(items[0].at) : '–';
     return { value: word('settings.audit.last', { when }) };
   },
   async marketing() {

@@ -1,10 +1,10 @@
 <!-- Who works for the house: members and those who were invited, with what each may do. The last owner stays one. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone as zone } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import { every } from '../../api/every';
+  import { dateOnly } from '../days';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { houses, organization, who } from '../session.svelte';
@@ -103,7 +103,7 @@
           {#each invitations as one (one.id)}
             {@const link = one.link ?? links[one.id]}
             <tr data-invited={one.email}>
-              <th scope="row" class="whole">{one.email}<br /><span class="small dim">{word(one.by_email === false ? 'staff.unsent' : 'staff.invited', { when: date(one.ends_at, zone, { dateStyle: 'medium' }) })}</span></th>
+              <th scope="row" class="whole">{one.email}<br /><span class="small dim">{word(one.by_email === false ? 'staff.unsent' : 'staff.invited', { when: dateOnly(one.ends_at) })}</span></th>
               <td class="whole">{#if one.role}{tell(`member.${one.role}`)}<br /><span class="small dim">{word(`staff.does.${one.role}`)}</span>{/if}</td>
               <td>{#if link}<InvitationLink {link} />{/if}<span class="acts">
                 <button type="button" disabled={work.busy} aria-label={word(one.by_email === false ? 'staff.renew.of' : 'staff.again.of', { name: one.email })} onclick={() => again(one)}>{word(one.by_email === false ? 'staff.renew' : 'staff.again')}</button>

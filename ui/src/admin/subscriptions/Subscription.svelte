@@ -2,12 +2,13 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given } from '../../api/client';
-  import { date, locale, money, sum } from '../../i18n/format';
+  import { locale, money, sum } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
   import ArchiveGap from '../archive/ArchiveGap.svelte';
   import Confirm from '../Confirm.svelte';
+  import { dateTime } from '../days';
   import { offersOf, sumOf } from '../desk/basket';
   import Head from '../frame/Head.svelte';
   import ExportList from '../lists/ExportList.svelte';
@@ -55,8 +56,7 @@
       .flatMap((evening) => (['refunded', 'resold', 'cancelled'].includes(evening.status) ? [] : evening.paid)),
   );
   const count = (n: number | undefined) => n?.toLocaleString(locale()) ?? '–';
-  const at = (when: string) =>
-    date(when, subscription?.dates[0]?.zone ?? 'UTC', { dateStyle: 'medium', timeStyle: 'short' });
+  const at = (when: string) => dateTime(when, subscription?.dates[0]?.zone ?? 'UTC');
 
   const load = () => loading.do(async () => (tickets = await readSeasonTickets({ package: id })));
   onMount(load);

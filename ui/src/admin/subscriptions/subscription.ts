@@ -2,6 +2,7 @@
 import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import { date } from '../../i18n/format';
+import { dateOnly } from '../days';
 
 export type Subscription = Schemas['Package'];
 export type SeasonTicket = Schemas['SeasonTicket'];
@@ -40,7 +41,7 @@ export const startOf = ({ starts_at, zone }: Dated): string =>
   });
 export const spanOf = (dates: Dated[]): string =>
   [...dates.slice(0, 1), ...dates.slice(1).slice(-1)]
-    .map(({ starts_at, zone }) => date(starts_at, zone ?? 'UTC', { dateStyle: 'medium' }))
+    .map(({ starts_at, zone }) => dateOnly(starts_at, zone ?? 'UTC'))
     .join(' – ');
 
 /** A band with only one price has no name for its ticket type. */

@@ -1,7 +1,7 @@
 <!-- A closed till: its numbered report, ready to print. -->
 <script lang="ts">
-  import { dayKey, localZone } from '../../i18n/format';
-  import { dateTime } from '../books/format';
+  import { dayKey } from '../../i18n/format';
+  import { dateTime, houseZone } from '../days';
   import Head from '../frame/Head.svelte';
   import { EVERYTHING, urlOf } from '../reports/filter';
   import Slip from './Slip.svelte';
@@ -10,7 +10,7 @@
   import { word } from 'texts:admin-till';
 
   let { till, closing }: { till: Till; closing: Closing } = $props();
-  const report = $derived(urlOf({ ...EVERYTHING, by: 'person', from: dayKey(till.opened_at, localZone), until: dayKey(closing.at, localZone), time_zone: localZone, index: String(closing.index) }));
+  const report = $derived(urlOf({ ...EVERYTHING, by: 'person', from: dayKey(till.opened_at, houseZone), until: dayKey(closing.at, houseZone), time_zone: houseZone, index: String(closing.index) }));
 </script>
 
 <Head title={word('till.report.number', { number: closing.full_number })} sub="{till.desk}, {dateTime(closing.at)}" back={{ href: '/admin/till', name: word('till') }}>

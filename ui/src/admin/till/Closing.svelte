@@ -5,9 +5,10 @@
   import { store, stored, visit } from '../../api/storage';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
-  import { amountIn, dateTime, signedIn } from '../books/format';
+  import { amountIn, signedIn } from '../books/format';
   import Sums from '../books/Sums.svelte';
   import Confirm from '../Confirm.svelte';
+  import { dateTime } from '../days';
   import Head from '../frame/Head.svelte';
   import { textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';

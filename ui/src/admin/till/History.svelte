@@ -1,8 +1,9 @@
 <!-- Earlier closing reports, the newest first. -->
 <script lang="ts">
   import Exact from '../../parts/Exact.svelte';
-  import { amountIn, dateTime, signedIn } from '../books/format';
+  import { amountIn, signedIn } from '../books/format';
   import { shared } from '../books/words';
+  import { dateTime } from '../days';
   import type { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { cardDifference, takings, type Till } from './till';

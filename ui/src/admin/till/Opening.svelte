@@ -5,8 +5,9 @@
   import { Work } from '../../parts/work.svelte';
   import Agrees from '../books/Agrees.svelte';
   import Amount from '../books/Amount.svelte';
-  import { amountIn, dateTime } from '../books/format';
+  import { amountIn } from '../books/format';
   import Sums from '../books/Sums.svelte';
+  import { dateTime } from '../days';
   import Head from '../frame/Head.svelte';
   import { amountOf, textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';

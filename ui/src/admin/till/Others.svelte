@@ -1,7 +1,8 @@
 <!-- Tills that other people have open. -->
 <script lang="ts">
   import Exact from '../../parts/Exact.svelte';
-  import { amountIn, dateTime } from '../books/format';
+  import { amountIn } from '../books/format';
+  import { dateTime } from '../days';
   import { takings, type Till } from './till';
   import { word } from 'texts:admin-till';
 

@@ -4,9 +4,10 @@
   import { client, given } from '../../api/client';
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
-  import { amountIn, dateTime } from '../books/format';
+  import { amountIn } from '../books/format';
   import { methodName, shared } from '../books/words';
   import CorrectFloat from '../corrections/CorrectFloat.svelte';
+  import { dateTime } from '../days';
   import { word as correctionWord } from 'texts:admin-corrections';
   import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';

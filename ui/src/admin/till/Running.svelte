@@ -4,8 +4,9 @@
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { here } from '../../router.svelte';
-  import { amountIn, count, dateTime } from '../books/format';
+  import { amountIn, count } from '../books/format';
   import Sums from '../books/Sums.svelte';
+  import { dateTime } from '../days';
   import Head from '../frame/Head.svelte';
   import { cashLines, methodLines } from './lines';
   import Movement from './Movement.svelte';

@@ -1,10 +1,10 @@
 <!-- The closing report, or its draft, as it is printed: on A4 or on an 80 mm roll. The choice of paper is remembered on this device. -->
 <script lang="ts">
   import { device } from '../../api/storage';
-  import { dateTime } from '../books/format';
   import { organizationName } from '../books/organization';
   import '../books/print.css';
   import Sums from '../books/Sums.svelte';
+  import { dateTime } from '../days';
   import { printer } from '../printing/printer.svelte';
   import { type Draft, reportBlocks } from './lines';
   import type { Till } from './till';

@@ -1,8 +1,9 @@
 //! The calculations shown for a till, on the screen and in its closing report.
-import { localZone, time } from '../../i18n/format';
+import { time } from '../../i18n/format';
 import { amountIn, count, signedIn, taxRate } from '../books/format';
 import type { Line } from '../books/lines';
 import { methodName } from '../books/words';
+import { houseZone } from '../days';
 import { splitCount } from './cash';
 import { byMethod, cardDifference, type Closing, net, takings, type Till } from './till';
 import { word } from 'texts:admin-till';
@@ -22,7 +23,7 @@ export function cashLines(till: Till): Line[] {
     { name: word('till.float.opening'), value: amount(till.float) },
     { name: word('till.cash.in', { n: cash.received_count }), value: amount(cash.received) },
     ...(cash.paid_out_count ? [{ name: word('till.cash.out', { n: cash.paid_out_count }), value: amount(-cash.paid_out) }] : []),
-    ...till.movements.map((one) => ({ name: `${time(one.at, localZone)} ${movementName(one)}`, value: amount(one.amount) })),
+    ...till.movements.map((one) => ({ name: `${time(one.at, houseZone)} ${movementName(one)}`, value: amount(one.amount) })),
     { name: word('till.expected'), value: amount(till.expected_cash), total: true },
   ];
 }

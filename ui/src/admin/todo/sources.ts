@@ -2,7 +2,8 @@
 import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import { now } from '../../api/now.svelte';
-import { date, dayKey, dayShort, localZone as zone } from '../../i18n/format';
+import { date, dayKey, dayShort } from '../../i18n/format';
+import { houseZone, today } from '../days';
 import { isUnratedExtra, isUnratedScheme } from '../extras/unrated';
 import { addMonths } from '../month/months';
 import { loadSending } from '../outbox/sending';
@@ -22,7 +23,6 @@ type Source = { right: Right; read: () => Promise<Chore[]>; everyMs?: number; is
 type Page = { items: unknown[]; next_cursor?: string | null };
 
 const limit = 50;
-const today = () => dayKey(new Date(now()).toISOString(), zone);
 
 const counted = (kind: Chore['kind'], href: string, { items, next_cursor }: Page): Chore[] =>
   items.length ? [{ kind, href, values: { n: next_cursor ? `${items.length}+` : items.length } }] : [];
@@ -135,11 +135,11 @@ async function tills(): Promise<Chore[]> {
     given(client.GET('/api/v1/tills', { params: { query: { ...page, state: 'open' } } })),
   );
   return open
-    .filter(({ opened_at }) => dayKey(opened_at, zone) < today())
+    .filter(({ opened_at }) => dayKey(opened_at, houseZone) < today())
     .map(({ id, desk, opened_at }) => ({
       kind: 'till',
       href: `/admin/till/${id}`,
-      values: { name: desk, when: dayShort(opened_at, zone) },
+      values: { name: desk, when: dayShort(opened_at, houseZone) },
     }));
 }
 

@@ -1,8 +1,7 @@
 <!-- A line on Today if there were unusual refunds in the last seven days. -->
 <script lang="ts">
   import { client, given } from '../../api/client';
-  import { now } from '../../api/now.svelte';
-  import { dayKey, localZone } from '../../i18n/format';
+  import { houseZone, today } from '../days';
   import { repeat } from '../repeat.svelte';
   import { addDays } from '../wall';
   import { word } from 'texts:admin-unusual';
@@ -11,8 +10,8 @@
   let found: { count: number; href: string } | undefined = $state.raw();
 
   repeat(REFRESH_MS, async () => {
-    const until = dayKey(new Date(now()).toISOString(), localZone);
-    const query = { from: addDays(until, -6), until, time_zone: localZone };
+    const until = today();
+    const query = { from: addDays(until, -6), until, time_zone: houseZone };
     // Today itself says so if the server cannot be reached.
     const list = await given(client.GET('/api/v1/unusual-refunds', { params: { query } })).catch(() => undefined);
     if (list) found = { count: list.count, href: `/admin/reports?${new URLSearchParams(query)}#unusual-refunds` };

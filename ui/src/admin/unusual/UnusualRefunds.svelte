@@ -2,11 +2,11 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { now } from '../../api/now.svelte';
-  import { dayKey, money } from '../../i18n/format';
+  import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
-  import { calendarDay, dateTime } from '../books/format';
+  import { calendarDay } from '../books/format';
+  import { dateTime, today } from '../days';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
   import { type Days, listedDays } from './period';
@@ -16,7 +16,7 @@
   let { period, zone }: { period: Days; zone: string } = $props();
   const AT_FIRST = 20;
   const work = new Work();
-  const days = untrack(() => listedDays(period, dayKey(new Date(now()).toISOString(), zone)));
+  const days = untrack(() => listedDays(period, today(zone)));
   let list: Schemas['UnusualRefunds'] | undefined = $state.raw();
   let showsAll = $state(false);
   let card: HTMLElement;

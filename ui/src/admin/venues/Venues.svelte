@@ -3,13 +3,13 @@
   import { onMount, tick } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { every } from '../../api/every';
-  import { date } from '../../i18n/format';
   import { addressLine } from '../../parts/address';
   import { download, save } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
   import Confirm from '../Confirm.svelte';
   import { isGeneralAdmission } from '../dates/plans';
+  import { dateOnly } from '../days';
   import Mark from '../example/Mark.svelte';
   import Head from '../frame/Head.svelte';
   import { playing } from '../programme';
@@ -105,7 +105,7 @@
                     <td class="n" data-name={word('venues.seats')}>{word('venues.n', { n: plan.seats })}</td>
                     <td class="n" data-name={word('venues.standing')}>{plan.places > plan.seats ? word('venues.n', { n: plan.places - plan.seats }) : '–'}</td>
                     <td class="n" data-name={word('venues.dates')}>{dates ? word('venues.n', { n: dates[plan.id] ?? 0 }) : ''}</td>
-                    <td class="n wide-only" data-name={word('venues.made')}>{plan.created_at ? date(plan.created_at, venue.zone, { dateStyle: 'medium' }) : ''}</td>
+                    <td class="n wide-only" data-name={word('venues.made')}>{plan.created_at ? dateOnly(plan.created_at, venue.zone) : ''}</td>
                   </tr>
                 {/each}
               </tbody>

@@ -1,7 +1,7 @@
 //! What is written of a venue: its countries and zones to choose from, a place as somebody copied it from a map, and what becomes of a
 //! form whose venue somebody else has changed.
 import type { Schemas } from '../../api/client';
-import { localZone } from '../../i18n/format';
+import { houseZone } from '../days';
 
 export type Written = { name: string; address: string; city: string; postcode: string; country: string; zone: string; place: string };
 export const FIELDS = ['name', 'address', 'city', 'postcode', 'country', 'zone', 'place'] as const;
@@ -9,7 +9,7 @@ type Geo = { latitude: number; longitude: number };
 
 export const written = (venue?: Schemas['Venue']): Written => ({
   name: venue?.name ?? '', address: venue?.address ?? '', city: venue?.city ?? '', postcode: venue?.postcode ?? '', country: venue?.country ?? '',
-  zone: venue?.zone ?? localZone, place: venue?.geo ? `${venue.geo.latitude}, ${venue.geo.longitude}` : '',
+  zone: venue?.zone ?? houseZone, place: venue?.geo ? `${venue.geo.latitude}, ${venue.geo.longitude}` : '',
 });
 
 /** A place from a map: `48.2107, 16.3822`, `48,2107 16,3822`, `48.2107° N, 16.3822° E`, or the address of a page that shows it.

@@ -2,11 +2,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone } from '../../i18n/format';
   import { download } from '../../parts/download';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
   import Confirm from '../Confirm.svelte';
+  import { dateTime } from '../days';
   import Head from '../frame/Head.svelte';
   import { isLetter } from '../frame/shortcuts.svelte';
   import Refusal from '../Refusal.svelte';
@@ -74,7 +74,6 @@
     const begin = beginOf(group.map((one) => one.code ?? ''));
     return word(begin ? 'vouchers.codes' : 'vouchers.codes.plain', { begin, n: group.length });
   };
-  const day = (at: string) => date(at, localZone, { dateStyle: 'medium', timeStyle: 'short' });
 
   const save = (vouchers: Voucher[]) => download(asTable([
     [word('vouchers.code'), word('vouchers.does'), word('vouchers.where'), word('vouchers.until'), word('vouchers.note')],
@@ -128,7 +127,7 @@
       <div class="filters" role="search">
         <input class="input" type="search" autocomplete="off" aria-label={word('vouchers.find')} placeholder={word('vouchers.find')} value={words} oninput={(e) => search({ find: e.currentTarget.value })} />
         <select class="input" aria-label={word('vouchers.state')} value={wanted} onchange={(e) => search({ state: e.currentTarget.value })}><option value="">{word('vouchers.state')}: {word('vouchers.any')}</option>{#each STATES as one (one)}<option value={one}>{word(`vouchers.is.${one}`)}</option>{/each}</select>
-        {#if made}<span>{word('vouchers.together', { when: day(made) })}</span>
+        {#if made}<span>{word('vouchers.together', { when: dateTime(made) })}</span>
           <button class="button" type="button" onclick={() => save(found)}>{word('vouchers.file')}</button><button class="button" type="button" onclick={() => (slips = found)}>{word('vouchers.print')}</button>
           <button class="button quiet" type="button" onclick={() => search({ made: '' })}>{word('vouchers.all')}</button>{/if}
         {#if !read}<span class="small dim" role="status">{word('vouchers.loading', { n: all.length })}</span>{/if}

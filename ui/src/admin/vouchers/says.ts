@@ -1,7 +1,8 @@
 //! What a voucher does, in words.
 import type { Schemas } from '../../api/client';
-import { date, list, localZone, money, percent } from '../../i18n/format';
-import type { Voucher } from './voucher';
+import { list, money, percent } from '../../i18n/format';
+import { dateOnly, dateTime } from '../days';
+import { fieldsOf, type Voucher } from './voucher';
 import { word } from 'texts:admin-vouchers';
 
 function discount(of: Schemas['Discount']): string {
@@ -24,7 +25,6 @@ export function where(voucher: Voucher, titles: Record<string, string>): string 
 /** Until when, as one says it: the last day, not the midnight after it. */
 export function until(voucher: Voucher): string | undefined {
   if (!voucher.valid_until) return undefined;
-  const end = new Date(voucher.valid_until);
-  const isWhole = end.getHours() + end.getMinutes() === 0;
-  return date(new Date(end.getTime() - (isWhole ? 1 : 0)).toISOString(), localZone, isWhole ? { dateStyle: 'medium' } : { dateStyle: 'medium', timeStyle: 'short' });
+  const [day, time] = fieldsOf(voucher.valid_until, true);
+  return time ? dateTime(voucher.valid_until) : dateOnly(day, 'UTC');
 }

@@ -1,7 +1,8 @@
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { setHouseZone } from '../days';
 import { asTable, beginOf, bodyOf, type Draft, draftOf, EMPTY, fieldsOf, fits, groupsOf, momentOf, stateOf, type Voucher } from './voucher';
 
-beforeAll(() => void vi.stubEnv('TZ', 'Europe/Vienna'));
+beforeAll(() => setHouseZone('Europe/Vienna'));
 const made = (change: Partial<Voucher>): Voucher => ({ id: 'vch_1', organization: 'org_1', code: 'SUMMER-26', created_at: '2026-06-01T10:00:00Z', ended: false, uses: { held: 0, ordered: 0 }, ...change });
 
 test('a voucher goes through the form unchanged', () => {

@@ -1,7 +1,9 @@
 //! A voucher as a form has it, and as the interface does; what state one is in; which were made together. Pure: the pages show it.
 import type { Schemas } from '../../api/client';
+import { houseZone, startOf } from '../days';
 import { PLACES_PER_ORDER_MAX, VOUCHER_USES_MAX, VOUCHERS_PER_COMMAND_MAX } from '../limits';
 import { amountOf, rateOf, rateText, textOf } from '../prices/amounts';
+import { addDays, momentOf as wallMoment, wallOf } from '../wall';
 
 export type Voucher = Schemas['Voucher'];
 export const KINDS = ['share', 'amount', 'fixed', 'none'] as const;
@@ -29,23 +31,15 @@ function whole(typed: string, max: number): number | null | undefined {
   return !text ? null : /^\d+$/.test(text) && value >= 1 && value <= max ? value : undefined;
 }
 
-/** When a day and a time are, where the reader is; an end without a time is the end of that day. */
+/** When a day and a time are, at the house; an end without a time is the end of that day. */
 export function momentOf(day: string, time: string, end: boolean): string | null {
-  if (!day) return null;
-  const at = new Date(`${day}T${time || '00:00'}`);
-  if (Number.isNaN(at.getTime())) return null;
-  if (end && !time) at.setDate(at.getDate() + 1);
-  return at.toISOString();
+  return (time ? wallMoment(`${day}T${time}`, houseZone) : startOf(day, end ? 1 : 0)) || null;
 }
 /** A moment as a day and a time; the end of a day, or the beginning of the first, needs no time. */
 export function fieldsOf(moment: string | null | undefined, end: boolean): [string, string] {
   if (!moment) return ['', ''];
-  const at = new Date(moment);
-  const pad = (n: number) => String(n).padStart(2, '0');
-  const time = `${pad(at.getHours())}:${pad(at.getMinutes())}`;
-  const isWhole = time === '00:00';
-  if (isWhole && end) at.setDate(at.getDate() - 1);
-  return [`${at.getFullYear()}-${pad(at.getMonth() + 1)}-${pad(at.getDate())}`, isWhole ? '' : time];
+  const [day = '', time = ''] = wallOf(moment, houseZone).split('T');
+  return time === '00:00' ? [addDays(day, end ? -1 : 0), ''] : [day, time];
 }
 
 /** Which fields are wrong: each has a text `vouchers.wrong.…`. */

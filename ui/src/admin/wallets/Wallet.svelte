@@ -3,10 +3,10 @@
   import type { Snippet } from 'svelte';
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
-  import { date, localZone } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
+  import { dateTime } from '../days';
   import Refusal from '../Refusal.svelte';
   import { word } from 'texts:admin-wallets';
 
@@ -14,7 +14,6 @@
   type Props = { name: Name; wallet: Schemas['Wallet'] | null | undefined; save: (form: FormData) => Promise<void>; remove: (name: Name) => Promise<void>; children: Snippet };
   let { name, wallet, save, remove, children }: Props = $props();
   const WARNED_MS = 30 * 86_400_000;
-  const at = (when: string) => date(when, localZone, { dateStyle: 'medium', timeStyle: 'short' });
   const work = new Work();
   let saved = $state(false);
   let asks = $state(false);
@@ -47,8 +46,8 @@
       <dl class="pairs">
         {#if wallet.issuer}<dt>{word(`wallets.${name}.issuer`)}</dt><dd><Exact text={wallet.issuer} /></dd>{/if}
         {#if wallet.account}<dt>{word(`wallets.${name}.account`)}</dt><dd><Exact text={wallet.account} /></dd>{/if}
-        {#if wallet.expires_at}<dt>{word('wallets.expires')}</dt><dd>{at(wallet.expires_at)}</dd>{/if}
-        <dt>{word('wallets.saved.at')}</dt><dd>{at(wallet.saved_at)}</dd>
+        {#if wallet.expires_at}<dt>{word('wallets.expires')}</dt><dd>{dateTime(wallet.expires_at)}</dd>{/if}
+        <dt>{word('wallets.saved.at')}</dt><dd>{dateTime(wallet.saved_at)}</dd>
       </dl>
     {/if}
     <p class="dim small">{word(`wallets.${name}.hint`)}</p>

@@ -1,8 +1,9 @@
 <!-- What a webhook was sent, the newest first: each attempt, the body, and sending it again. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
-  import { date, localZone as zone } from '../../i18n/format';
+  import { date } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
+  import { houseZone } from '../days';
   import { Paged } from '../kit/paged.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -29,7 +30,7 @@
   }
   repeat(2_000, async () => (paged ? undefined : load()));
 
-  const when = (at: string) => date(at, zone, { dateStyle: 'medium', timeStyle: 'medium' });
+  const when = (at: string) => date(at, houseZone, { dateStyle: 'medium', timeStyle: 'medium' });
   const outcome = (attempt?: Schemas['DeliveryAttempt']) => (attempt?.status ? `HTTP ${attempt.status}` : (attempt?.error ?? ''));
   const show = (change: string) => work.do(async () => {
     bodies[change] ??= JSON.stringify(await given(client.GET('/api/v1/webhooks/{webhook}/deliveries/{change}', { params: { path: { ...path, change } } })), undefined, 2);

@@ -3,6 +3,7 @@
   import { word } from 'texts:admin-memberships';
   import { now } from '../../../api/now.svelte';
   import { listAddress } from '../../customers/filters';
+  import { dayAt } from '../../days';
   import Head from '../../frame/Head.svelte';
   import Field from '../../kit/Field.svelte';
   import Loaded from '../../kit/Loaded.svelte';
@@ -13,7 +14,7 @@
   import { members } from './kind';
 
   let { id, back }: { id: string; back?: Link } = $props();
-  const today = new Date(now()).toISOString().slice(0, 10);
+  const today = dayAt(now());
   const settings = $state({ usualDay: '' });
   const schemes = Query.of(async () => (id ? [await readScheme(id)] : readSchemes()));
 </script>
