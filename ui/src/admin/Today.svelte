@@ -15,7 +15,7 @@
   import { seats, sold, takings } from './programme/events';
   import { dayOf, playsToday } from './programme/months';
   import Needs from './programme/Needs.svelte';
-  import { type Sales, SalesOfToday } from './programme/sales';
+  import type { Sales, SalesOfToday } from './programme/sales';
   import { isPaymentSkipped } from './programme/skipped.svelte';
   import { isOver, standing } from './programme/ways';
   import { word } from 'texts:admin-programme';
@@ -92,11 +92,15 @@
   }
   const chores = new Chores();
   let datesAre: 'loading' | 'known' | 'failed' = $state('loading');
-  const day = new SalesOfToday();
+  let day: SalesOfToday | undefined;
+  async function readSales(): Promise<Sales> {
+    day ??= new (await import('./programme/sales')).SalesOfToday();
+    return day.look(may('finance'));
+  }
   repeat(SEASON_EVERY_MS, async () => {
     if (!staff) return;
     // The list above says what is wrong; who may not read orders has no sums.
-    const settled = await Promise.allSettled([every({ from: iso(Date.now()) }), every({ from: iso(Date.now() - BACK_MS), state: 'cancelled,postponed' }), day.look(may('finance'))]);
+    const settled = await Promise.allSettled([every({ from: iso(Date.now()) }), every({ from: iso(Date.now() - BACK_MS), state: 'cancelled,postponed' }), readSales()]);
     const [ahead, off, sums] = settled.map((one) => (one.status === 'fulfilled' ? one.value : undefined)) as [Listed[]?, Listed[]?, Sales?];
     [season, calledOff, sales] = [ahead ?? season, off ?? calledOff, sums ?? sales];
     datesAre = ahead && off ? 'known' : 'failed';
