@@ -4,7 +4,6 @@ import { api, signIn } from './demo.mjs';
 import { newHouse } from './season.mjs';
 import { checkAllViews, SMALL_PHONE } from './views.mjs';
 import { DESK, visitor } from './visitor.mjs';
-import { onAnotherDay } from './zones.mjs';
 import { originOf, pageWith } from './website.mjs';
 
 async function shoot(page, name) {
@@ -15,7 +14,7 @@ async function shoot(page, name) {
 /** The owner of a new organisation, who has just added its venue. */
 async function newManager(demo, name) {
   const { id, house, owner } = await newHouse(demo, `${name} ${Date.now()}`);
-  const page = await visitor(onAnotherDay(DESK));
+  const page = await visitor(DESK);
   let inputs = 0;
   const press = (name, role = 'button') => (inputs++, page.getByRole(role, { name }).first().click());
   async function write(values) {
