@@ -65,9 +65,6 @@ pub(crate) struct RowJson {
     /// `true` if the new customer shares an e-mail address with another; otherwise absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     household: Option<bool>,
-    /// `true` if a subscriber who had a seat in the package before this request gets another; otherwise absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) added: Option<bool>,
     /// Why the row was refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     detail: Option<String>,
@@ -83,7 +80,6 @@ impl RowJson {
             outcome: OutcomeJson::Refused,
             customer: None,
             household: None,
-            added: None,
             detail: Some(problem.message().to_owned()),
             reason,
         }
@@ -97,7 +93,7 @@ impl RowJson {
             RowOutcome::Unchanged(id) => (OutcomeJson::Unchanged, id),
             RowOutcome::Refused(rejection) => return Self::refused(&Problem::rejected(rejection, None)),
         };
-        Self { outcome, customer: (!is_preview).then_some(*id), household, added: None, detail: None, reason: None }
+        Self { outcome, customer: (!is_preview).then_some(*id), household, detail: None, reason: None }
     }
 }
 

@@ -23,6 +23,7 @@ pub const OF_API: &[&str] = &[
     "name-differs",
     "name-needed",
     "no-dates-left",
+    "own-ticket",
     "no-letters",
     "no-recipients",
     "no-second-factor",

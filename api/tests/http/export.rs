@@ -288,8 +288,11 @@ async fn subscribers_and_members_move_to_another_usher() {
     let member =
         |name: &str, number: &str| json!({"details": person(name), "number": number, "valid_until": "2099-03-31"});
     let members = json!({"households": true, "members": [member("Meg", "F-0457"), member("Tom", "F-0458"), member("Wyn", "F-0459")]});
+    let mut unnumbered = members.clone();
+    unnumbered["members"][0]["number"] = json!("");
+    old.staff("POST", &format!("/api/v1/{scheme}/imports"), &unnumbered).await.expect(200);
     let import_members = async || old.staff("POST", &format!("/api/v1/{scheme}/imports"), &members).await.expect(200);
-    import_members().await;
+    assert_eq!(import_members().await["rows"][0]["outcome"], "completed", "Meg gets her own number");
     let all = old.staff("GET", "/api/v1/memberships", &Value::Null).await.expect(200);
     let wyn = id(all["items"].as_array().unwrap().iter().find(|one| one["name"] == "Wyn").unwrap());
     old.staff("PATCH", &format!("/api/v1/memberships/{wyn}"), &json!({"ended": true})).await.expect(200);
@@ -301,6 +304,7 @@ async fn subscribers_and_members_move_to_another_usher() {
             .map(|name| rows(files, &format!("{name}.csv")).len())
     };
     assert_eq!(counts(&files), [3, 2, 6, 0]);
+    assert!(text(&files, "members.csv").contains("F-0457"));
     for (path, name) in [(&package, "subscribers.csv"), (&scheme, "members.csv")] {
         let own = old.staff("GET", &format!("/api/v1/{path}/{name}"), &Value::Null).await;
         assert_eq!(String::from_utf8(own.body).unwrap(), text(&files, name));

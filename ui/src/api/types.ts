@@ -9107,8 +9107,6 @@ export interface components {
             rows: components["schemas"]["CustomerImportRow"][];
         };
         CustomerImportRow: {
-            /** @description `true` if a subscriber who had a seat in the package before this request gets another; otherwise absent. */
-            added?: boolean | null;
             /** @description Absent in a preview. */
             customer?: string | null;
             /** @description Why the row was refused. */
@@ -14905,14 +14903,25 @@ export interface components {
             /** @description Up to 500, or 20,000 for a preview. */
             subscribers: components["schemas"]["ImportedSubscriber"][];
         };
+        SubscriberImportNotes: {
+            /** @description `true` if somebody who had a seat in the package before this request gets another; otherwise absent. */
+            added?: boolean | null;
+            /** @description The ticket type that an unchanged seat keeps, if the row names another. */
+            kept_type?: string | null;
+            /** @description For a paid row. The subscriber gets a substitute on these dates, unless one of the tickets is their own: then the row is refused with `own-ticket`. */
+            taken?: components["schemas"]["TakenEvening"][];
+        };
         SubscriberImportResult: components["schemas"]["RolloverOutcome"] & {
+            /** @description The price of the season tickets that were issued during this request. */
+            booked: components["schemas"]["Money"];
             /** @description The seats of subscribers who have paid whose season tickets are still to come. */
             issuing: number;
             /** @description Those that could not be given season tickets. Importing again tries once more. */
             not_issued: number;
             /** @description In the order of the request. */
-            rows: components["schemas"]["CustomerImportRow"][];
+            rows: components["schemas"]["SubscriberImportRow"][];
         };
+        SubscriberImportRow: components["schemas"]["CustomerImportRow"] & components["schemas"]["SubscriberImportNotes"];
         /** @description Whether the address gets e-mails that are not about an order. */
         Subscription: {
             name: string;
@@ -14998,6 +15007,11 @@ export interface components {
             password: string;
             /** @description The `seed` that came with the secret. */
             seed: string;
+        };
+        /** @description A date on which the seat has a single ticket. */
+        TakenEvening: {
+            buyer: string;
+            starts_at: components["schemas"]["Time"];
         };
         TakenJson: {
             /** @description Whether the event is about an order of this cluster. */

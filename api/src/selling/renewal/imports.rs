@@ -2,6 +2,7 @@
 //! JSON.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::extract::State as AxumState;
@@ -9,15 +10,15 @@ use booking::catalogue::plans::Plan;
 use booking::command::{ImportSubscribers, Payload as _};
 use booking::customers::CustomerDetails;
 use booking::customers::importing::RowOutcome;
-use booking::ids::{CustomerId, PackageId};
+use booking::ids::PackageId;
 use booking::selling::orders::TicketPlace;
-use booking::selling::packages::SeasonTicketState;
-use booking::selling::packages::renewal::{self, ImportedSubscriber};
+use booking::selling::packages::renewal::{self, ImportedSubscriber, RightState};
 use booking::{Added, Reply, State, limits};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::import_notes::{Notes, NotesJson};
 use super::rollover::OutcomeJson;
 use super::{WORK_AWAITED, await_work_for, home_plan, on_copy, own_package, refused};
 use crate::app::App;
@@ -29,6 +30,7 @@ use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::LargeWriteRequest;
+use crate::json::money::MoneyJson;
 use crate::selling::imports::seats::SeatIndex;
 
 /// How long the last batch waits for the season tickets of those who have paid.
@@ -83,10 +85,21 @@ pub(crate) struct ImportBody {
 }
 
 #[derive(Debug, Serialize, ToSchema)]
+#[schema(as = SubscriberImportRow)]
+struct NotedRowJson {
+    #[serde(flatten)]
+    row: RowJson,
+    #[serde(flatten)]
+    notes: NotesJson,
+}
+
+#[derive(Debug, Serialize, ToSchema)]
 #[schema(as = SubscriberImportResult)]
 struct ResultJson {
     /// In the order of the request.
-    rows: Vec<RowJson>,
+    rows: Vec<NotedRowJson>,
+    /// The price of the season tickets that were issued during this request.
+    booked: MoneyJson,
     /// The seats of subscribers who have paid whose season tickets are still to come.
     issuing: usize,
     /// Those that could not be given season tickets. Importing again tries once more.
@@ -95,11 +108,9 @@ struct ResultJson {
     outcome: OutcomeJson,
 }
 
-fn has_seat(state: &State, customer: CustomerId, package: PackageId) -> bool {
-    let rights = state.rights_of_customer(customer).filter(|right| right.package == package);
-    let mut season_tickets = state.season_tickets_of_customer(customer).filter(|one| one.seat.package == package);
-    rights.filter(|right| right.state.is_undecided()).any(|right| !right.seats.is_empty())
-        || season_tickets.any(|one| one.state == SeasonTicketState::Active)
+/// What the package's kept rights were booked at.
+fn booked(state: &State, package: PackageId) -> i64 {
+    state.rights_in(package).filter(|right| matches!(right.state, RightState::Kept(_))).map(|right| right.quoted).sum()
 }
 
 fn seats_without_tickets(state: &State, package: PackageId) -> usize {
@@ -140,16 +151,25 @@ impl RowBody {
     }
 }
 
-/// The rows that can be read, and for each row of the request its refusal if it cannot.
+/// The rows to propose, and for each row of the request its refusal if it is not among them.
 fn parse_all(
     (bodies, households): (Vec<RowBody>, bool),
-    plan: &Plan,
+    (plan, notes): (&Plan, &Notes<'_>),
     now_ms: u64,
-) -> (Vec<ImportedSubscriber>, Vec<Option<RowJson>>) {
-    let (index, mut rows, mut refusals, mut in_area) = (SeatIndex::new(plan), Vec::new(), Vec::new(), BTreeMap::new());
-    for parsed in bodies.into_iter().map(|body| body.parse(plan, &index, now_ms)) {
-        refusals.push(parsed.as_ref().err().map(RowJson::refused));
-        let Ok(mut row) = parsed else { continue };
+) -> (Vec<ImportedSubscriber>, Vec<Option<NotedRowJson>>) {
+    let (index, mut rows, mut in_area) = (SeatIndex::new(plan), Vec::new(), BTreeMap::new());
+    let refusal = |body: RowBody| {
+        let mut row = match body.parse(plan, &index, now_ms) {
+            Ok(row) => row,
+            Err(problem) => return Some(NotedRowJson { row: RowJson::refused(&problem), notes: NotesJson::default() }),
+        };
+        if notes.has_own_ticket(&row) {
+            let problem = Kind::Conflict.detail("the subscriber has a single ticket for this seat");
+            return Some(NotedRowJson {
+                row: RowJson::refused(&problem.with_reason("own-ticket")),
+                notes: notes.of(&row, None),
+            });
+        }
         *row.is_by_name = households.then_some(());
         if let TicketPlace::Area(area) = row.place {
             let CustomerDetails { name, emails, phone, .. } = &row.details;
@@ -157,7 +177,9 @@ fn parse_all(
             (row.repeat, *count) = (*count, *count + 1);
         }
         rows.push(row);
-    }
+        None
+    };
+    let refusals = bodies.into_iter().map(refusal).collect();
     (rows, refusals)
 }
 
@@ -183,13 +205,17 @@ pub(crate) async fn create(
     }
     let (own, now_ms) = (own_package(&app, organization, package).await?, app.now_ms());
     let home = home_plan(&app.cluster.state(), &own, now_ms)?;
-    let plan = home.id;
-    let (rows, refusals) =
-        app.finance.report_pool.run(move || parse_all((subscribers, households), &home, now_ms)).await?;
+    let (plan, before) = (home.id, Arc::new((app.cluster.detach(), own, home)));
+    let shared = Arc::clone(&before);
+    let parsed = app.finance.report_pool.run(move || {
+        let (before, own, home) = &*shared;
+        parse_all((subscribers, households), (home, &Notes::new(before.state(), own, home, now_ms)), now_ms)
+    });
+    let (rows, refusals) = parsed.await?;
     let batch = |rows: &[_], is_last| ImportSubscribers { organization, package, plan, rows: rows.to_vec(), is_last };
     let batches = rows.chunks(limits::IMPORTED_SUBSCRIBERS_MAX).map(|rows| batch(rows, false));
     let batches: Vec<_> = batches.chain((!more).then(|| batch(&[], true))).collect();
-    let (before, mut outcomes) = (app.cluster.detach(), Vec::<RowOutcome>::new());
+    let mut outcomes: Vec<RowOutcome> = Vec::new();
     if !preview {
         // A row that is sent again changes nothing, so the batches need no key of the caller's.
         for batch in batches.iter().cloned() {
@@ -209,16 +235,17 @@ pub(crate) async fn create(
                 outcomes.extend(batch);
             }
         }
-        let mut outcomes = outcomes.iter().map(|outcome| {
-            let mut row = RowJson::new(outcome, preview);
-            row.added =
-                matches!(outcome, RowOutcome::Created(id) if has_seat(before.state(), *id, package)).then_some(true);
-            row
-        });
+        let (before, own, home) = &*before;
+        let notes = Notes::new(before.state(), own, home, now_ms);
+        let noted =
+            |(outcome, row)| NotedRowJson { row: RowJson::new(outcome, preview), notes: notes.of(row, Some(outcome)) };
+        let mut outcomes = outcomes.iter().zip(&rows).map(noted);
+        let booked =
+            MoneyJson::new((booked(copy, package) - booked(before.state(), package)).max(0), own.details.currency);
         let rows = refusals.into_iter().filter_map(|refusal| refusal.or_else(|| outcomes.next())).collect();
         let seats = seats_without_tickets(copy, package);
         let (issuing, not_issued) = if more || copy.is_renewal_busy(package) { (seats, 0) } else { (0, seats) };
-        Ok(ResultJson { rows, issuing, not_issued, outcome: OutcomeJson::new(copy, package, true, at.1)? })
+        Ok(ResultJson { rows, booked, issuing, not_issued, outcome: OutcomeJson::new(copy, package, true, at.1)? })
     });
     ApiResponse::ok(&result.await?)
 }

@@ -1,13 +1,14 @@
 //! The renewal of a package: subscribers' rights to their seats in it.
 //!
 //! - `mod`, `summary`: `/api/v1/packages/{package}/renewal`, with its deadlines and its figures
-//! - `rollover`, `imports`: where rights come from
+//! - `rollover`, `imports`, `import_notes`: where rights come from
 //! - `rights`, `view`: `/api/v1/seat-rights`
 //! - `answers`: what subscribers and staff do with a right
 //! - `swaps`: the swap round
 //! - `letters`: printed invitations
 
 pub(crate) mod answers;
+mod import_notes;
 pub(crate) mod imports;
 pub(crate) mod letters;
 pub(crate) mod rights;

@@ -502,3 +502,38 @@ async fn a_cancellation_that_waits_is_shown_and_keeps_the_day_on_which_it_came()
     let day = received.in_tz("Europe/Berlin").unwrap().strftime("%A, %-d %B %Y").to_string();
     assert!(house.last_mail("You’ve cancelled").await.contains(&day), "{day}");
 }
+
+#[tokio::test]
+async fn a_paid_import_names_taken_evenings_and_books_nobody_twice() {
+    let house = House::start().await;
+    let node = &house.node;
+    for (place, name) in [("1-1", "ada"), ("1-2", "Tina")] {
+        let path = format!("showtimes/{}/holds", house.dates[0]);
+        let hold = id(&call(node, "POST", &path, &json!({"places": [place]})).await.expect(201));
+        let order =
+            json!({"holds": [hold], "buyer": {"name": name}, "payment": {"method": "box_office", "kind": "cash"}});
+        call(node, "POST", "orders", &order).await.expect(201);
+    }
+    let mut body =
+        json!({"paid": true, "preview": true, "subscribers": [row("ada", "1-1", ""), row("ben", "1-2", "")]});
+    let preview = house.send("POST", "subscriber-imports", &body).await.expect(200);
+    let seen = |row: &Value| json!([row["outcome"], row["reason"], row["taken"][0]["buyer"]]);
+    assert_eq!(seen(&preview["rows"][0]), json!(["refused", "own-ticket", "ada"]));
+    assert_eq!(seen(&preview["rows"][1]), json!(["created", null, "Tina"]));
+    assert_eq!(preview["booked"]["amount"], 6_000);
+
+    body["preview"] = json!(false);
+    let ticking = async {
+        while !node.cluster.state().is_renewal_busy(house.next.parse().unwrap()) {
+            tokio::task::yield_now().await;
+        }
+        tick(node).await;
+    };
+    let done = tokio::join!(house.send("POST", "subscriber-imports", &body), ticking).0.expect(200);
+    assert_eq!([&done["booked"]["amount"], &done["issuing"], &done["not_issued"]], [6_000, 0, 0]);
+    house.send("DELETE", "renewal", NONE).await.expect(204);
+    (body["preview"], body["subscribers"][1]["ticket_type"]) = (json!(true), json!("Child"));
+    let again = house.send("POST", "subscriber-imports", &body).await.expect(200);
+    assert_eq!(json!([again["rows"][1]["outcome"], again["booked"]["amount"]]), json!(["unchanged", 0]));
+    assert!(again["rows"][1]["kept_type"].is_string(), "{again}");
+}

@@ -174,10 +174,14 @@ impl Membership {
 
     fn unused_number(&self, state: &State) -> Box<str> {
         let unused = |attempt: u32| {
-            let number = (10_000_000 + digest::hash((self.id, attempt)) % 90_000_000).to_string();
+            let number = self.minted_number(attempt);
             state.memberships_numbered(self.organization, &number).next().is_none().then(|| number.into())
         };
         (0..u32::MAX).find_map(unused).unwrap_or_default()
+    }
+
+    fn minted_number(&self, attempt: u32) -> String {
+        (10_000_000 + digest::hash((self.id, attempt)) % 90_000_000).to_string()
     }
 
     /// Gives it to a customer, from the end of what they have in the scheme.

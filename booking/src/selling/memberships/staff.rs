@@ -13,7 +13,7 @@ use crate::command::{ChangeMembership, GrantMembership, ImportMembers, Membershi
 use crate::customers::importing::{self, ImportedCustomer, RowOutcome};
 use crate::customers::{CustomerDetails, linking};
 use crate::identity::audit::Action;
-use crate::ids::MembershipId;
+use crate::ids::{CustomerId, MembershipId};
 use crate::limits::{self, DAY_MS};
 use crate::selling::orders::tickets::derive_id;
 use crate::state::{Context, State};
@@ -111,6 +111,27 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeMembership) 
     Ok(())
 }
 
+/// Gives a member their own number, if an earlier import had none for them. Returns whether it has.
+fn replace_minted_number(
+    state: &mut State,
+    cx: &mut Context,
+    customer: CustomerId,
+    last: &Membership,
+    number: &str,
+) -> bool {
+    let periods: Vec<_> =
+        state.memberships_of_customer(customer).filter(|one| one.number == last.number).cloned().collect();
+    let is_minted =
+        |one: &Arc<Membership>| one.origin == MembershipOrigin::Import && one.minted_number(0) == *last.number;
+    if !state.follows(rules_version::MOVING_IN) || !periods.iter().any(is_minted) {
+        return false;
+    }
+    for one in periods {
+        Membership { number: number.into(), ..Membership::clone(&one) }.put(state, cx);
+    }
+    true
+}
+
 /// Sends nothing, and no reminder that would be due at once. A file can be imported twice.
 fn import_row(
     state: &mut State,
@@ -143,10 +164,10 @@ fn import_row(
     let last = known.and_then(|id| state.last_membership(id, scheme.id)).cloned();
     if let Some((customer, last)) = known.zip(last.as_ref()) {
         // A customer cannot have two cards.
-        if is_number_new {
+        if is_number_new && !replace_minted_number(state, cx, customer, last, &row.number) {
             return Err(Conflict::OtherMemberNumber { number: last.number.clone() }.into());
         } else if row.ends_at_ms <= last.ends_at_ms {
-            return Ok(RowOutcome::Unchanged(customer));
+            return Ok(if is_number_new { RowOutcome::Completed(customer) } else { RowOutcome::Unchanged(customer) });
         }
     }
     let (customer, outcome) = importing::complete(state, cx, scheme.organization, &person)?;

@@ -74,6 +74,12 @@ fn import_row(
         SeatRight { is_paid_elsewhere: row.is_paid, ..SeatRight::clone(right) }.store_quietly(state, cx);
         return Ok(RowOutcome::Completed(customer));
     }
+    // A season ticket outlasts its right if the renewal is discarded, and one that was sold here never had any.
+    let season_tickets = known.into_iter().flat_map(|id| state.season_tickets_of_customer(id));
+    let own = season_tickets.filter(|one| one.seat.package == package.id && is_same(&&one.seat)).count();
+    if let Some(customer) = known.filter(|_| own > row.repeat as usize && state.follows(rules_version::MOVING_IN)) {
+        return Ok(RowOutcome::Unchanged(customer));
+    }
     let is_open_party = |right: &SeatRight| {
         (right.origin == Origin::Import && matches!(right.state, RightState::Placing | RightState::Draft))
             && right.is_paid_elsewhere == row.is_paid

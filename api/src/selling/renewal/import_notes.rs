@@ -1,0 +1,116 @@
+//! What staff should know about a row of a subscriber import, judged by the state before the request.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use booking::State;
+use booking::catalogue::plans::Plan;
+use booking::customers::importing::RowOutcome;
+use booking::ids::{CustomerId, PackageId};
+use booking::selling::orders::{Order, TicketPlace};
+use booking::selling::packages::renewal::ImportedSubscriber;
+use booking::selling::packages::{Package, PackageDates, SeasonSeat, SeasonTicketState};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::json::time::Time;
+
+/// A date on which the seat has a single ticket.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = TakenEvening)]
+struct TakenJson {
+    starts_at: Time,
+    buyer: String,
+}
+
+#[derive(Debug, Default, Serialize, ToSchema)]
+#[schema(as = SubscriberImportNotes)]
+pub(super) struct NotesJson {
+    /// `true` if somebody who had a seat in the package before this request gets another; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    added: Option<bool>,
+    /// The ticket type that an unchanged seat keeps, if the row names another.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    kept_type: Option<String>,
+    /// For a paid row. The subscriber gets a substitute on these dates, unless one of the tickets is their own: then
+    /// the row is refused with `own-ticket`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    taken: Vec<TakenJson>,
+}
+
+pub(super) struct Notes<'a> {
+    state: &'a State,
+    package: PackageId,
+    plan: &'a Plan,
+    /// The start of each date to come on which a seat has a single ticket, with its order, by the seat's label.
+    singles: BTreeMap<String, Vec<(u64, &'a Arc<Order>)>>,
+}
+
+impl<'a> Notes<'a> {
+    pub(super) fn new(state: &'a State, package: &'a Package, plan: &'a Plan, now_ms: u64) -> Self {
+        let mut singles: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (_, date) in PackageDates::for_renewal(state, package, now_ms).included() {
+            let Some(own_plan) = state.plan(date.details.plan).filter(|own| own.venue == plan.venue) else { continue };
+            for order in state.orders_of_showtime(date.id) {
+                for ticket in order.valid_tickets_at(date.id).filter(|one| order.season_ticket_of(one).is_none()) {
+                    if let TicketPlace::Seat(seat) = ticket.place {
+                        singles.entry(own_plan.label(seat)).or_default().push((date.details.starts_at_ms, order));
+                    }
+                }
+            }
+        }
+        Self { state, package: package.id, plan, singles }
+    }
+
+    fn singles_of(&self, row: &ImportedSubscriber) -> &[(u64, &'a Arc<Order>)] {
+        match row.place {
+            TicketPlace::Seat(seat) if row.is_paid.is_some() => {
+                self.singles.get(&self.plan.label(seat)).map_or(&[], Vec::as_slice)
+            }
+            TicketPlace::Seat(_) | TicketPlace::Area(_) => &[],
+        }
+    }
+
+    /// Other systems export a subscription's evenings among the sold tickets, and they must not be booked twice.
+    pub(super) fn has_own_ticket(&self, row: &ImportedSubscriber) -> bool {
+        let name = row.details.name.to_lowercase();
+        self.singles_of(row).iter().any(|(_, order)| {
+            (!name.is_empty() && order.buyer.name.to_lowercase() == name)
+                || row.details.emails.iter().any(|email| email.eq_ignore_ascii_case(&order.buyer.email))
+        })
+    }
+
+    fn seats_of(&self, customer: CustomerId) -> impl Iterator<Item = &SeasonSeat> {
+        let rights = self.state.rights_of_customer(customer).filter(|right| right.state.is_undecided());
+        let tickets =
+            self.state.season_tickets_of_customer(customer).filter(|one| one.state == SeasonTicketState::Active);
+        let seats = rights.flat_map(|right| &right.seats).chain(tickets.map(|one| &one.seat));
+        seats.filter(|seat| seat.package == self.package)
+    }
+
+    fn kept_type(&self, row: &ImportedSubscriber, customer: CustomerId) -> Option<String> {
+        let wanted = Some(row.ticket_type.trim().to_lowercase()).filter(|wanted| !wanted.is_empty())?;
+        let seats = self.seats_of(customer).filter(|seat| seat.is_at(self.plan, row.place));
+        let mut types = seats.map(|seat| &seat.ticket_type).peekable();
+        let kept = types.peek()?.1.to_string();
+        types.all(|(id, name)| id.to_lowercase() != wanted && name.to_lowercase() != wanted).then_some(kept)
+    }
+
+    /// `outcome` is `None` for a row that was refused before it was proposed.
+    pub(super) fn of(&self, row: &ImportedSubscriber, outcome: Option<&RowOutcome>) -> NotesJson {
+        let json =
+            |(ms, order): &(u64, &Arc<Order>)| TakenJson { starts_at: Time(*ms), buyer: order.buyer.name.to_string() };
+        let taken = self.singles_of(row).iter().map(json).collect();
+        match outcome {
+            Some(RowOutcome::Unchanged(id)) => {
+                NotesJson { kept_type: self.kept_type(row, *id), ..NotesJson::default() }
+            }
+            Some(RowOutcome::Created(id)) => {
+                NotesJson { added: self.seats_of(*id).next().map(|_| true), kept_type: None, taken }
+            }
+            Some(RowOutcome::Completed(_) | RowOutcome::Housemate(_) | RowOutcome::Refused(_)) | None => {
+                NotesJson { taken, ..NotesJson::default() }
+            }
+        }
+    }
+}
