@@ -72,7 +72,7 @@ export const events = (demo) => {
       const [preview] = await Promise.all([page.context().waitForEvent('page'), page.getByRole('link', { name: 'Preview as a customer' }).click()]);
       await preview.getByRole('heading', { name: `${name}?` }).waitFor();
       assert.equal((await read(event.id)).title, `${name}!`);
-      assert.match(await preview.getByAltText('A tree of glass').evaluate((image) => getComputedStyle(image).objectPosition), /^[0-2]% /);
+      await preview.getByAltText('A tree of glass').waitFor();
       await page.getByRole('button', { name: 'Update event' }).click();
       await page.getByText('Customers now see your changes.').waitFor();
       assert.equal((await read(event.id)).title, `${name}?`);

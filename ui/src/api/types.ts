@@ -11503,6 +11503,8 @@ export interface components {
             /** @description `true` if the organization takes payments on site at another cash register; otherwise absent. */
             other_register?: boolean | null;
             role: components["schemas"]["Role"];
+            /** @description The zone in which the organization counts days. Absent until it has a venue. */
+            time_zone?: string | null;
         };
         /** @description Exactly one of these. */
         MembershipChange: {

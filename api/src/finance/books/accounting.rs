@@ -92,10 +92,18 @@ pub(crate) fn settings_of(state: &State, organization: OrganizationId) -> Accoun
     if let Some(saved) = state.accounting_settings(organization) {
         return AccountingSettings::clone(saved);
     }
-    let closed = state.last_closed_month(organization).map(|closed| &closed.report.period.zone);
-    let first = state.showtimes_by_start(Some(organization), (0, ShowtimeId(0)), u64::MAX).next();
-    let zone = closed.or(first.map(|showtime| &showtime.details.zone)).map_or("UTC", |zone| zone).into();
+    let zone = zone_name(state, organization).unwrap_or("UTC").into();
     AccountingSettings { zone, gift_tax_rate: None, datev: DatevSettings::default() }
+}
+
+/// The name of an organization's time zone. `None` until it has a venue or has saved one.
+pub(crate) fn zone_name(state: &State, organization: OrganizationId) -> Option<&str> {
+    let saved = state.accounting_settings(organization).map(|saved| &*saved.zone);
+    let closed = || Some(&*state.last_closed_month(organization)?.report.period.zone);
+    let first =
+        || Some(&*state.showtimes_by_start(Some(organization), (0, ShowtimeId(0)), u64::MAX).next()?.details.zone);
+    let venue = || Some(&*state.venues().find(|venue| venue.organization == organization)?.details.zone);
+    saved.or_else(closed).or_else(first).or_else(venue)
 }
 
 /// The time zone in which an organization counts days.

@@ -91,6 +91,9 @@ pub(crate) struct StaffRoleJson {
     /// `true` if the organization takes payments on site at another cash register; otherwise absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     other_register: Option<bool>,
+    /// The zone in which the organization counts days. Absent until it has a venue.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    time_zone: Option<String>,
 }
 
 /// The account of the user who is signed in.
@@ -119,7 +122,8 @@ pub(crate) fn account_json(app: &App, state: &booking::State, user: &User) -> Ac
     let organizations = user.roles.iter().filter_map(|(id, role)| {
         let name = state.organization(*id)?.name.clone();
         let other_register = state.uses_other_register(*id).then_some(true);
-        Some(StaffRoleJson { organization: *id, name, role: RoleJson::from_role(*role), other_register })
+        let time_zone = crate::finance::books::accounting::zone_name(state, *id).map(str::to_owned);
+        Some(StaffRoleJson { organization: *id, name, role: RoleJson::from_role(*role), other_register, time_zone })
     });
     AccountJson {
         id: user.id,

@@ -11,7 +11,7 @@ use documents::spreadsheet::{BOM, CsvLine, Locale};
 use documents::{labels, time};
 
 use super::answers;
-use crate::finance::books::accounting::settings_of;
+use crate::finance::books::accounting::zone_name;
 use crate::finance::spreadsheet::locale_in_query;
 use crate::http::problem::Problem;
 
@@ -71,10 +71,8 @@ fn start_time(view: &ShowtimeView) -> String {
 
 /// When an order was placed, in the time zone of its showtime, or else of the house.
 fn placed_time(state: &State, order: &Order, view: Option<&ShowtimeView>) -> String {
-    match view {
-        Some(view) => time::format_wall_time(order.placed_at_ms, &view.showtime.details.zone),
-        None => time::format_wall_time(order.placed_at_ms, &settings_of(state, order.organization).zone),
-    }
+    let zone = view.map(|view| &*view.showtime.details.zone).or_else(|| zone_name(state, order.organization));
+    time::format_wall_time(order.placed_at_ms, zone.unwrap_or("UTC"))
 }
 
 fn title(state: &State, view: &ShowtimeView) -> String {

@@ -137,4 +137,9 @@ async fn a_cached_account_does_not_hide_the_other_register() {
     node.staff("PUT", "/api/v1/desk-settings", &json!({ "other_register": true })).await.expect(200);
     let account = node.request("GET", "/api/v1/account", &headers, &Value::Null).await.expect(200);
     assert_eq!(account["organizations"][0]["other_register"], true);
+    assert_eq!(account["organizations"][0]["time_zone"], Value::Null);
+
+    node.staff("POST", "/api/v1/venues", &json!({"name": "House", "zone": "Pacific/Auckland"})).await.expect(201);
+    let account = node.request("GET", "/api/v1/account", &headers, &Value::Null).await.expect(200);
+    assert_eq!(account["organizations"][0]["time_zone"], "Pacific/Auckland");
 }
