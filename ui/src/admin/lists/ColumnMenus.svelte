@@ -12,7 +12,7 @@
   import type { Detail } from '../customers/import/headings';
   import { isNegative } from '../customers/import/marketing';
   import { readable } from '../moving/when';
-  import { type Column, type Menu } from './columns';
+  import { type Column, type Menu, PARTNER } from './columns';
   import { FILTER } from './values';
 
   type Props = { menu: Menu; columns: Column[]; onchoose: (at: number, meaning: string) => void };
@@ -26,6 +26,7 @@
     if (meaning !== 'unsure') onchoose(at, meaning);
   }
   function warningOf({ meaning, heading, isUnsure, forbids, asks }: Column): string {
+    if (asks === PARTNER) return lists('lists.asks.partner');
     if (asks)
       return lists('lists.asks', { meaning: menu.fields[asks]?.label() ?? word(`cus.field.${asks as Detail}`) });
     if (forbids && !meaning.startsWith('refusal')) return word('cus.import.column.forbids');

@@ -20,7 +20,7 @@
   import Samples from './Samples.svelte';
   import Unused from './Unused.svelte';
   import ValueMenus from './ValueMenus.svelte';
-  import { FILTER, mappingsOf, openValues, type Value, valuesOf } from './values';
+  import { mappingsOf, openValues, type Value, valuesOf } from './values';
 
   type Props = {
     kind: Kind<R, T>;
@@ -96,7 +96,7 @@
     {#each mappings as { column, choices, values } (column.at)}
       <ValueMenus
         name={nameOf(column)}
-        isFilter={column.meaning === FILTER}
+        isFilter={!kind.fields[column.meaning]}
         {choices}
         values={[...values.values()]}
         onanswer={answer}

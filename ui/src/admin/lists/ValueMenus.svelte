@@ -19,7 +19,8 @@
   };
   let { name, isFilter, choices, values, onanswer, hint }: Props = $props();
   const open = $derived(values.filter(({ answer }) => answer === undefined));
-  const labelOf = ({ text }: Value) => (text === FILLED ? word('lists.filled') : text || word('lists.empty'));
+  const filled = $derived(values.filter(({ text }) => text).length > 1 ? 'lists.filled.other' : 'lists.filled');
+  const labelOf = ({ text }: Value) => (text === FILLED ? word(filled) : text || word('lists.empty'));
 </script>
 
 <fieldset class="stack" data-values={name}>

@@ -1,14 +1,18 @@
 // Which column of a list is which. Where the headings leave a doubt, it is left to staff.
 import { cleaned, isEmail } from '../customers/import/cells';
 import { type AnyColumn, columnsIn as customerColumnsIn } from '../customers/import/columns';
-import { detailOf, DETAILS } from '../customers/import/headings';
+import { detailOf, DETAILS, NAME_PARTS } from '../customers/import/headings';
 import { wordsOf } from '../customers/import/marketing';
 import type { Line } from '../venues/table';
 import type { Field, Kind } from './kind';
 import { FILTER, mayBeStatus, valuesOf } from './values';
 
-/** `asks` is a meaning that it may have. Nothing is imported until staff have decided. */
-export type Column = AnyColumn & { asks?: string };
+export type Column = AnyColumn & {
+  /** A meaning that it may have, or `PARTNER`. Nothing is imported until staff have decided. */
+  asks?: string;
+  /** It is stored, but also decides who is imported. */
+  filters?: boolean;
+};
 export type Fields = Pick<Kind, 'fields' | 'hasConsents' | 'template' | 'refined'>;
 /** The meanings that staff can choose. Unless it `isOwnOnly`, they include a customer's details and the filter. */
 export type Menu = {
@@ -19,6 +23,10 @@ export type Menu = {
 };
 
 export const NUMBER = /^(no|nr|number|nummer|numara(si)?)$/;
+const HAS_NUMBER = /\b(nr|number)\b|(\bno|nr|number)$|nummer|numara/;
+/** Stands for a column that may name a second person. */
+export const PARTNER = '#partner';
+const FREE_TEXT = ['notes', 'tags'];
 /** Several columns for one of the other details are joined, so nothing is lost. */
 const SINGLE_DETAILS = ['number', 'salutation'];
 const WHOSE = /^(member|subscriber|mitglieds?|abonnent(in|en)?|abone|uye) ?(adi$)?/;
@@ -75,11 +83,20 @@ export function columnsIn(kind: Fields, lines: Line[], header: number): Column[]
     give(meaning, all, all.length === 1);
   }
   for (const [meaning, { vague }] of [...fields, ['number', { vague: NUMBER }] as const]) {
-    if (!columns.some((column) => [column.meaning, column.asks].includes(meaning))) give(meaning, free(vague), isOurs);
+    const isMissing = () => !columns.some((column) => [column.meaning, column.asks].includes(meaning));
+    if (isMissing()) give(meaning, free(vague), isOurs);
+    if (isMissing() && vague === NUMBER && !isExport) give(meaning, free(HAS_NUMBER), false);
   }
+  const laterNames = columns.filter(({ meaning }) => NAME_PARTS.includes(meaning)).slice(1);
+  const partners = laterNames.filter((column) => /\b[2-9]\b/.test(wordsIn(column)));
+  give(PARTNER, partners, false);
   for (const column of isExport ? [] : columns) {
     const isUnused = isFree(column) && !column.isUnsure && !column.forbids;
-    if (isUnused && mayBeStatus(wordsIn(column), valuesOf(column, lines, header))) column.meaning = FILTER;
+    const isFreeText = !kind.hasConsents && FREE_TEXT.includes(column.meaning);
+    if (!isUnused && !isFreeText) continue;
+    const values = valuesOf(column, lines, header);
+    if (isFreeText) column.filters = values.has('') || mayBeStatus(wordsIn(column), values);
+    else if (mayBeStatus(wordsIn(column), values)) column.meaning = FILTER;
   }
   return kind.refined?.(columns, (column) => [...valuesOf(column, lines, header).keys()]) ?? columns;
 }
@@ -87,7 +104,9 @@ export function columnsIn(kind: Fields, lines: Line[], header: number): Column[]
 /** Gives a column the meaning that staff have chosen. Any other column loses it, or is no longer asked about. */
 export function withMeaning(menu: Menu, columns: Column[], at: number, meaning: string): Column[] {
   return columns.map((column) => {
-    if (column.at === at) return { ...column, meaning, asks: undefined, isUnsure: false, isDismissed: !meaning };
+    if (column.at === at) {
+      return { ...column, meaning, asks: undefined, filters: false, isUnsure: false, isDismissed: !meaning };
+    }
     const isRival = isSingle(menu, meaning) && [column.meaning, column.asks].includes(meaning);
     return isRival ? { ...column, meaning: '', asks: undefined } : column;
   });

@@ -15,3 +15,14 @@ test('if the headings do not tell, it is the usual one of the language', async (
   expect((await tablesOf(file, 'en')).page).toBe('windows-1252');
   expect((await tablesOf(file, 'tr')).page).toBe('windows-1254');
 });
+
+test.each([
+  ['cp850', 'Jürgen Größe', 'J\x81rgen Gr\x94\xe1e'],
+  ['macintosh', 'Jürgen Größe', 'J\x9frgen Gr\x9a\xa7e'],
+  ['macintosh', 'Bo Müller', 'Bo M\x9fller'],
+  ['windows-1250', 'Małgorzata Wąs', 'Ma\xb3gorzata W\xb9s'],
+  ['windows-1252', 'Zoë O´Neill £5', 'Zo\xeb O\xb4Neill \xa35'],
+])('%s is found by the letters in “%s”', async (page, name, bytes) => {
+  const tables = await tablesOf(fileOf(`Name;Email\n${bytes};a@example.org`), 'en');
+  expect([tables.page, tables.sheets[0]?.lines[1]?.cells[0]]).toEqual([page, name]);
+});

@@ -3,7 +3,7 @@ import { countHeadings, headingLine } from '../customers/import/columns';
 import { MEANT } from '../customers/import/headings';
 import { NotASheet, type Sheet, sheetsOf } from '../venues/sheets';
 import { type Line, tableOf } from '../venues/table';
-import { CODE_PAGES, type CodePage, isBinary, textOf } from '../venues/text';
+import { CODE_PAGES, type CodePage, decoded, isBinary, textOf } from '../venues/text';
 
 /** `page` is set if the encoding had to be guessed. */
 export type Tables = { sheets: Sheet[]; page?: CodePage };
@@ -34,12 +34,23 @@ export const PEOPLE: Format = {
   headingLine,
 };
 
-/** The code page under which most headings are recognised. In a tie it is the `usual` one. */
+/** What a wrong code page makes of a letter: a sign or a capital within a word, or a letter of another alphabet. */
+const GARBLED = [
+  /\p{L}(?:[^\p{L}\p{ASCII}\s‘’´–—…·\u00ad]|ƒ)+\p{L}/gu,
+  /\p{L}(?!\p{ASCII})\p{Lu}\p{Ll}/gu,
+  /[a-z][\p{sc=Cyrillic}\p{sc=Greek}]/giu,
+];
+const countGarbled = (text: string) => GARBLED.flatMap((sign) => text.match(sign) ?? []).length;
+
+/** The code page with the most recognised headings, and then the fewest garbled words. In a tie it is the `usual` one. */
 function likeliestPage(bytes: ArrayBuffer, usual: CodePage, format: Format): CodePage {
   const start = bytes.slice(0, HEADING_BYTES);
   const pages = [usual, ...(Object.keys(CODE_PAGES) as CodePage[])];
-  const counts = pages.map((page) => format.countHeadings(new TextDecoder(page).decode(start)));
-  return pages[counts.indexOf(Math.max(...counts))] ?? usual;
+  const tried = pages.map((page) => {
+    const text = decoded(start, page);
+    return { page, headings: format.countHeadings(text), garbled: countGarbled(text) };
+  });
+  return tried.sort((a, b) => b.headings - a.headings || a.garbled - b.garbled)[0]?.page ?? usual;
 }
 
 /** Throws `NotASheet` or `Unreadable` if the file cannot be read. */

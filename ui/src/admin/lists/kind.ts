@@ -57,8 +57,10 @@ export type Kind<R extends Row = Row, T extends Run<R> = Run<R>> = {
   };
   /** What is stored beside the details. */
   describe?: (row: R) => string[];
+  /** What else staff should know about a row that was sent. */
+  remarksOn?: (row: R, run: T) => string[];
   /** Why a row is left out. `usual` is what any list would say. */
-  whyRefused: (row: R, usual: string) => string;
+  whyRefused: (row: R, usual: string, run: T) => string;
   /** The label of the button that imports, unless there is nothing to import. */
   action: (n: number, run: T) => string | undefined;
 };

@@ -29,10 +29,12 @@ export function notesOf<R extends Row, T extends Run<R>>(kind: Kind<R, T>, run: 
     text,
     about: [row.details.name, ...(kind.describe?.(row) ?? []), contactLine(row.details)],
   });
+  const usualWhy = (row: R) => customers(`cus.refused.${reasonOf(row.refused)}`);
   const leftOut = new Set(run.refused.map(({ line }) => line));
   const rows = run.rows.filter(({ line }) => !leftOut.has(line));
   return [
-    ...run.refused.map((row) => note(row, kind.whyRefused(row, customers(`cus.refused.${reasonOf(row.refused)}`)))),
+    ...run.refused.map((row) => note(row, kind.whyRefused(row, usualWhy(row), run))),
+    ...run.rows.flatMap((row) => kind.remarksOn?.(row, run).map((text) => note(row, text)) ?? []),
     ...run.joined.map((row) => note(row, customers('cus.import.joined'))),
     ...(run.mode.households ? [] : sharedAddresses(rows)).map(({ row, first }) =>
       note(row, customers('cus.import.shared', { name: first.details.name, line: first.line })),

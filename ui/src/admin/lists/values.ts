@@ -1,6 +1,7 @@
 // What the values of a column mean: a ticket type, a subscription or a scheme, or that their lines are left out.
 import { answerOf, isActive } from '../customers/import/answers';
 import { cleaned } from '../customers/import/cells';
+import { wordsOf } from '../customers/import/marketing';
 import { meaningOf } from '../moving/statuses';
 import { type Line, squeezed } from '../venues/table';
 import type { Column } from './columns';
@@ -25,6 +26,9 @@ const STAYING = /^(renewed|verlängert|yenilendi)$/;
 
 const isDate = (text: string) => /\d[./-]\d+[./-]\d|^\d{5}$|\p{L}{3}.* \d{4}$/u.test(text);
 const hasLeft = (text: string) => ['ended', 'never'].includes(answerOf(text)) || GONE.test(squeezed(text));
+/** A remark such as "husband died" may be about somebody else, so it only leads to a question. */
+const hintsAtLeaving = (text: string) =>
+  hasLeft(text) || /†|gestorben|passed away/i.test(text) || wordsOf(text).some(hasLeft);
 // A plain yes may stand under "Cancelled".
 const stays = (text: string) =>
   (text.length > 4 && isActive(text) && !/^(checked|dogru|doğru)$/i.test(text)) ||
@@ -41,13 +45,13 @@ export function valuesOf({ at, heading }: Column, lines: Line[], header: number)
   return counts;
 }
 
-/** Whether an unused column may say who has left. `words` are those of its heading. */
+/** Whether a column may say who has left. `words` are those of its heading. */
 export function mayBeStatus(words: string, values: Map<string, number>): boolean {
   const filled = [...values.keys()].filter(Boolean);
-  if (STATUS.test(words) || (filled.length <= VALUES_MAX.filter && filled.some(hasLeft))) return true;
+  if (STATUS.test(words) || filled.some(hintsAtLeaving)) return true;
   if (filled.every(isDate)) return values.has('') && !BIRTHDAY.test(words);
   const lines = [...values.values()].reduce((sum, n) => sum + n, 0);
-  return values.size > 1 && values.size <= FEW && lines >= 2 * values.size;
+  return values.size > 1 && values.size <= FEW && (lines > values.size || values.has(''));
 }
 
 type Source = { lines: Line[]; header: number; columns: Column[]; answers: Record<string, string> };
@@ -55,9 +59,10 @@ type Source = { lines: Line[]; header: number; columns: Column[]; answers: Recor
 export function mappingsOf(kind: Pick<Kind, 'fields' | 'hasConsents'>, source: Source): Mapping[] {
   return source.columns.flatMap((column) => {
     const field = kind.fields[column.meaning];
-    const choices = column.meaning === FILTER ? [] : field?.choices;
+    const choices = column.meaning === FILTER || column.filters ? [] : field?.choices;
     if (!choices) return [];
     function guess(text: string): string | undefined {
+      if (column.filters && !text) return KEEP;
       if (!field) return stays(text) ? KEEP : hasLeft(text) && !kind.hasConsents ? LEAVE_OUT : undefined;
       const named = choices?.filter(({ name, also }) => squeezed(name) === squeezed(text) || also === text) ?? [];
       const exact = named.length > 1 ? named.filter(({ name }) => name === text) : named;
@@ -69,7 +74,7 @@ export function mappingsOf(kind: Pick<Kind, 'fields' | 'hasConsents'>, source: S
       : counts.size > VALUES_MAX.filter || [...counts.keys()].filter(Boolean).every(isDate);
     const values = new Map<string, Value>();
     for (const [own, lines] of counts) {
-      const text = own && isGrouped ? FILLED : own;
+      const text = own && isGrouped && (field || !hintsAtLeaving(own)) ? FILLED : own;
       const key = `${column.at} ${column.meaning} ${text}`;
       const answer = source.answers[key] ?? (text === FILLED ? undefined : guess(text));
       values.set(text, { key, text, answer, lines: lines + (values.get(text)?.lines ?? 0) });

@@ -68,6 +68,7 @@ export function rivalsIn(names: string[], remembered: Remembered<Column>, rows: 
 /** A number that a spreadsheet keeps with all its figures, such as `1.234567890123E12`, written out; others stay as they are. */
 export function whole(text: string): string {
   const [, first = '', rest = '', zeros = '0'] = /^(\d)[.,](\d+)E\+?(\d+)$/i.exec(text) ?? [];
+  if (first && rest.length === Number(zeros)) return first + rest;
   return first && rest.length >= Number(zeros) - 2 && Number(zeros) < 21 && rest.length > 7 ? (first + rest).padEnd(Number(zeros) + 1, '0') : text.replace(/^(\d+)\.0$/, '$1');
 }
 /** A price without an exponent or the last figures of a binary fraction. */

@@ -2,10 +2,19 @@
 //! the usual one of the page's language is assumed, and somebody may choose another.
 
 /** Code pages of spreadsheets, with whom they are usual for. */
-export const CODE_PAGES = { 'windows-1252': 'western', 'windows-1250': 'central', 'windows-1254': 'turkish', 'windows-1251': 'cyrillic', 'windows-1253': 'greek', macintosh: 'mac' } as const;
+export const CODE_PAGES = { 'windows-1252': 'western', cp850: 'dos', macintosh: 'mac', 'windows-1250': 'central', 'windows-1254': 'turkish', 'windows-1251': 'cyrillic', 'windows-1253': 'greek' } as const;
 export type CodePage = keyof typeof CODE_PAGES;
 /** Bytes in which zeros are looked for: text has them in UTF-16 only. */
 const LOOKED_AT = 4_096;
+
+/** The upper half of the code page of DOS, which browsers cannot decode. */
+const CP850 = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0';
+
+export function decoded(file: ArrayBuffer, page: CodePage): string {
+  if (page !== 'cp850') return new TextDecoder(page).decode(file);
+  const units = new Uint16Array(new Uint8Array(file)).map((byte) => (byte < 128 ? byte : CP850.charCodeAt(byte - 128)));
+  return new TextDecoder('utf-16le').decode(units);
+}
 
 /** UTF-16 that nothing announces: every other byte of its line ends and commas is zero. */
 function unmarked(bytes: Uint8Array): string | undefined {
@@ -25,7 +34,7 @@ export function textOf(file: ArrayBuffer, language: string, chosen?: CodePage): 
     return { text: new TextDecoder(marked ?? 'utf-8', { fatal: true }).decode(bytes) };
   } catch {
     const page = chosen ?? (language === 'tr' ? 'windows-1254' : 'windows-1252');
-    return { text: new TextDecoder(page).decode(bytes), page };
+    return { text: decoded(file, page), page };
   }
 }
 

@@ -45,6 +45,7 @@
         {/snippet}
         {#snippet findings(run)}
           {@const lapsed = run.rows.filter(({ member }) => member.valid_until < today).length}
+          {#if run.unnumbered}<p class="note warn">{word('mem.import.unnumbered', { n: run.unnumbered })}</p>{/if}
           {#if lapsed}<p class="note warn">{word('mem.import.lapsed', { n: lapsed })}</p>{/if}
         {/snippet}
       </ListImport>{:else}<a class="button main" href="/admin/memberships/new">{word('mem.new')}</a>{/if}

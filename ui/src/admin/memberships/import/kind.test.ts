@@ -125,3 +125,60 @@ test.each(['de', 'tr'])('the template in %s is read like the English one', (lang
   const list = open(...linesOfTemplate(TEMPLATES.members, language));
   expect([list.questions(), list.rows()]).toEqual([[], open(...linesOfTemplate(TEMPLATES.members, 'en')).rows()]);
 });
+
+test.each(['Mitgl.-Nr.', 'Vereinsnummer', 'Friend no.'])(
+  'the page asks about the unused number under %s',
+  (heading) => {
+    const list = open(`${heading};Name;Email;Expires`, '0012;Ann;ann@example.org;2031');
+    expect(list.questions()).toEqual([heading]);
+    list.choose(heading, 'member_number');
+    expect(told(list.rows())).toEqual(['Ann 0012 2031-12-31']);
+  },
+);
+
+test('a number with an exponent is written out, unless it has lost digits', () => {
+  const lines = ['Ann;ann@example.org;2031;4.711E+03', 'Bo;bo@example.org;2031;4.71E+03'];
+  expect(read(['Name;Email;Expires;Member no.', ...lines])).toEqual(['Ann 4711 2031-12-31', 'rounded']);
+});
+
+const withColumn = (heading: string, values: string[]) =>
+  open(`Name;Email;Expires;${heading}`, ...values.map((value, n) => `P${n};p${n}@example.org;2031;${value}`));
+
+test('notes may say who has left, and are still stored', () => {
+  const list = withColumn('Bemerkung', ['', 'gekündigt', 'verstorben 11/2026', 'zahlt bar']);
+  expect(list.questions()).toEqual(['verstorben 11/2026', 'zahlt bar']);
+  list.answer({ 'verstorben 11/2026': LEAVE_OUT, 'zahlt bar': KEEP });
+  expect(list.rows().map(({ refused, details }) => refused ?? details.notes)).toEqual([
+    '',
+    'left_out',
+    'left_out',
+    'zahlt bar',
+  ]);
+});
+
+test('among many notes, those about leaving are asked about one by one', () => {
+  const notes = Array.from({ length: 40 }, (_, n) => `Likes row ${n}`);
+  expect(withColumn('Notes', notes).questions()).toEqual([]);
+  expect(withColumn('Notes', [...notes, 'Husband died']).questions()).toEqual([FILLED, 'Husband died']);
+});
+
+test('three lines are enough for a status', () => {
+  expect(withColumn('Aktiv', ['x', '', 'x']).questions()).toEqual(['x', '']);
+});
+
+test.each([
+  ['31.12.98', 'Ann  1998-12-31'],
+  ['30.06.85', 'Ann  1985-06-30'],
+  ['31.12.35', 'Ann  2035-12-31'],
+  ['31.12.99', 'century'],
+  ['31.12.1999', 'Ann  1999-12-31'],
+])('the century of %s is not simply this one', (day, expected) => {
+  expect(read(['Name;Email;Expires', `Ann;ann@example.org;${day}`])).toEqual([expected]);
+});
+
+test('a second name is not joined to the first without a question', () => {
+  const list = open('Name;Name 2;Email;Expires', 'Eva Paar;Udo Paar;paar@example.org;2031');
+  expect(list.questions()).toEqual(['Name 2']);
+  list.choose('Name 2', 'notes');
+  expect(list.rows()).toMatchObject([{ refused: undefined, details: { name: 'Eva Paar', notes: 'Udo Paar' } }]);
+});

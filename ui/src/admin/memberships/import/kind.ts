@@ -3,6 +3,7 @@ import { word } from 'texts:admin-memberships';
 import { client, given, type Schemas } from '../../../api/client';
 import { calendarDay } from '../../books/format';
 import { wordsOf } from '../../customers/import/marketing';
+import { isRounded } from '../../customers/import/refusals';
 import { NUMBER } from '../../lists/columns';
 import type { Choice, Kind, Row as ListRow } from '../../lists/kind';
 import { daysIn, LANGUAGE, languageOf, targetField } from '../../lists/read';
@@ -17,30 +18,48 @@ export type Row = ListRow & { member: Omit<Schemas['ImportedMember'], 'details'>
 const FOR_LIFE = '2099-12-31';
 /** The server refuses a membership of more years. */
 const YEARS_MAX = 100;
+/** A year of two digits that would be further ahead is in the last century. */
+const SHORT_YEARS_MAX = 10;
+/** Old systems write this for a life member, but it is also a real last day. */
+const DOUBTFUL = '1999-12-31';
 /** The number is how a spreadsheet stores 31 December 9999. */
 const NO_END =
   /^(never|none|no (end|expiry|expiration)( date)?|(for )?life( ?(time|long))?( member(ship)?)?|permanent|perpetual|unlimited|indefinite(ly)?|nie(mals)?|unbefristet|unbegrenzt|lebenslang(lich)?|(auf )?lebenszeit|dauerhaft|suresiz|sinirsiz|omur boyu|daimi|a vie|2958465)$/;
-const REASONS = ['no_day', 'valid_until', 'member-number-taken', 'other-member-number'] as const;
+const REASONS = ['no_day', 'valid_until', 'century', 'rounded', 'member-number-taken', 'other-member-number'] as const;
+
+const hasCentury = (text: string) => /\d{4}/.test(text);
 
 /** Returns two days if `first` is needed to decide, and none if the text is no date. */
 function daysOf(text: string, today: string, first?: First): string[] {
   if (text === '∞' || NO_END.test(wordsOf(text).join(' '))) return [FOR_LIFE];
   // A year alone would be read as a spreadsheet's number for a day.
   const days = /^\d{4}$/.test(whole(text)) ? [`${whole(text)}-12-31`] : daysIn(text, first);
-  const tooFar = `${Number(today.slice(0, 4)) + YEARS_MAX}${today.slice(4)}`;
-  return [...new Set(days.map((day) => (day < tooFar ? day : FOR_LIFE)))];
+  const inYears = (years: number) => `${Number(today.slice(0, 4)) + years}${today.slice(4)}`;
+  if (!hasCentury(text)) return days.map((day) => (day < inYears(SHORT_YEARS_MAX) ? day : `19${day.slice(2)}`));
+  return [...new Set(days.map((day) => (day < inYears(YEARS_MAX) ? day : FOR_LIFE)))];
+}
+
+function faultOf(until: string, { valid_until, number = '' }: Row['member']): (typeof REASONS)[number] | undefined {
+  if (!valid_until) return until ? 'valid_until' : 'no_day';
+  if (until && valid_until === DOUBTFUL && !hasCentury(until)) return 'century';
+  return isRounded(number) ? 'rounded' : undefined;
 }
 
 class MemberRun extends Run<Row> {
+  /** How many new members have no number in the file. */
+  unnumbered = 0;
+
   protected async request(batch: Row[], headers: Record<string, string>): Promise<Answers> {
     const params = { path: { scheme: batch[0]?.target ?? '' } };
     const body = { members: batch.map(({ details, member }) => ({ details, ...member })), ...this.mode };
-    return (await given(client.POST('/api/v1/membership-schemes/{scheme}/imports', { params, headers, body }))).rows;
+    const { rows } = await given(client.POST('/api/v1/membership-schemes/{scheme}/imports', { params, headers, body }));
+    this.unnumbered += batch.filter(({ member }, at) => !member.number && rows[at]?.outcome === 'created').length;
+    return rows;
   }
 }
 
 /** `usualDay` is the last day for lines that have none. */
-export const members = (schemes: Choice[], today: string, settings: { usualDay: string }): Kind<Row> => ({
+export const members = (schemes: Choice[], today: string, settings: { usualDay: string }): Kind<Row, MemberRun> => ({
   fields: {
     target: targetField(
       () => word('mem.import.scheme'),
@@ -74,9 +93,7 @@ export const members = (schemes: Choice[], today: string, settings: { usualDay: 
       number: whole(cell('member_number')),
       language: languageOf(cell('language')),
     };
-    return [
-      { line, details, target, member, refused: refused ?? (day ? undefined : until ? 'valid_until' : 'no_day') },
-    ];
+    return [{ line, details, target, member, refused: refused ?? faultOf(until, member) }];
   },
   start: (rows, mode) => new MemberRun(rows, mode),
   words: () => ({
@@ -94,6 +111,7 @@ export const members = (schemes: Choice[], today: string, settings: { usualDay: 
     number && `${word('mem.import.member_number')} ${number}`,
     valid_until && word('mem.card.until', { day: calendarDay(valid_until) }),
   ],
+  remarksOn: ({ member }) => (member.valid_until < '2000' ? [word('mem.import.last_century')] : []),
   whyRefused({ refused }, usual) {
     const own = refused === 'membership-end' ? 'valid_until' : REASONS.find((reason) => reason === refused);
     return own ? word(`mem.refused.${own}`) : usual;
