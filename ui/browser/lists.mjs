@@ -8,6 +8,7 @@ const choose = (page, lines) =>
     .getByLabel('CSV or Excel file')
     .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\r\n')) });
 const menu = (page, name) => page.getByRole('combobox', { name });
+const answerPaid = (page, label) => menu(page, 'Have these subscribers paid').selectOption({ label });
 
 async function subscription(house, name) {
   const showtimes = [];
@@ -52,7 +53,7 @@ export const lists = (demo) => ({
     await menu(page, /^Pending/).selectOption({ label: 'Import' });
     await button(page, 'Check 3 lines').click();
     await shows(page.locator('[data-count]'), 0, 1, 1, 1);
-    await page.getByText('Line 2: Is a member already, and gets this later last day.').waitFor();
+    await page.getByText('Line 2: Is a member already, and gets a later last day').waitFor();
     await look(page, 'list-changes');
   },
 
@@ -150,8 +151,9 @@ export const lists = (demo) => ({
         await house.call('POST', '/membership-schemes', { name: 'Friends' });
         const page = await clerk(demo, '/admin/move-in/subscribers', house.owner);
         await choose(page, lists.subscribers);
-        if (lists.havePaid) await page.getByLabel('These subscribers have paid for this season').check();
+        if (lists.havePaid) await answerPaid(page, 'Yes, they get season tickets');
         await button(page, /^Check \d line/).click();
+        await page.getByText('€144.00 is booked as paid in another system, for 2 remaining performances.').waitFor();
         await page.getByText('Cards from your old system don’t work here').waitFor();
         await button(page, 'Import 2 seats').click();
         await page.getByRole('link', { name: 'Send the new cards' }).waitFor();
@@ -195,6 +197,8 @@ export const lists = (demo) => ({
     await house.call('PATCH', `/packages/${id}`, { state: 'on_sale' });
     const page = await clerk(demo, '/admin/move-in/subscribers', house.owner);
     await choose(page, ['Name,Email,Row,Seat', 'Ann Birch,ann@example.org,1,7']);
+    assert.ok(await button(page, 'Check 1 line').isDisabled());
+    await answerPaid(page, 'No, they get no tickets until they renew');
     await button(page, 'Check 1 line').click();
     await button(page, 'Import 1 seat').click();
     await page.getByText('Import finished').waitFor();
@@ -203,7 +207,7 @@ export const lists = (demo) => ({
       const response = await route.fetch();
       await route.fulfill({ response, json: { ...(await response.json()), issuing: 2, not_issued: 1 } });
     });
-    await page.getByLabel('These subscribers have paid for this season').check();
+    await answerPaid(page, 'Yes, they get season tickets');
     await button(page, 'Check 1 line').click();
     await page.getByText('Line 2: Has this seat already, and now counts as paid.').waitFor();
     await button(page, 'Import 1 seat').click();

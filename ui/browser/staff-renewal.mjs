@@ -55,7 +55,7 @@ export const staffRenewal = (demo) => ({
       .getByLabel('CSV or Excel file')
       .setInputFiles({ name: 'abo.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST) });
     await button(page, 'Check 3 lines').click();
-    await shows(page.locator('[data-count]'), 4, 0, 1);
+    await shows(page.locator('[data-count]'), 4, 0, 0, 1);
     await page.getByText('Line 3: This seat isn’t in the seating plan.').waitFor();
     await look(page, 'renewal-import');
     await button(page, 'Import 4 seats').click();

@@ -26,13 +26,15 @@
     kind: Kind<R, T>;
     /** What else staff enter before the check. `has` says whether a column has a meaning. */
     options: Snippet<[rows: R[], has: (meaning: string) => boolean]>;
+    /** Whether one of those options is still to be chosen. */
+    asks?: (rows: R[], has: (meaning: string) => boolean) => boolean;
     /** What else the preview or the result says. */
     findings: Snippet<[T, R[]]>;
     /** Where staff go after the import. */
     next: Link;
     ondone?: () => Promise<void>;
   };
-  let { kind, options, findings, next, ondone }: Props = $props();
+  let { kind, options, asks, findings, next, ondone }: Props = $props();
   const work = new Work();
   const list = new ListFile(
     PEOPLE,
@@ -61,7 +63,8 @@
   const asksTarget = $derived(!!targets && targets.length > 1 && !has('target'));
   const rows = $derived(rowsIn(kind, { lines, header, columns, mappings, first, target }));
   const isOpen = $derived(
-    columns.some(({ asks }) => asks) ||
+    columns.some((column) => column.asks) ||
+      asks?.(rows, has) ||
       openValues(mappings).length > 0 ||
       (asksTarget && !target) ||
       (asksFirst && !list.first),

@@ -6,7 +6,7 @@ import type { Row } from './kind';
 
 export type Outcome = Exclude<Schemas['CustomerImportOutcome'], 'refused'>;
 export type Mode = { preview: boolean; households: boolean };
-export type Answers = Schemas['CustomerImportRow'][];
+export type Answers = Schemas['SubscriberImportRow'][];
 
 const BATCH = { preview: 20_000, import: 500 };
 /** The server takes 16 MiB, and a character may need three bytes. */

@@ -1,8 +1,10 @@
 <!-- Imports subscribers with their seats, to be renewed or as paid for this season. -->
 <script lang="ts">
+  import { word as customers } from 'texts:admin-customers';
   import { word } from 'texts:admin-renewal';
   import { now } from '../../../api/now.svelte';
-  import { dayKey } from '../../../i18n/format';
+  import { dayKey, money } from '../../../i18n/format';
+  import Filled from '../../../parts/Filled.svelte';
   import Loaded from '../../kit/Loaded.svelte';
   import { Query } from '../../kit/query.svelte';
   import type { Link } from '../../lists/kind';
@@ -10,15 +12,19 @@
   import { houseOf } from '../../live-house.svelte';
   import { shown } from '../../programme';
   import { asShowtime } from '../../subscriptions/as-performance';
-  import type { Subscription } from '../../subscriptions/subscription';
+  import { includedDates, type Subscription } from '../../subscriptions/subscription';
   import { readRenewal } from '../renewal';
   import Unusual from '../Unusual.svelte';
-  import { subscribers } from './kind';
+  import { type Row, subscribers } from './kind';
   import { rowsIn } from './seats';
 
   type Props = { subscriptions: Subscription[]; next: Link; ondone?: () => Promise<void> };
   let { subscriptions, next, ondone }: Props = $props();
-  const settings = $state({ paid: false });
+  const settings: { paid?: boolean } = $state({});
+  // Nobody can have a season ticket for a draft.
+  const asksPaid = (rows: Row[], has: (meaning: string) => boolean) =>
+    !has('paid') &&
+    subscriptions.some(({ id, state }) => state !== 'draft' && rows.some(({ target }) => target === id));
 
   async function targetOf(subscription: Subscription) {
     const { id, name, home, prices } = subscription;
@@ -27,7 +33,7 @@
     const types = prices.flatMap(({ ticket_type_name: name, ticket_type_id: also }) =>
       name ? { id: name, name, also } : [],
     );
-    return { id, name, renewal, types, plan: house ? rowsIn(house) : [] };
+    return { id, name, renewal, types, zone: subscription.dates[0]?.zone, plan: house ? rowsIn(house) : [] };
   }
   const loaded = Query.of(async () => {
     const today = dayKey(new Date(now()).toISOString(), subscriptions[0]?.dates[0]?.zone ?? 'UTC');
@@ -39,12 +45,17 @@
 <p class="lead">{word('renew.import.lead')}</p>
 <Loaded of={loaded}>
   {#snippet children({ targets, kind })}
-    <ListImport {kind} {next} {ondone}>
+    <ListImport {kind} {next} {ondone} asks={(rows, has) => asksPaid(rows, has) && settings.paid === undefined}>
       {#snippet options(rows, has)}
-        {#if !has('paid')}
-          <label class="check">
-            <input type="checkbox" bind:checked={settings.paid} />
-            <span>{word('renew.import.paid')}<br /><span class="dim">{word('renew.import.paid.more')}</span></span>
+        {#if asksPaid(rows, has) || (settings.paid && !has('paid'))}
+          <label class="field">
+            <span>{word('renew.import.paid')}</span>
+            <select bind:value={settings.paid}>
+              <option value={undefined} disabled>{customers('cus.import.column.choose')}</option>
+              <option value={true}>{word('renew.import.paid.all')}</option>
+              <option value={false}>{word('renew.import.paid.none')}</option>
+            </select>
+            {#if settings.paid}<span class="hint">{word('renew.import.paid.more')}</span>{/if}
           </label>
         {/if}
         {#each targets as { id, name, renewal } (id)}
@@ -58,6 +69,18 @@
         {/each}
       {/snippet}
       {#snippet findings(run)}
+        {#each subscriptions as subscription (subscription.id)}
+          {@const booked = run.booked[subscription.id]}
+          {#if booked?.amount}
+            <p class="note" data-booked>
+              <strong>{subscription.name}:</strong>
+              <Filled
+                text={word('renew.import.booked', { n: includedDates(subscription).length })}
+                amount={money(booked)}
+              />
+            </p>
+          {/if}
+        {/each}
         {#if !run.mode.preview}
           {@const [issuing, failed] = [run.seats('issuing'), run.seats('not_issued')]}
           {#if issuing}<p class="note">{word('renew.import.issuing', { n: issuing })}</p>{/if}

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { opened } from '../../lists/open-for-tests';
 import { linesOfTemplate, TEMPLATES } from '../../lists/template';
 import { LEAVE_OUT } from '../../lists/values';
-import { type Row, sinceOf, subscribers } from './kind';
+import { remarksOn, type Row, sinceOf, subscribers } from './kind';
+import { withWholeParties } from './parties';
 import { placesReader } from './seats';
 
 const TODAY = '2027-01-02';
@@ -188,4 +189,25 @@ test('“Paid” is a question, except in our own export', () => {
 test.each(['de', 'tr'])('the template in %s is read like the English one', (language) => {
   const list = open(...linesOfTemplate(TEMPLATES.subscribers, language));
   expect([list.questions(), list.rows()]).toEqual([[], open(...linesOfTemplate(TEMPLATES.subscribers, 'en')).rows()]);
+});
+
+test('a substitute seat, a kept ticket type and changed dates are named', () => {
+  const [row] = read('Name,Email,Place,changed_dates', "Ann,ann@example.org,B 1,'2027-02-10 2027-03-10") as [Row];
+  const taken = [{ starts_at: '2027-04-10T17:30:00Z', buyer: 'Tina' }];
+  expect(remarksOn(row, { outcome: 'created', taken }, 'Europe/Berlin')).toEqual([
+    expect.stringMatching(/Apr.*(19|7):30.*\(Tina\).*substitute/),
+    expect.stringMatching(/Feb.* and .*Mar.*first sold/),
+  ]);
+  expect(remarksOn(row, { outcome: 'unchanged', kept_type: 'Adult' })).toEqual([expect.stringContaining('“Adult”')]);
+  expect(remarksOn(row, { outcome: 'refused', taken })).toEqual([]);
+});
+
+test('all seats of a party count as paid now', () => {
+  const rows = read('Name,Email,Place', 'Ann,ann@example.org,B 1-2', 'Bo,bo@example.org,B 3');
+  const answers = withWholeParties(rows, [
+    { outcome: 'completed' },
+    { outcome: 'unchanged' },
+    { outcome: 'unchanged' },
+  ]);
+  expect(answers.map(({ outcome }) => outcome)).toEqual(['completed', 'completed', 'unchanged']);
 });

@@ -1,25 +1,31 @@
 // A list of subscribers, whose lines become one row for each seat.
 import { word } from 'texts:admin-renewal';
 import type { Schemas } from '../../../api/client';
+import { list } from '../../../i18n/format';
+import { calendarDay } from '../../books/format';
 import { wordsOf } from '../../customers/import/marketing';
 import type { Column } from '../../lists/columns';
 import type { Choice, Field, Kind, Row as ListRow } from '../../lists/kind';
 import { daysIn, LANGUAGE, languageOf, targetField } from '../../lists/read';
+import type { Answers } from '../../lists/run.svelte';
 import { TEMPLATES } from '../../lists/template';
 import { whole } from '../../moving/columns';
 import { flagOf } from '../../moving/statuses';
 import type { First } from '../../moving/when';
 import { word as moving } from '../../moving/words';
+import { startOf } from '../../subscriptions/subscription';
 import { Run } from './run.svelte';
 import { isDate, PARTY_MAX, type Place, placesReader, type PlanRow } from './seats';
 
 /** `text` is the seat as the page names it. */
 export type Row = ListRow & {
   text: string;
+  /** The days that were exchanged, returned or passed on in another Usher. */
+  changedDays?: string[];
   seat?: Omit<Schemas['ImportedSubscriber'], 'details'> & { paid?: boolean };
 };
 /** A subscription, with the rows of its seating plan and its ticket types. */
-export type Target = Choice & { plan: PlanRow[]; types: Choice[] };
+export type Target = Choice & { plan: PlanRow[]; types: Choice[]; zone?: string };
 
 const REASONS = [
   'no_seat',
@@ -112,6 +118,7 @@ function fieldsOf(targets: Target[], today: string): Record<string, Field> {
       ],
       guess: (text) => (flagOf(text) === undefined ? undefined : flagOf(text) ? 'yes' : 'no'),
     },
+    changed_dates: { label: () => word('renew.import.changed_dates'), headings: [/^changed dates$/] },
     language: LANGUAGE,
   };
 }
@@ -128,9 +135,23 @@ function refined(columns: Column[], valuesOf: (column: Column) => string[]): Col
 
 const textOf = ({ section, row, seat, place }: Place) => [section, row, seat || place].filter(Boolean).join(' ');
 
+const takenIn = (answer?: Answers[number], zone?: string): string =>
+  list((answer?.taken ?? []).map(({ starts_at, buyer }) => startOf({ starts_at, zone }) + (buyer && ` (${buyer})`)));
+
+export function remarksOn({ changedDays = [] }: Row, answer?: Answers[number], zone?: string): string[] {
+  if (!answer || answer.outcome === 'refused') return [];
+  const comeBack = answer.outcome === 'unchanged' ? [] : changedDays.map(calendarDay);
+  return [
+    answer.taken?.length ? word('renew.import.taken', { dates: takenIn(answer, zone) }) : '',
+    answer.kept_type ? word('renew.import.kept_type', { name: answer.kept_type }) : '',
+    comeBack.length ? word('renew.import.come_back', { dates: list(comeBack) }) : '',
+  ].filter(Boolean);
+}
+
 /** `paid` is for a file that has no column for it. */
-export function subscribers(targets: Target[], today: string, settings: { paid: boolean }): Kind<Row, Run> {
+export function subscribers(targets: Target[], today: string, settings: { paid?: boolean }): Kind<Row, Run> {
   const readers = new Map(targets.map(({ id, plan }) => [id, placesReader(plan)]));
+  const zoneOf = ({ target }: Row) => targets.find(({ id }) => id === target)?.zone;
   return {
     fields: fieldsOf(targets, today),
     template: TEMPLATES.subscribers,
@@ -157,6 +178,9 @@ export function subscribers(targets: Target[], today: string, settings: { paid: 
       return places.map((place) => ({
         ...own,
         text: textOf(place),
+        changedDays: cell('changed_dates')
+          .split(/\s+/)
+          .flatMap((day) => daysIn(day, first)),
         seat: Object.fromEntries(Object.entries({ ...place, ...said }).filter(([, value]) => value)),
       }));
     },
@@ -164,7 +188,11 @@ export function subscribers(targets: Target[], today: string, settings: { paid: 
     words: () => ({
       menu: word('renew.import.menu'),
       nothing: word('renew.import.nothing'),
-      outcomes: { created: word('renew.import.created'), unchanged: word('renew.import.unchanged') },
+      outcomes: {
+        created: word('renew.import.created'),
+        completed: word('renew.import.completed'),
+        unchanged: word('renew.import.unchanged'),
+      },
       changed: word('renew.import.changed'),
       added: word('renew.import.added'),
       hasOneLineEach: false,
@@ -172,11 +200,15 @@ export function subscribers(targets: Target[], today: string, settings: { paid: 
     describe: ({ text, seat }) => [
       text,
       seat?.ticket_type ?? '',
-      seat?.since ? `${word('renew.since')} ${seat.since}` : '',
+      seat?.since ? `${word('renew.since')} ${seat.since.includes('-') ? calendarDay(seat.since) : seat.since}` : '',
       seat?.paid ? word('renew.import.paid.yes') : '',
     ],
-    whyRefused({ refused }, usual) {
-      const own = REASONS.find((reason) => reason === refused);
+    remarksOn: (row, run) => remarksOn(row, run.answerTo(row), zoneOf(row)),
+    whyRefused(row, usual, run) {
+      if (row.refused === 'own-ticket') {
+        return word('renew.refused.own-ticket', { dates: takenIn(run.answerTo(row), zoneOf(row)) });
+      }
+      const own = REASONS.find((reason) => reason === row.refused);
       return own ? word(`renew.refused.${own}`) : usual;
     },
     action(n, run) {

@@ -1,14 +1,23 @@
 // Sends subscribers' seats, and keeps what the server says about those who do not simply get them.
-import { client, given } from '../../../api/client';
+import { client, given, type Schemas } from '../../../api/client';
 import { type Answers, Run as ListRun } from '../../lists/run.svelte';
 import type { Right } from '../renewal';
 import type { Row } from './kind';
+import { withWholeParties } from './parties';
 
 type Result = { exceptions: Right[]; issuing: number; not_issued: number };
 
 export class Run extends ListRun<Row> {
   /** By subscription, from its latest batch, which covers the earlier ones. */
   #results: Record<string, Result> = $state.raw({});
+  /** The price of the season tickets, by subscription. */
+  booked: Record<string, Schemas['Money']> = $state.raw({});
+  /** By seat, because a refused row is a copy. */
+  readonly #answers = new WeakMap<object, Answers[number]>();
+
+  answerTo({ seat }: Row): Answers[number] | undefined {
+    return seat && this.#answers.get(seat);
+  }
 
   get exceptions(): Right[] {
     return Object.values(this.#results).flatMap(({ exceptions }) => exceptions);
@@ -23,8 +32,13 @@ export class Run extends ListRun<Row> {
     const subscribers = batch.map(({ details, seat }) => ({ details, ...seat }));
     const more = this.rows[this.sent + batch.length]?.target === target;
     const request = { params: { path: { package: target } }, headers, body: { subscribers, more, ...this.mode } };
-    const { rows, ...result } = await given(client.POST('/api/v1/packages/{package}/subscriber-imports', request));
+    const { rows, booked, ...result } = await given(
+      client.POST('/api/v1/packages/{package}/subscriber-imports', request),
+    );
     this.#results = { ...this.#results, [target]: result };
-    return rows;
+    const amount = booked.amount + (this.booked[target]?.amount ?? 0);
+    this.booked = { ...this.booked, [target]: { ...booked, amount } };
+    for (const [at, answer] of rows.entries()) this.#answers.set(batch[at]?.seat ?? {}, answer);
+    return withWholeParties(batch, rows);
   }
 }
