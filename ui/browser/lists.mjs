@@ -191,6 +191,44 @@ export const lists = (demo) => ({
       for (const list of ['subscribers', 'members']) assert.deepEqual(second[list].toSorted(), first[list].toSorted());
     },
 
+  'lists: evenings that are sold already are named, and a paid season leaves nobody to invite': async () => {
+    const house = await smallHouse(demo, 'Fir Hall');
+    const id = await subscription(house, 'Thursdays');
+    const { showtimes } = await house.call('PATCH', `/packages/${id}`, { state: 'on_sale' });
+    for (const [seat, name] of ['Tina Vale', 'Bo Carr'].entries()) {
+      const places = [{ id: `r0s${seat}`, ticket_type: 'adult' }];
+      const hold = await house.call('POST', `/showtimes/${showtimes[0]}/holds`, { places });
+      const payment = { method: 'box_office', tenders: [{ method: 'card' }] };
+      await house.call('POST', '/orders', { holds: [hold.id], buyer: { name }, payment });
+    }
+    const page = await clerk(demo, '/admin/move-in/subscribers', house.owner);
+    await choose(page, [
+      'Name,Email,Row,Seat,Since,Notes',
+      'Ann Birch,ann@example.org,1,1,1.9.1998,',
+      'Bo Carr,bo@example.org,1,2,,',
+      'Di Eden,di@example.org,1,3,,Deceased',
+    ]);
+    await answerPaid(page, 'Yes, they get season tickets');
+    await button(page, 'Check 3 lines').click();
+    await page.getByText(/Line 2: This seat is already sold for .*\(Tina Vale\)/).waitFor();
+    await page.getByText(/Line 3: This subscriber already has a single ticket/).waitFor();
+    await look(page, 'list-taken');
+    await button(page, 'Import 1 seat').click();
+    await page.getByText('Import finished').waitFor();
+
+    await page.goto(`${demo.url}/admin/subscription/${id}?view=renewal`);
+    await page.getByText('Nobody is left to invite for this season.').waitFor();
+    assert.equal(await button(page, 'Open the renewal…').count(), 0);
+    await look(page, 'renewal-settled');
+    await button(page, 'Discard renewal…').click();
+    await page.getByText('Those who have paid keep their season tickets and seats.').waitFor();
+    for (const address of ['', '/sales']) {
+      await page.goto(`${demo.url}/admin${address}`);
+      await page.getByText(/€72(\.00)? of it paid in another system/).waitFor();
+      await look(page, `paid-elsewhere${address.slice(1)}`);
+    }
+  },
+
   'lists: season tickets that are late or could not be issued are named': async () => {
     const house = await smallHouse(demo, 'Oak Hall');
     const id = await subscription(house, 'Thursdays');

@@ -133,7 +133,7 @@
       <dl class="figures">
         {#if sales}
           <div><dt>{word(may('finance') ? 'programme.today.sold' : 'programme.today.valid')}</dt><dd data-sold-today>{n(sales.tickets)}</dd>{#if sales.tickets}<dd>{word('programme.today.ways', { online: sales.online, desk: sales.desk })}{sales.returned ? `; ${word('programme.today.returned', { n: sales.returned })}` : ''}</dd>{/if}</div>
-          {#if sales.paid || sales.cash}<div><dt>{word(may('finance') ? 'programme.today.takings' : 'programme.today.orders')}</dt><dd>{#each (sales.paid || n(0)).split(/ (?=\+)/) as amount (amount)}<div><Exact text={amount} /></div>{/each}</dd>{#if sales.cash}<dd>{word('programme.today.cash', { price: sales.cash })}</dd>{/if}</div>{/if}
+          {#if sales.paid || sales.cash}<div><dt>{word(may('finance') ? 'programme.today.takings' : 'programme.today.orders')}</dt><dd>{#each (sales.paid || n(0)).split(/ (?=\+)/) as amount (amount)}<div><Exact text={amount} /></div>{/each}</dd>{#if sales.cash}<dd>{word('programme.today.cash', { price: sales.cash })}</dd>{/if}{#if sales.elsewhere}<dd>{word('programme.today.elsewhere', { price: sales.elsewhere })}</dd>{/if}</div>{/if}
         {/if}
         <div><dt>{word('programme.today.week')}</dt><dd>{n(sold(week))}</dd><dd>{word('programme.of', { n: seats(week) })}</dd></div>
         <div><dt>{word('programme.today.filled')}</dt><dd>{filledText(sold(week), seats(week))}</dd><dd>{word('programme.today.filled.more')}</dd></div>

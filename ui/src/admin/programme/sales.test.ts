@@ -21,3 +21,7 @@ test('a report gives the tickets sold before returns, the takings and the cash',
   expect(reported({ sections: [{ currency: 'EUR', rows, money: { methods } }] } as Schemas['Report'])).toEqual({ tickets: 5, online: 2, desk: 3, returned: 1, paid: '€130', cash: '€56' });
 });
 test('a day without sales', () => expect(sums([])).toEqual({ tickets: 0, online: 0, desk: 0, paid: '', cash: '' }));
+test('imported money is told apart', () => {
+  const rows = ['desk', 'elsewhere'].map((key) => ({ key, figures: { tickets: 1, returned: 0, takings: 2_000 } }));
+  expect(reported({ sections: [{ currency: 'EUR', rows }] } as Schemas['Report'])).toMatchObject({ paid: '€40', elsewhere: '€20' });
+});

@@ -9,7 +9,7 @@ import { sumOf } from '../sales/glance';
 type Order = Pick<Schemas['Order'], 'id' | 'payments' | 'refunds' | 'tickets'>;
 /** What of an order counts. */
 export type Sale = { tickets: number; desk: boolean; paid: Schemas['Money'][] };
-export type Sales = { tickets: number; online: number; desk: number; returned?: number; paid: string; cash: string };
+export type Sales = { tickets: number; online: number; desk: number; returned?: number; paid: string; cash: string; elsewhere?: string };
 
 const PAGE = 100;
 /** Orders that are younger may still be paid, and are read again. */
@@ -36,7 +36,9 @@ export function reported(report: Schemas['Report']): Sales {
   const day = sumOf(report.sections);
   const ticketsIn = (channel: string) => sumOf(report.sections, (key) => key === channel).tickets;
   const takings = report.sections.map(({ currency }) => ({ amount: day.takings(currency), currency }));
-  return { tickets: day.tickets, online: ticketsIn('online'), desk: ticketsIn('desk'), returned: day.returned, paid: all(takings), cash: all(netCash(report)) };
+  const imported = sumOf(report.sections, (key) => key === 'elsewhere');
+  const elsewhere = all(report.sections.map(({ currency }) => ({ amount: imported.takings(currency), currency })));
+  return { tickets: day.tickets, online: ticketsIn('online'), desk: ticketsIn('desk'), returned: day.returned, paid: all(takings), cash: all(netCash(report)), elsewhere: elsewhere || undefined };
 }
 
 /** Today's sales, read whole at first and from then on only what may have changed. */

@@ -20,7 +20,7 @@
   import { tell } from 'texts:admin';
   import Deadlines from './Deadlines.svelte';
   import Exceptions from './Exceptions.svelte';
-  import { countOf, everybody, type Filter, FILTERS, rateOf } from './figures';
+  import { countOf, everybody, type Filter, FILTERS, isSettled, rateOf } from './figures';
   import type { LiveRenewal } from './live.svelte';
   import Panel from './Panel.svelte';
   import Plan from './Plan.svelte';
@@ -49,6 +49,9 @@
   // Somebody who has left the waitlist counts as ended, but never had seats.
   const hasSubscribers = $derived(all.seats > 0 || countOf(renewal, 'impossible').rights > 0);
   const isPreparing = $derived(phase === 'preparing');
+  // Before the renewal opens, only an import can have given anybody a season ticket.
+  const paidElsewhere = $derived(isPreparing ? countOf(renewal, 'kept').rights : 0);
+  const settled = $derived(isSettled(renewal));
   const hasSwaps = $derived(['renewal', 'swap_round'].includes(phase) && renewal.swaps_until !== renewal.answer_by);
 
   function show(name: 'list' | 'right', value?: string): void {
@@ -80,13 +83,13 @@
 
 <Head title={subscription.name} {back} state={phase}>
   {#snippet sub()}
-    {#if hasSubscribers}<span class="tag" class:ok={!isPreparing}>{word(`renew.phase.${phase}`)}</span>{/if}
+    {#if hasSubscribers && !settled}<span class="tag" class:ok={!isPreparing}>{word(`renew.phase.${phase}`)}</span>{/if}
     {#if follows}<a href="/admin/subscription/{follows.id}">{word('renew.follows', { name: follows.name })}</a>{/if}
   {/snippet}
   {#if may('manage') && hasSubscribers}
     <ExportList path="/api/v1/packages/{id}/subscribers.csv" label={subscriptions('subs.export')} {work} />
   {/if}
-  {#if may('manage') && (hasSubscribers || renewal.paused)}
+  {#if may('manage') && ((hasSubscribers && !settled) || renewal.paused)}
     <button
       class="button"
       class:main={isPreparing || renewal.paused}
@@ -119,7 +122,13 @@
   </label>
 {/if}
 
-{#if hasSubscribers}
+{#if paidElsewhere}
+  <p class="note" data-paid>
+    {word('renew.paid_elsewhere', { n: paidElsewhere })}
+    {word(settled ? 'renew.settled' : 'renew.preparing.others')}
+    {#if settled && may('manage')}<a href={renewalLink(id, 'next')}>{word('renew.next')}</a>{/if}
+  </p>
+{:else if hasSubscribers}
   {@const { renewing, all: seats, share } = rateOf(rights)}
   {@const [undecided, ended] = [countOf(renewal, 'undecided'), countOf(renewal, 'ended')]}
   {#if isPreparing && !progress}<p class="note">{word('renew.preparing')}</p>{/if}
@@ -248,7 +257,9 @@
     onyes={discard}
     onno={() => (asks = undefined)}
   >
-    <p>{word('renew.discard.more', { n: all.rights })}</p>
+    {@const released = paidElsewhere ? countOf(renewal, 'undecided').rights : all.rights}
+    <p>{paidElsewhere && !released ? word('renew.discard.none') : word('renew.discard.more', { n: released })}</p>
+    {#if paidElsewhere}<p>{word('renew.discard.paid')}</p>{/if}
   </Confirm>
 {/if}
 

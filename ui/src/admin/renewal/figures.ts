@@ -33,6 +33,12 @@ export function countOf({ counts }: Pick<Renewal, 'counts'>, ...groups: Group[])
 }
 export const everybody = (renewal: Pick<Renewal, 'counts'>) => countOf(renewal, ...(Object.keys(GROUPS) as Group[]));
 
+/** Whether an import of those who have paid has left nobody to invite. */
+export const isSettled = (renewal: Pick<Renewal, 'counts' | 'phase'>): boolean =>
+  renewal.phase === 'preparing' &&
+  countOf(renewal, 'kept').rights > 0 &&
+  !countOf(renewal, 'undecided', 'impossible').rights;
+
 /** Only a yes counts, and offers to the waitlist are left out. Otherwise the rate would drop after the swap round. */
 export function rateOf(rights: Right[]): { renewing: number; all: number; share: number } {
   const seatsOf = (some: Right[]) => some.reduce((sum, { seats }) => sum + seats.length, 0);

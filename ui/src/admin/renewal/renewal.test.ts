@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bodyOf, faultOf, formOf } from './deadlines';
 import { seatsByMark } from './drawing';
-import { found, rateOf, stepsOf } from './figures';
+import { found, isSettled, rateOf, stepsOf } from './figures';
 import type { Renewal, Right, Swaps } from './renewal';
 import { numbered } from './swaps';
 
@@ -99,4 +99,11 @@ test('a chain that failed keeps its numbers but does not count as moved', () => 
   const chains = [{ moves: [{ right: 'a' }, { right: 'b' }], failed: 'taken' }, { moves: [{ right: 'c' }] }];
   const round = numbered({ chains, staying: [{ right: 'd' }] } as Swaps);
   expect(round).toMatchObject({ asked: 4, moves: [{ number: 3 }], stays: [{ number: 4 }] });
+});
+
+test('there is nothing to open once everybody has paid elsewhere', () => {
+  const some = { rights: 2, seats: 3 };
+  expect(isSettled({ phase: 'preparing', counts: { kept: some, ended: some } })).toBe(true);
+  expect(isSettled({ phase: 'preparing', counts: { kept: some, draft: some } })).toBe(false);
+  expect(isSettled({ phase: 'renewal', counts: { kept: some } })).toBe(false);
 });

@@ -34,6 +34,7 @@
   const day = $derived(sumOf(channels));
   const online = $derived(sumOf(channels, (key) => key === 'online'));
   const desk = $derived(sumOf(channels, (key) => key === 'desk'));
+  const elsewhere = $derived(sumOf(channels, (key) => key === 'elsewhere'));
   const week = $derived(sumOf(days, (key) => key >= monday));
   const lastWeek = $derived(sumOf(days, (key) => key <= addDays(until, -7)));
   const suffix = (currency: string) => (days.length > 1 ? ` (${currency})` : '');
@@ -52,6 +53,9 @@
         <dt>{word('sales.glance.today.takings')}{suffix(currency)}</dt>
         <dd data-glance><Exact text={amountIn(currency)(day.takings(currency))} /></dd>
         <dd><Filled text={word('sales.glance.online')} amount={amountIn(currency)(online.takings(currency))} /></dd>
+        {#if elsewhere.takings(currency)}
+          <dd><Filled text={word('sales.glance.elsewhere')} amount={amountIn(currency)(elsewhere.takings(currency))} /></dd>
+        {/if}
       </div>
     {/each}
     <div>
