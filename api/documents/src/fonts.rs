@@ -16,6 +16,9 @@ const FOLDER_BYTES_MAX: usize = 128 << 20;
 /// The width assumed for a character without a glyph, as a fraction of the font size.
 const MISSING_GLYPH_WIDTH: f32 = 0.6;
 
+/// The first character after the Latin letters.
+const LATIN_END: char = '\u{250}';
+
 /// Printed in place of characters that no font has and that have no readable Latin spelling.
 pub(crate) const OMISSION: &str = "[…]";
 
@@ -23,6 +26,8 @@ pub(crate) const OMISSION: &str = "[…]";
 struct LoadedFont {
     font: Font,
     face: Face<'static>,
+    /// The advance of each character below [`LATIN_END`] that has a glyph, because finding a glyph is slow.
+    latin: Vec<Option<f32>>,
     /// Making a plan takes longer than shaping a line with it.
     shape_plans: Mutex<HashMap<(Direction, Script), Arc<ShapePlan>>>,
 }
@@ -30,12 +35,13 @@ struct LoadedFont {
 impl LoadedFont {
     fn parse(bytes: &'static [u8]) -> Option<Arc<Self>> {
         let (font, face) = (Font::new(bytes.into(), 0)?, Face::from_slice(bytes, 0)?);
-        Some(Arc::new(Self { font, face, shape_plans: Mutex::default() }))
+        let mut loaded = Self { font, face, latin: Vec::new(), shape_plans: Mutex::default() };
+        loaded.latin = ('\0'..LATIN_END).map(|c| loaded.advance(c)).collect();
+        Some(Arc::new(loaded))
     }
 
     fn has_glyph(&self, c: char) -> bool {
-        // A character map may name glyph 0, the box for missing characters, as it does for U+FFFF.
-        self.face.glyph_index(c).is_some_and(|glyph| glyph.0 != 0)
+        self.advance(c).is_some()
     }
 
     #[expect(clippy::cast_precision_loss, reason = "lines have a few hundred characters")]
@@ -43,9 +49,13 @@ impl LoadedFont {
         units as f32 / self.face.units_per_em().max(1) as f32
     }
 
-    fn advance(&self, c: char) -> f32 {
-        let advance = self.face.glyph_index(c).and_then(|glyph| self.face.glyph_hor_advance(glyph));
-        advance.map_or(MISSING_GLYPH_WIDTH, |units| self.units_to_em(units.into()))
+    /// `None` if the font lacks the character.
+    fn advance(&self, c: char) -> Option<f32> {
+        self.latin.get(c as usize).copied().unwrap_or_else(|| {
+            // A character map may name glyph 0, the box for missing characters, as it does for U+FFFF.
+            let glyph = self.face.glyph_index(c).filter(|glyph| glyph.0 != 0)?;
+            Some(self.face.glyph_hor_advance(glyph).map_or(MISSING_GLYPH_WIDTH, |units| self.units_to_em(units.into())))
+        })
     }
 
     fn shape_plan(&self, direction: Direction, script: Script) -> Arc<ShapePlan> {
@@ -78,7 +88,15 @@ impl LoadedFont {
 }
 
 /// The fonts of one weight, in fallback order.
-pub(crate) struct FontStack(Vec<Arc<LoadedFont>>);
+pub(crate) struct FontStack {
+    fonts: Vec<Arc<LoadedFont>>,
+    /// Shaping is slow, and the tickets of a performance share most of their lines.
+    shaped: Mutex<ShapedLines>,
+}
+
+/// By the line and its paragraph.
+type ShapedLines = HashMap<(String, String), Arc<[TextRun]>>;
+const SHAPED_LINES_MAX: usize = 500;
 
 /// A part of a line that has a single font and direction.
 pub(crate) struct TextRun {
@@ -96,12 +114,15 @@ impl TextRun {
 
 impl FontStack {
     fn find(&self, c: char) -> Option<&Arc<LoadedFont>> {
-        self.0.iter().find(|loaded| loaded.has_glyph(c))
+        self.fonts.iter().find(|loaded| loaded.has_glyph(c))
     }
 
     /// Estimates a text's width without kerning or shaping. The estimate is at most very slightly below the real width.
     pub(crate) fn width(&self, text: &str, size: f32) -> f32 {
-        text.chars().map(|c| self.find(c).map_or(MISSING_GLYPH_WIDTH, |loaded| loaded.advance(c))).sum::<f32>() * size
+        text.chars()
+            .map(|c| self.fonts.iter().find_map(|loaded| loaded.advance(c)).unwrap_or(MISSING_GLYPH_WIDTH))
+            .sum::<f32>()
+            * size
     }
 
     /// Wraps a text into lines of at most `width`. Words that are too wide are split.
@@ -133,28 +154,46 @@ impl FontStack {
         lines
     }
 
+    pub(crate) fn shaped(&self, line: &str, paragraph: &str) -> Arc<[TextRun]> {
+        let (key, lock) =
+            ((line.to_owned(), paragraph.to_owned()), || self.shaped.lock().unwrap_or_else(PoisonError::into_inner));
+        if let Some(runs) = lock().get(&key) {
+            return Arc::clone(runs);
+        }
+        let (runs, mut shaped) = (Arc::from(self.text_runs(line, paragraph)), lock());
+        if shaped.len() >= SHAPED_LINES_MAX {
+            shaped.clear();
+        }
+        shaped.insert(key, Arc::clone(&runs));
+        runs
+    }
+
     /// Splits a line into runs in visual order, from left to right (the Unicode bidirectional algorithm). The base
     /// direction comes from the first letter of `paragraph`, not of this line.
-    pub(crate) fn text_runs(&self, line: &str, paragraph: &str) -> Vec<TextRun> {
+    fn text_runs(&self, line: &str, paragraph: &str) -> Vec<TextRun> {
         if line.is_empty() {
             return Vec::new();
+        }
+        let run = |(text, loaded): (&str, &LoadedFont), direction| TextRun {
+            text: text.to_owned(),
+            font: loaded.font.clone(),
+            glyphs: loaded.shape(text, direction),
+        };
+        if line.chars().chain(paragraph.chars()).all(|c| c < LATIN_END) {
+            return self.split_by_font(line).into_iter().map(|part| run(part, Direction::LeftToRight)).collect();
         }
         let base_level = ParagraphBidiInfo::new(paragraph, None).paragraph_level;
         let line = ParagraphBidiInfo::new(line, Some(base_level));
         let (levels, runs) = line.visual_runs(0..line.text.len());
         let mut pieces = Vec::new();
-        for run in runs {
-            let is_rtl = levels.get(run.start).is_some_and(unicode_bidi::Level::is_rtl);
-            let mut parts = self.split_by_font(line.text.get(run).unwrap_or_default());
+        for range in runs {
+            let is_rtl = levels.get(range.start).is_some_and(unicode_bidi::Level::is_rtl);
+            let mut parts = self.split_by_font(line.text.get(range).unwrap_or_default());
             if is_rtl {
                 parts.reverse();
             }
             let direction = if is_rtl { Direction::RightToLeft } else { Direction::LeftToRight };
-            pieces.extend(parts.into_iter().map(|(text, loaded)| TextRun {
-                text: text.to_owned(),
-                font: loaded.font.clone(),
-                glyphs: loaded.shape(text, direction),
-            }));
+            pieces.extend(parts.into_iter().map(|part| run(part, direction)));
         }
         pieces
     }
@@ -163,7 +202,7 @@ impl FontStack {
     /// glyphs for them.
     fn split_by_font<'a>(&self, text: &'a str) -> Vec<(&'a str, &LoadedFont)> {
         let mut parts: Vec<(&str, &LoadedFont)> = Vec::new();
-        let (mut from, mut current) = (0, self.0.first());
+        let (mut from, mut current) = (0, self.fonts.first());
         for (at, c) in text.char_indices() {
             let stays = current.is_some_and(|current| !c.is_alphanumeric() && current.has_glyph(c));
             let next = if stays { current } else { self.find(c).or(current) };
@@ -245,7 +284,7 @@ impl Fonts {
         let family = |embedded: Vec<Arc<LoadedFont>>, is_bold: bool| {
             let mut fallbacks = fallbacks.clone();
             fallbacks.sort_by_key(|loaded| loaded.face.is_bold() != is_bold);
-            FontStack(embedded.into_iter().chain(fallbacks).collect())
+            FontStack { fonts: embedded.into_iter().chain(fallbacks).collect(), shaped: Mutex::default() }
         };
         Self { plain: family(plain, false), bold: family(bold, true) }
     }
@@ -266,7 +305,9 @@ impl Fonts {
             let c = if c.is_control() { ' ' } else { c };
             let joins = matches!(c, '\u{200c}' | '\u{200d}');
             if joins && missing.is_empty() || self.plain.find(c).is_some() {
-                push_replacement(&std::mem::take(&mut missing), &mut out);
+                if !missing.is_empty() {
+                    push_replacement(&std::mem::take(&mut missing), &mut out);
+                }
                 out.push(c);
             } else {
                 missing.push(c);

@@ -1,8 +1,6 @@
 //! Draws text and rectangles on an A4 PDF page, for tickets, invoices and letters. Positions are in points from the
 //! upper left corner.
 
-use std::collections::HashMap;
-
 use krilla::Document;
 use krilla::color::rgb;
 use krilla::error::KrillaError;
@@ -10,10 +8,10 @@ use krilla::geom::{PathBuilder, Point, Rect, Size, Transform};
 use krilla::image::Image;
 use krilla::metadata::Metadata;
 use krilla::page::PageSettings;
-use krilla::paint::{Fill, FillRule};
+use krilla::paint::{Fill, FillRule, Stroke};
 use krilla::surface::Surface;
 
-use crate::fonts::{FontStack, TextRun};
+use crate::fonts::FontStack;
 use crate::qr::{QUIET_ZONE, QrMatrix};
 
 /// Red, green and blue.
@@ -31,14 +29,8 @@ fn fill((red, green, blue): Rgb) -> Fill {
     Fill { paint: rgb::Color::new(red, green, blue).into(), rule: FillRule::NonZero, ..Fill::default() }
 }
 
-/// Shaping takes most of the time, and the pages of a long file repeat most of their lines. The key is the font, the
-/// line and its paragraph.
-type ShapedLines = HashMap<(*const FontStack, String, String), Vec<TextRun>>;
-const SHAPED_LINES_MAX: usize = 2_000;
-
 pub(crate) struct PdfPage<'a, 'b> {
     surface: &'a mut Surface<'b>,
-    shaped: &'a mut ShapedLines,
 }
 
 #[derive(Clone, Copy)]
@@ -84,7 +76,6 @@ pub enum PdfError {
 /// A PDF that is written page by page.
 pub(crate) struct Pdf<'f> {
     document: Document,
-    shaped: ShapedLines,
     /// A few words in the corner of each new page.
     pub(crate) mark: Option<(TextStyle<'f>, String)>,
 }
@@ -97,17 +88,14 @@ impl Pdf<'_> {
     }
 
     pub(crate) fn continuing(document: Document) -> Self {
-        Self { document, shaped: HashMap::new(), mark: None }
+        Self { document, mark: None }
     }
 
     pub(crate) fn page<T>(&mut self, draw: impl FnOnce(&mut PdfPage<'_, '_>) -> T) -> Result<T, PdfError> {
         let settings = PageSettings::from_wh(PAGE_SIZE.0, PAGE_SIZE.1).ok_or(PdfError::PageSize)?;
         let mut page = self.document.start_page_with(settings);
         let mut surface = page.surface();
-        if self.shaped.len() > SHAPED_LINES_MAX {
-            self.shaped.clear();
-        }
-        let mut canvas = PdfPage { surface: &mut surface, shaped: &mut self.shaped };
+        let mut canvas = PdfPage { surface: &mut surface };
         let drawn = draw(&mut canvas);
         if let Some((style, mark)) = &self.mark {
             canvas.text_to_right(RIGHT, PAGE_SIZE.1 - 22.0, *style, mark);
@@ -143,9 +131,18 @@ impl PdfPage<'_, '_> {
         let at = |modules: usize| modules as f32;
         let unit = side / at(code.side + 2 * QUIET_ZONE);
         let (x, y) = (left + unit * at(QUIET_ZONE), top + unit * at(QUIET_ZONE));
-        // Whole numbers are much quicker to write and to compress than positions on the page.
-        self.surface.push_transform(&Transform::from_row(unit, 0.0, 0.0, unit, x, y));
-        self.rectangles(code.runs().map(|(column, row, width)| (at(column), at(row), at(width), 1.0)), (0, 0, 0));
+        // Lines between whole numbers are much quicker to write than rectangles at positions on the page.
+        let mut lines = PathBuilder::new();
+        for (column, row, width) in code.runs() {
+            lines.move_to(at(column), at(row));
+            lines.line_to(at(column + width), at(row));
+        }
+        let Some(lines) = lines.finish() else { return };
+        self.surface.push_transform(&Transform::from_row(unit, 0.0, 0.0, unit, x, y + unit / 2.0));
+        self.surface.set_fill(None);
+        self.surface.set_stroke(Some(Stroke { paint: rgb::Color::black().into(), width: 1.0, ..Stroke::default() }));
+        self.surface.draw_path(&lines);
+        self.surface.set_stroke(None);
         self.surface.pop();
     }
 
@@ -154,8 +151,7 @@ impl PdfPage<'_, '_> {
     pub(crate) fn text(&mut self, mut x: f32, baseline: f32, style: TextStyle<'_>, line: &str, full_text: &str) {
         let TextStyle { font, size, colour } = style;
         self.surface.set_fill(Some(fill(colour)));
-        let key = (std::ptr::from_ref(font), line.to_owned(), full_text.to_owned());
-        for piece in self.shaped.entry(key).or_insert_with(|| font.text_runs(line, full_text)) {
+        for piece in &*font.shaped(line, full_text) {
             let start = Point::from_xy(x, baseline);
             x += piece.width() * size;
             self.surface.draw_glyphs(start, &piece.glyphs, piece.font.clone(), &piece.text, size, false);

@@ -3,23 +3,28 @@
 
 use std::fmt::Write as _;
 
-use qrcode::{Color, EcLevel, QrCode};
+use fast_qr::{ECL, QRBuilder};
 
 /// The width of the quiet zone that the standard requires around a code, in modules.
 pub(crate) const QUIET_ZONE: usize = 4;
+const MODULE_PIXELS: usize = 8;
 
 /// The modules (squares) of a QR code.
 pub struct QrMatrix {
     /// Modules per side, excluding the quiet zone.
     pub(crate) side: usize,
-    modules: Vec<Color>,
+    /// Row by row, whether each is dark.
+    modules: Vec<bool>,
 }
 
 impl QrMatrix {
     /// Returns `None` if the text is too long for a QR code.
     pub fn encode(text: &str) -> Option<Self> {
-        let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
-        Some(Self { side: code.width(), modules: code.into_colors() })
+        let code = QRBuilder::new(text).ecl(ECL::M).build().ok()?;
+        Some(Self {
+            side: code.size,
+            modules: code.data.iter().take(code.size.pow(2)).map(|one| one.value()).collect(),
+        })
     }
 
     /// The horizontal runs of dark modules, as column, row and width.
@@ -31,17 +36,27 @@ impl QrMatrix {
                 column += run.len();
                 (at, row, run)
             });
-            runs.filter(|(.., run)| run.first() == Some(&Color::Dark)).map(|(at, row, run)| (at, row, run.len()))
+            runs.filter(|(.., run)| run.first() == Some(&true)).map(|(at, row, run)| (at, row, run.len()))
         })
     }
 
     /// Renders the code as a PNG, for e-mails, where SVG is not displayed.
     pub fn png(&self) -> Option<Vec<u8>> {
-        let is_dark = |column: usize, row: usize| {
-            let within = |at: usize| at.checked_sub(QUIET_ZONE).filter(|at| *at < self.side);
-            within(column).zip(within(row)).and_then(|(x, y)| self.modules.get(y * self.side + x)) == Some(&Color::Dark)
-        };
-        pictures::render_qr_png(self.side + 2 * QUIET_ZONE, &is_dark)
+        // With one bit for each pixel, a module is a byte wide.
+        let side = self.side + 2 * QUIET_ZONE;
+        let mut rows = vec![u8::MAX; side * side];
+        for (column, row, width) in self.runs() {
+            rows.get_mut((row + QUIET_ZONE) * side + QUIET_ZONE + column..)?.get_mut(..width)?.fill(0);
+        }
+        let pixels = rows.chunks(side).flat_map(|row| [row; MODULE_PIXELS]).collect::<Vec<_>>().concat();
+        let (mut file, width) = (Vec::new(), u32::try_from(side * MODULE_PIXELS).ok()?);
+        let mut encoder = png::Encoder::new(&mut file, width, width);
+        encoder.set_depth(png::BitDepth::One);
+        encoder.set_compression(png::Compression::Fastest);
+        let mut writer = encoder.write_header().ok()?;
+        writer.write_image_data(&pixels).ok()?;
+        writer.finish().ok()?;
+        Some(file)
     }
 
     /// Renders the code as a standalone SVG, with one unit per module.
@@ -68,7 +83,7 @@ mod tests {
     fn every_dark_module_is_in_one_run() {
         let matrix = QrMatrix::encode(&format!("USHER1:{}", "A".repeat(152))).unwrap();
         assert_eq!(matrix.side, 45, "as documented");
-        let dark = matrix.modules.iter().filter(|color| **color == Color::Dark).count();
+        let dark = matrix.modules.iter().filter(|is_dark| **is_dark).count();
         assert_eq!(matrix.runs().map(|(.., width)| width).sum::<usize>(), dark);
         let svg = matrix.svg();
         assert!(

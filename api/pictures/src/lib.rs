@@ -10,7 +10,6 @@
 //! - `crop`: the crop for link previews
 //! - `logos`: pictures that keep their transparency, and icons
 //! - `convert`: conversion to WebP
-//! - `qr_png`: QR codes as PNG
 
 use std::io::Cursor;
 
@@ -23,13 +22,11 @@ mod colours;
 mod convert;
 mod crop;
 mod logos;
-mod qr_png;
 
 pub use background::{Background, Colour, text_colour};
 pub use convert::to_webp;
 pub use crop::{FocalPoint, preview};
 pub use logos::{TransparentPicture, icon, transparent};
-pub use qr_png::render_qr_png;
 
 /// Output widths in pixels: for a list on a phone, a phone's full width, a tablet and a large screen.
 const WIDTHS: [u32; 4] = [320, 640, 1_280, 1_920];

@@ -301,7 +301,9 @@ impl State {
 
     /// The number of tickets that were imported as sold, without those of subscribers.
     pub fn imported_tickets(&self, organization: OrganizationId) -> usize {
-        self.imports.all.index().by_code.range((organization, 0)..=(organization, u128::MAX)).count()
+        let is_single = |id| self.order_in_memory(id).is_none_or(|order| order.season_seats().is_empty());
+        let codes = self.imports.all.index().by_code.range((organization, 0)..=(organization, u128::MAX));
+        codes.filter(|(_, (order, _))| is_single(*order)).count()
     }
 
     /// The number of imported orders whose new tickets could be sent but have not been yet.

@@ -453,7 +453,7 @@ fn a_running_season_is_moved_in_without_money_or_e_mails_and_is_renewed() {
     assert_eq!((order.tickets.len(), order.total.amount), (4, 2 * BACK * 2 / 3), "two of three dates are left");
     assert!(matches!(order.payment, Payment::Imported(_)) && theatre.state().unpaid(SHOP, id) == 0);
     assert_eq!((theatre.state().messages_before(None).count(), theatre.state().unnotified_buyers(SHOP)), (messages, 1));
-    assert_eq!(theatre.right("ben").state, RightState::Draft);
+    assert_eq!((&theatre.right("ben").state, theatre.state().imported_tickets(SHOP)), (&RightState::Draft, 0));
 
     // Ben turns out to have paid too, and nothing else changes.
     theatre.import(rows);
