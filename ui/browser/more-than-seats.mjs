@@ -214,7 +214,7 @@ export const moreThanSeats = (demo) => ({
     await button(page, 'Cancel order').tap();
     await state(page, 'cancelled');
     await call('POST', `/showtimes/${showtime}/holds`, { places: [{ id: first.places[0].id }] });
-    await page.getByRole('link', { name: 'Put it back in my basket' }).tap();
+    await button(page, 'Put it back in my basket').tap();
     await page.getByText('Your seats have been released').waitFor();
     await button(page, 'Find similar').tap();
     await payButton(page, '€72.50').click();

@@ -10,6 +10,7 @@ const FILES = {
   'own-shop.mjs': 'ownShop',
   'basket.mjs': 'basket',
   'slow-buyer.mjs': 'slowBuyer',
+  'unpaid-order.mjs': 'unpaidOrder',
   'more-than-seats.mjs': 'moreThanSeats',
   'memberships.mjs': 'memberships',
   'one-link.mjs': 'oneLink',

@@ -5,11 +5,11 @@ import { theatre } from './more-than-seats.mjs';
 import { barriers, DESK, fillIn, openLarge, pay, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
 
 const TALL_PHONE = { ...PHONE, viewport: { width: 390, height: 844 } };
-const button = (within, name) => within.getByRole('button', { name, exact: true });
-const openBasket = (page, demo, { id, token }) => page.goto(`${demo.url}/basket#${id}=${token}`);
-const hasFocus = (part) => part.and(part.page().locator(':focus')).waitFor();
+export const button = (within, name) => within.getByRole('button', { name, exact: true });
+export const openBasket = (page, demo, { id, token }) => page.goto(`${demo.url}/basket#${id}=${token}`);
+export const hasFocus = (part) => part.and(part.page().locator(':focus')).waitFor();
 
-async function checkOnScreen(...parts) {
+export async function checkOnScreen(...parts) {
   for (const part of parts) {
     const isSeen = (element) => {
       const { left, width, top, bottom } = element.getBoundingClientRect();
@@ -19,7 +19,7 @@ async function checkOnScreen(...parts) {
   }
 }
 
-async function look(page, name) {
+export async function look(page, name) {
   assert.deepEqual([await barriers(page), await tooWide(page)], [[], ''], name);
   if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/${name}.png` });
 }

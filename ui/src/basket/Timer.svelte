@@ -1,7 +1,7 @@
 <!-- The basket's one timer, which shows the earliest deadline, and the warning shortly before it. -->
 <script module lang="ts">
-  /** The deadline of the last warning. One that was closed on one page does not come up again on the next. */
-  let warnedOf = 0;
+  /** The deadlines that were warned of. A warning that was closed on one page does not come up again on the next. */
+  const warnedOf: number[] = [];
 </script>
 
 <script lang="ts">
@@ -14,9 +14,17 @@
   import { READ_AHEAD_MS, type TimedBasket, type TimedHold, warningMs } from './timed';
   import { tell } from 'texts:basket';
 
-  /** `isElsewhere` is for pages other than the basket's own. */
-  type Props = { basket: TimedBasket; mayWarn?: boolean; isElsewhere?: boolean; children?: Snippet };
-  let { basket, mayWarn = true, isElsewhere = false, children }: Props = $props();
+  /** `isElsewhere` is for pages other than the basket's own. `warning` replaces the warning's text and buttons. */
+  type Props = {
+    basket: TimedBasket;
+    mayWarn?: boolean;
+    isElsewhere?: boolean;
+    label?: string;
+    children?: Snippet;
+    warning?: Snippet<[textId: string, close: () => void]>;
+  };
+  let { basket, mayWarn = true, isElsewhere = false, label, children, warning }: Props = $props();
+  const id = $props.id();
   const TICK_MS = 250;
   const ASK_AGAIN_MS = 2_000;
   /** Screen readers are told when this many seconds are left. */
@@ -39,6 +47,7 @@
   let [announced, askedAt] = [0, -Infinity];
   let announcedFor: string | undefined;
 
+  const close = () => dialog?.close();
   const timeLeft = () => (first ? basket.clock.until(first.expiresAt) : 0);
   function tick(): void {
     const ms = (left = timeLeft());
@@ -49,12 +58,12 @@
     const mark = ANNOUNCED_S.find((at) => seconds <= at && seconds > at - 10);
     if (mark && mark !== announced) [announced, announcement] = [mark, tell('timer.left', { time: lasting(mark) })];
     // Another tab may have got more time.
-    if (ms > warnsAt && dialog?.open) dialog.close();
+    if (ms > warnsAt) close();
     if (first && ms && ms <= warnsAt + READ_AHEAD_MS && mayWarn) prepareWarning(deadline(first), ms <= warnsAt);
     if (ms || performance.now() - askedAt < ASK_AGAIN_MS) return;
     // The cluster's clock decides, so it is asked before the page says that time is up.
     askedAt = performance.now();
-    if (dialog?.open) dialog.close();
+    close();
     void basket.load();
   }
   $effect(() => {
@@ -66,13 +75,14 @@
 
   /** The warning waits a moment for the holds to be read, but comes even if no node answers. */
   function prepareWarning(of: number, isDue: boolean): void {
-    if (warnedOf === of) return;
+    if (warnedOf.includes(of)) return;
     if (reading.deadline !== of) {
       const started = (reading = { deadline: of, waitsUntil: performance.now() + READ_AHEAD_MS });
       void basket.load().then(() => (started.waitsUntil = 0));
     }
     if (!isDue || performance.now() < reading.waitsUntil) return;
-    [warnedOf, refusal] = [of, undefined];
+    warnedOf.push(of);
+    refusal = undefined;
     warn();
   }
 
@@ -96,18 +106,18 @@
       refusal = problem;
       return warn();
     }
-    dialog?.close();
+    close();
     announcement = tell(`timer.extended${kind}`, { time: minutes(left) });
   }
 </script>
 
-<section aria-label={tell('timer')}>
+<section aria-label={label ?? tell('timer')}>
   <div class="bar" tabindex="-1" bind:this={bar}>
     <div class="wrap">
       <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
         <circle cx="12" cy="12" r="9" /><path d="M12 7v5l3 2" />
       </svg>
-      {tell(isElsewhere ? 'timer.held.basket' : 'timer.held')}
+      {label ?? tell(isElsewhere ? 'timer.held.basket' : 'timer.held')}
       <span class="timer" role="timer"><Exact text={minutes(left)} /></span>
       {#if canExtend && left <= warnsAt}<button class="button quiet small" type="button" onclick={extend}>
           {tell('timer.more')}
@@ -117,19 +127,21 @@
   {@render children?.()}
   <p class="vh" role="status" data-said>{announcement}</p>
 </section>
-<dialog class="sheet" bind:this={dialog} aria-labelledby="warn-title" aria-describedby="warn-more">
-  <h2 id="warn-title" tabindex="-1" bind:this={title}>
+<dialog class="sheet" bind:this={dialog} aria-labelledby="{id}-title" aria-describedby={id}>
+  <h2 id="{id}-title" tabindex="-1" bind:this={title}>
     <Filled text={tell(canExtend ? 'timer.warn' : 'timer.left')} time={minutes(left)} />
   </h2>
-  <p id="warn-more" aria-live="assertive">
-    {refusal ? told(refusal) : tell(canExtend ? `timer.warn.more${kind}` : `timer.last${kind}`)}
-  </p>
-  <div class="row">
-    <button class="button main" type="button" onclick={canExtend ? extend : () => dialog?.close()}>
-      {tell(canExtend ? `timer.warn.keep${kind}` : 'timer.last.close')}
-    </button>
-    {#if isElsewhere && !canExtend}<a class="button" href="/basket">{tell('timer.last.basket')}</a>{/if}
-  </div>
+  {#if warning}{@render warning(id, close)}{:else}
+    <p {id} aria-live="assertive">
+      {refusal ? told(refusal) : tell(canExtend ? `timer.warn.more${kind}` : `timer.last${kind}`)}
+    </p>
+    <div class="row">
+      <button class="button main" type="button" onclick={canExtend ? extend : close}>
+        {tell(canExtend ? `timer.warn.keep${kind}` : 'timer.last.close')}
+      </button>
+      {#if isElsewhere && !canExtend}<a class="button" href="/basket">{tell('timer.last.basket')}</a>{/if}
+    </div>
+  {/if}
 </dialog>
 
 <style>

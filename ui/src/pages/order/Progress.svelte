@@ -1,9 +1,12 @@
 <!-- How an order's payment stands, and what the buyer can do while it is not paid. -->
 <script lang="ts">
+  import { tick, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { allKept, isOffer, ofHold } from '../../api/kept';
   import { now } from '../../api/now.svelte';
-  import { localZone as ownZone, money, time } from '../../i18n/format';
+  import type { Obstacle } from '../../basket/obstacles';
+  import type { BasketItem } from '../../basket/store.svelte';
+  import { list, localZone as ownZone, money, time } from '../../i18n/format';
   import { say } from 'texts:order';
   import Filled from '../../parts/Filled.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
@@ -22,11 +25,15 @@
   const renewal = $derived(allKept().find((one) => one.order === order.id && one.renewal)?.renewal);
   const ofGift = $derived(order.gift ? paying : undefined);
 
-  const cancel = () =>
-    work.do(async () => {
-      const request = { params: { path: { order: order.id } }, headers: open.headers, body: { reason: '' } as never };
-      await open.show(await given(client.POST('/api/v1/orders/{order}/cancel', request)));
-    });
+  const isPending = $derived(order.state === 'pending');
+  const hasEnded = $derived(order.state === 'failed' || order.state === 'cancelled');
+  const isConfirming = $derived(payment?.state === 'capturing' || payment?.state === 'captured');
+
+  async function cancelOrder(): Promise<void> {
+    const request = { params: { path: { order: order.id } }, headers: open.headers, body: { reason: '' } as never };
+    await open.show(await given(client.POST('/api/v1/orders/{order}/cancel', request)));
+  }
+  const cancel = () => work.do(cancelOrder);
 
   // The seats of an offer go to the next person on the waitlist, so they cannot be held again.
   // A renewal's seats need its code, which only the device that ordered them has.
@@ -39,9 +46,55 @@
   );
   const basketLink = $derived(canRefill && `/basket?again=${order.id}`);
   let wantsBasket = $state(false);
-  async function change(): Promise<void> {
-    await cancel();
-    wantsBasket = !work.problem;
+  let obstacles: Obstacle[] = $state.raw([]);
+  let rivals: BasketItem[] = $state.raw([]);
+  let question: HTMLElement | undefined = $state();
+  let ending: HTMLElement | undefined = $state();
+  const reasons = $derived(
+    [...new Set(obstacles.map(({ reason, title }) => say(`order.obstacle.${reason}`, { title })))].join(' '),
+  );
+  /** An order that has ended has nothing to lose, so it is put back if any part of it can be. */
+  const isBlocked = $derived(
+    isPending
+      ? obstacles.length > 0
+      : order.items.every(({ hold }) => obstacles.some((obstacle) => obstacle.hold === hold)),
+  );
+  const loadChecks = () => import('../../basket/obstacles');
+
+  async function bringIntoView(part: () => HTMLElement | undefined): Promise<void> {
+    await tick();
+    part()?.focus({ preventScroll: true });
+    part()?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** `keeping` is the buyer's answer if the basket has other tickets for the same performance. */
+  async function backToBasket(keeping?: 'order' | 'basket'): Promise<void> {
+    await work.do(async () => {
+      const { obstaclesTo, releaseHold, rivalsOf } = await loadChecks();
+      obstacles = await obstaclesTo(order);
+      const others = rivalsOf(order);
+      rivals = isBlocked || keeping ? [] : others;
+      if (isBlocked || rivals.length) return bringIntoView(() => question ?? ending);
+      if (isPending) await cancelOrder();
+      if (keeping === 'order') await Promise.all(others.map(releaseHold));
+      wantsBasket = true;
+    });
+  }
+  const change = () => backToBasket();
+
+  let wasPending = false;
+  $effect(() => {
+    wasPending ||= isPending;
+    if (hasEnded) untrack(() => void showEnding());
+  });
+  async function showEnding(): Promise<void> {
+    rivals = [];
+    if (wasPending) await bringIntoView(() => ending);
+    if (!canRefill) return;
+    // If this fails, the button stays, and asks again when it is pressed.
+    obstacles = await loadChecks()
+      .then(({ obstaclesTo }) => obstaclesTo(order))
+      .catch(() => []);
   }
   // The seats can be held again only once the order has let go of them.
   $effect(() => {
@@ -49,7 +102,51 @@
   });
 </script>
 
+{#snippet payLink()}
+  {#if payment?.page}
+    <a class="button main" href={payment.page}>
+      <Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
+    </a>
+  {/if}
+{/snippet}
+{#snippet warning(textId: string, close: () => void)}
+  {@const canChange = basketLink && !isBlocked}
+  <p id={textId}>{say('order.soon')} {canChange ? say('order.soon.change') : ''}</p>
+  <div class="row">
+    {@render payLink()}
+    {#if canChange}
+      <button class="button" type="button" disabled={work.busy} onclick={() => (close(), change())}>
+        {say('order.change.basket')}
+      </button>
+    {/if}
+    <button class="button quiet" type="button" onclick={close}>{say('order.soon.close')}</button>
+  </div>
+{/snippet}
+
+{#if isPending && order.items.length && !order.transfer && !isConfirming && !open.keptAt && payment?.pays_until}
+  {#await import('./PayTimer.svelte') then { default: PayTimer }}
+    <PayTimer {order} until={payment.pays_until} load={open.load} {warning} />
+  {:catch}{/await}
+{/if}
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
+{#if isPending && isBlocked && !isConfirming}
+  <div class="note warn seen" role="alert" tabindex="-1" bind:this={question}>
+    <h2>{say('order.unchanged')}</h2>
+    <p>{reasons} {say('order.unchanged.more')}</p>
+  </div>
+{:else if rivals.length && (isPending || hasEnded)}
+  <div class="note warn seen" role="alert" tabindex="-1" bind:this={question}>
+    <h2>{say('order.rivals', { titles: list(rivals.map(({ title }) => title)) })}</h2>
+    <p>{say('order.rivals.more')}</p>
+    <p class="row">
+      {#each ['order', 'basket'] as const as keeping (keeping)}
+        <button class="button" type="button" disabled={work.busy} onclick={() => backToBasket(keeping)}>
+          {say(`order.rivals.${keeping}`)}
+        </button>
+      {/each}
+    </p>
+  </div>
+{/if}
 {#if paying}<paying.Returning {order} /><paying.Withheld {order} />{/if}
 {#if order.state === 'pending' && new URLSearchParams(here.query).has('repriced')}
   <p class="note bad" role="alert">{say('order.repriced')}</p>
@@ -65,7 +162,7 @@
   />
 {:else if order.state === 'pending'}
   <div class="note {payment?.declined ? 'bad' : 'warn'}" role="status">
-    {#if payment?.state === 'capturing' || payment?.state === 'captured'}
+    {#if isConfirming}
       <p>
         {ofGift?.tell('gift.confirming') ?? onlyLines?.tell('lines.order.confirming') ?? say('order.confirming.more')}
       </p>
@@ -78,9 +175,7 @@
       </p>
       {#if order.buyer.email}<p>{say('order.unpaid.email', { email: order.buyer.email })}</p>{/if}
       <p class="row">
-        <a class="button main" href={payment.page}>
-          <Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
-        </a>
+        {@render payLink()}
         {#if basketLink}
           <button class="button" type="button" disabled={work.busy} onclick={change}>
             {say('order.change.basket')}
@@ -95,11 +190,30 @@
   </div>
 {:else if order.state === 'failed' || order.state === 'cancelled'}
   {@const more = renewal ? (`order.${order.state}.renewal` as const) : (`order.${order.state}.more` as const)}
-  <p>{onlyLines?.tell('lines.order.ended') ?? paying?.endOf(order) ?? say(more)}</p>
-  {#if !onlyLines}<p class="row">
-      {#if basketLink && !renewal}<a class="button main" href={basketLink}>{say('order.refill')}</a>{/if}
-      <a class="button" class:main={!basketLink || renewal} href={renewal ? renewalLink(renewal.code) : again}>
-        {say(renewal ? 'back.renewal' : 'choose.again')}
-      </a>
-    </p>{/if}
+  {@const offersRefill = basketLink && !renewal && !isBlocked}
+  <div class="seen" tabindex="-1" data-ending bind:this={ending}>
+    <p role="alert">
+      {#if order.history.some(({ step }) => step === 'lapsed') && !order.transfer}<strong>
+          {say('order.lapsed')}.
+        </strong>{/if}
+      {onlyLines?.tell('lines.order.ended') ?? paying?.endOf(order) ?? say(more)}
+      {reasons}
+    </p>
+    {#if !onlyLines}<p class="row">
+        {#if offersRefill}
+          <button class="button main" type="button" disabled={work.busy} onclick={change}>{say('order.refill')}</button>
+        {/if}
+        <a class="button" class:main={!offersRefill} href={renewal ? renewalLink(renewal.code) : again}>
+          {say(renewal ? 'back.renewal' : 'choose.again')}
+        </a>
+      </p>{/if}
+  </div>
 {/if}
+
+<style>
+  /* The timer stays at the top of the window, and must not cover what is brought into view. */
+  .seen {
+    outline: none;
+    scroll-margin-block: var(--s8) var(--s4);
+  }
+</style>
