@@ -5,7 +5,7 @@ import { now } from '../api/now.svelte';
 import { date, dayKey, localZone } from '../i18n/format';
 import { addDays, momentOf } from './wall';
 
-/** The zone in which the server counts the house's days. `frame/zone.ts` sets it before a page is shown. */
+/** The zone in which the server counts the house's days. The session sets it before a page is shown. */
 export let houseZone = localZone;
 
 /** A house without a venue has no zone yet, so it gets the browser's, which its first venue then proposes. */

@@ -3,6 +3,7 @@
 import { client, given, type Schemas } from '../api/client';
 import { problemOf } from '../api/problem';
 import { store, stored } from '../api/storage';
+import { setHouseZone } from './days';
 import { forgetStaff, WHO } from './forget';
 import type { Viewer } from './frame/places';
 import { hasRight, type Right } from './rights';
@@ -52,7 +53,21 @@ function enter(account: Account | undefined): void {
   const last = stored(HOUSE, '');
   session.account = account;
   session.house = account?.organizations.find((house) => house.organization === last) ?? account?.organizations[0];
+  setHouseZone(session.house?.time_zone ?? undefined);
   store(WHO, account ?? null);
+}
+
+/** A house has no zone until it has a venue, which a manager may add at any moment. */
+export const awaitsZone = (): boolean => may('manage') && !session.house?.time_zone;
+
+/** Call it after a change that may give the house another zone. If it fails, the zone stays until the next reload. */
+export async function rereadZone(): Promise<void> {
+  const account = await given(client.GET('/api/v1/account')).catch(() => undefined);
+  const zone = account?.organizations.find((house) => house.organization === organization())?.time_zone;
+  if (!zone || !session.house) return;
+  session.house.time_zone = zone;
+  setHouseZone(zone);
+  store(WHO, account);
 }
 
 export async function signOut(): Promise<void> {

@@ -9,8 +9,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { say } from '../../i18n/words.svelte';
+  import { awaitsZone, rereadZone } from '../session.svelte';
   import Head from './Head.svelte';
-  import { learnZone } from './zone';
 
   let props: { place: Place; id: string } = $props();
   // Read once: a page that is being left must not make requests with the id of the next one.
@@ -21,8 +21,7 @@
       loaded.set(place, module);
       return module;
     });
-  const zone = learnZone();
-  const page = zone ? zone.then(() => loading) : loading;
+  const page = untrack(awaitsZone) ? rereadZone().then(() => loading) : loading;
 </script>
 
 {#await page}

@@ -7,8 +7,8 @@
   import { Work } from '../../parts/work.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
-  import { keepZone } from '../frame/zone';
   import Refusal from '../Refusal.svelte';
+  import { rereadZone } from '../session.svelte';
   import { word } from 'texts:admin-month';
 
   type Settings = Schemas['AccountingSettings'];
@@ -43,7 +43,7 @@
     };
     void work.do(async () => {
       show(await given(client.PUT('/api/v1/accounting-settings', { body })));
-      keepZone(body.time_zone);
+      await rereadZone();
       isSaved = true;
     });
   }

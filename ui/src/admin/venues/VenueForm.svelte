@@ -10,6 +10,7 @@
   import Confirm from '../Confirm.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
+  import { rereadZone } from '../session.svelte';
   import { plansOf } from './trial.svelte';
   import { bodyOf, countries, FIELDS, merged, placeOf, type Written, written, zones } from './venue';
   import { word } from './words';
@@ -69,6 +70,7 @@
     const asked = client.PATCH('/api/v1/venues/{venue}', { ...path, headers: { 'if-match': version }, body });
     if ((await asked).response.status === 412) return read();
     await given(asked);
+    await rereadZone();
     leave();
   });
   const remove = () => work.do(async () => {
