@@ -33,7 +33,12 @@ export const books = (demo) => ({
     const { house, showtime, page } = await boxOffice(demo, 'Corn Exchange');
     await page.goto(`${demo.url}/admin/invoices`);
     await page.getByRole('link', { name: 'Invoice settings' }).click();
-    await page.getByLabel('Address').fill('1 Market Street\nLeeds');
+    await page.getByRole('link', { name: 'Seller’s details', exact: true }).click();
+    await page.getByLabel('Registered company or owner').fill('Corn Exchange');
+    await page.getByLabel('Postal address').fill('1 Market Street\nLeeds');
+    await button(page, 'Save').click();
+    await page.getByText(/^Saved\./).waitFor();
+    await page.getByRole('link', { name: 'Invoice settings', exact: true }).click();
     await page.getByLabel('Number prefix').fill('INV-');
     await button(page, 'Save').click();
     await page.getByText(/^Saved\./).waitFor();

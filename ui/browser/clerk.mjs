@@ -29,7 +29,8 @@ export async function nav(page, ...names) {
 }
 export async function openSetting(page, name) {
   await page.locator('#side').getByRole('link', { name: /^Settings/ }).click();
-  await page.locator('[data-setting]').getByText(name, { exact: true }).click();
+  await page.getByLabel('Search settings').fill(name);
+  await page.locator('[data-setting]', { hasText: name }).getByRole('link').click();
 }
 export async function confirmPassword(page, password) {
   await page.getByLabel('Your password').fill(password);

@@ -52,7 +52,7 @@ export const exportEverything = (demo) => ({
 
     const manager = await clerk(demo, '/admin/settings', await house.member('staff'));
     await manager.locator('[data-setting=privacy]').waitFor();
-    assert.equal(await manager.locator('[data-setting=export]').count(), 0);
+    assert.equal(await manager.getByText('Export everything').count(), 0);
   },
 
   'export: a long one shows its progress, can be cancelled, and saves nothing if it breaks off': async () => {

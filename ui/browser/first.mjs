@@ -1,4 +1,4 @@
-//! A new house is greeted with three steps, looks around in an example, and removes it with one click.
+//! A new house is greeted with a checklist, looks around in an example, and removes it with one click.
 import assert from 'node:assert/strict';
 import { api, signIn, until } from './demo.mjs';
 import { newHouse } from './season.mjs';
@@ -15,17 +15,14 @@ export const first = (demo) => ({
     const example = async () => (await api(house, 'GET', `/api/v1/organizations/${organization}/example`)).example;
 
     await page.goto(`${demo.url}/admin`);
-    await page.locator('[data-first="0"]').waitFor();
-    assert.equal(await page.locator('[data-step]').count(), 3);
-    await button('Skip for now').click();
-    await page.locator('[data-step=payment] .ok').waitFor();
+    await page.locator('[data-checklist=venue]').waitFor();
     await good();
 
     await button('Add example data').click();
     await page.locator('section[data-example=there]').waitFor();
     await page.locator('[data-date]').first().waitFor();
     // What is not the house's own leaves its first step where it was.
-    await page.locator('[data-first="0"]').waitFor();
+    await page.locator('[data-checklist=venue]').waitFor();
     await good();
     const { events, orders } = await example();
     await page.goto(`${demo.url}/admin/dates/${events[0]}`);

@@ -146,7 +146,8 @@ export const scenes = {
     scale: 0.9,
     async show(page, demo) {
       await open(page, demo, '');
-      await button(page, 'Hide this').click();
+      // The picture is of a house that is live, which the demo never is.
+      await page.locator('[data-checklist]').evaluate((card) => card.remove());
       await page.locator('[data-sold-today]').waitFor();
     },
   },

@@ -37,7 +37,7 @@ export const receipts = (demo) => ({
     await look(page, 'till-postings');
     await api(house, 'POST', `/api/v1/tills/${till.id}/close`, { counted: [] });
 
-    await page.goto(`${demo.url}/admin`);
+    await page.goto(`${demo.url}/admin/till`);
     await page.getByRole('link', { name: 'See the setting' }).click();
     await button(page, 'Use another register').waitFor();
     await look(page, 'register');

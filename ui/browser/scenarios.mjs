@@ -74,6 +74,7 @@ const FILES = {
   'lost-sales.mjs': 'lostSales',
   'wallets.mjs': 'wallets',
   'first.mjs': 'first',
+  'going-live.mjs': 'goingLive',
   'moving.mjs': 'moving',
   'lists.mjs': 'lists',
   'season.mjs': 'season',

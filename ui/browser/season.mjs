@@ -8,7 +8,7 @@ const TABS_MAX = 200;
 const PASSWORD = 'correct horse battery';
 
 /** Somebody with a mouse. */
-const mouse = () => ({
+export const mouse = () => ({
   press: (at) => at.click(),
   tick: (at) => at.click(),
   write: (at, text) => at.fill(text),
@@ -67,7 +67,7 @@ export async function newOwner(demo, { id, key }) {
 }
 
 /** From the first page to the published event, each time by what the page before offers. */
-async function setUp(page, hand, title) {
+export async function setUp(page, hand, title) {
   const [link, button, field] = [(name) => page.getByRole('link', { name }), (name) => page.getByRole('button', { name }), (name) => page.getByLabel(new RegExp(`^${name}`))];
   let shots = 0;
   const next = async (at) => {

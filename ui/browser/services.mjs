@@ -26,7 +26,7 @@ export async function newOperator(cluster, houseName = 'Studio') {
   return { house, owner, invite };
 }
 
-async function setUpMail(page, emails, owner) {
+export async function setUpMail(page, emails, owner) {
   const mail = page.locator('#mail');
   const field = (label) => mail.getByLabel(label, { exact: true });
   await button(mail, 'Set up e-mail').click();
@@ -61,7 +61,7 @@ async function setUpMail(page, emails, owner) {
 }
 
 /** Returns the downloaded recovery sheet. */
-async function setUpBackup(page, folder) {
+export async function setUpBackup(page, folder) {
   const backup = page.locator('#backup');
   await button(backup, 'Set up the backup').click();
   await look(page, 'services-bucket-form');

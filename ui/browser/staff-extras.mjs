@@ -1,6 +1,6 @@
 // Extras and donations for staff: setting them up, selling them at the desk, handing them out and refunding them.
 import assert from 'node:assert/strict';
-import { button, clerk, focused, hold, look, openSetting, printed, shows } from './clerk.mjs';
+import { button, clerk, focused, hold, look, nav, openSetting, printed, shows } from './clerk.mjs';
 import { api } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
@@ -46,7 +46,7 @@ async function setUp(page, title) {
   await page.locator('[data-extra=Wine]').getByText('€6.50 – €8.00').waitFor();
   await look(page, 'extras');
 
-  await openSetting(page, 'Donations');
+  await nav(page, 'Customers', 'Donations');
   await button(page, 'New fund').click();
   await page.getByLabel('Name', { exact: true }).fill('New roof');
   await page.getByLabel('Amount 1').fill('2,50');

@@ -55,9 +55,11 @@ export const today = (demo) => ({
     await page.locator('tr[data-date]').getByText('On sale', { exact: true }).waitFor();
     await answerWith(page, {});
     await page.goto(`${demo.url}/admin`);
-    await need(page, 'Customers can’t pay online');
+    await page.locator('[data-step=payments]').getByText('Customers can’t pay online').waitFor();
     await page.getByRole('link', { name: 'Take bank transfers' }).waitFor();
     await look(page, 'no-way-to-pay');
+    await button(page, 'Skip for now').click();
+    await page.locator('[data-step=purchase][data-state=skipped]').waitFor();
     await page.goto(`${demo.url}/admin/event/${event}`);
     await page.getByText('Customers can’t pay online yet.').waitFor();
 

@@ -6,14 +6,13 @@
   import { say, sayIf } from '../i18n/words.svelte';
   import { readable } from '../parts/colour';
   import { Work } from '../parts/work.svelte';
+  import { go } from '../router.svelte';
   import Links from './branding/Links.svelte';
   import Preview from './branding/Preview.svelte';
   import { word } from 'texts:admin-branding';
   import FocusOf from './FocusOf.svelte';
   import Head from './frame/Head.svelte';
   import Refusal from './Refusal.svelte';
-  import { toDraft, toSeller } from './seller/draft';
-  import SellerFields from './seller/SellerFields.svelte';
   import { organization } from './session.svelte';
   import FileField from './FileField.svelte';
   import { tell } from 'texts:admin';
@@ -34,7 +33,6 @@
   let own = $state(false);
   let accent = $state(CURTAIN);
   let texts: Record<(typeof TEXTS)[number], string> = $state({ help: '', accessibility: '', terms: '', privacy: '' });
-  let seller = $state(toDraft());
   let nobody = $state(false);
   const work = new Work();
   const upload = new Work();
@@ -45,7 +43,6 @@
     if (!answer.data) return;
     brand = { links: [], ...answer.data };
     version = answer.response.headers.get('etag') ?? '';
-    seller = toDraft(brand.seller);
     own = !!brand.accent;
     accent = brand.accent ?? CURTAIN;
     for (const name of TEXTS) texts[name] = brand.texts?.[name] ?? '';
@@ -59,7 +56,8 @@
       await given(asked);
       take(await asked);
     });
-  onMount(() => void load());
+  // The seller's details were once part of this page.
+  onMount(() => void (location.hash === '#seller' ? go('/admin/seller', true) : load()));
 
   async function choose(part: Part, input: HTMLInputElement): Promise<void> {
     const file = input.files?.[0];
@@ -81,7 +79,7 @@
       saved = false;
       if (!brand) return;
       const shown = (image: Schemas['EventImage'] | null | undefined) => (image ? { image: image.image, alt: image.alt ?? '' } : null);
-      const body = { name: brand.name.trim(), email: (brand.email ?? '').trim(), accent: own ? accent : null, logo: shown(brand.logo), poster: shown(brand.poster), icon: shown(brand.icon), phone: (brand.phone ?? '').trim(), links: (brand.links ?? []).filter(({ url }) => url).map(({ label, url }) => ({ label: label.trim(), url })), texts, seller: toSeller(seller) };
+      const body = { name: brand.name.trim(), email: (brand.email ?? '').trim(), accent: own ? accent : null, logo: shown(brand.logo), poster: shown(brand.poster), icon: shown(brand.icon), phone: (brand.phone ?? '').trim(), links: (brand.links ?? []).filter(({ url }) => url).map(({ label, url }) => ({ label: label.trim(), url })), texts };
       const asked = client.PATCH('/api/v1/organizations/{organization}', { params: { path: { organization: brand.id } }, headers: { 'if-match': version }, body });
       await given(asked);
       take(await asked);
@@ -137,9 +135,8 @@
       {/each}
     </div>
     <div class="stack">
-      <Preview {brand} phone={brand.phone || seller.phone} />
+      <Preview {brand} phone={brand.phone || (brand.seller?.phone ?? '')} />
       {#if brand.links}<Links bind:links={brand.links} />{/if}
-      <SellerFields bind:seller />
       <fieldset class="slip stack">
         <legend><h2>{tell('looks.texts')}</h2></legend>
         <p class="small dim">{tell('looks.texts.hint')}</p>

@@ -9,14 +9,12 @@
   import { daysAmong, entriesOf } from './dates/days';
   import { houseZone } from './days';
   import Head from './frame/Head.svelte';
-  import { method } from './payments/method';
   import { every, isNew, type Listed, toCome } from './programme';
   import Evening from './programme/Evening.svelte';
   import { seats, sold, takings } from './programme/events';
   import { dayOf, playsToday } from './programme/months';
   import Needs from './programme/Needs.svelte';
   import type { Sales, SalesOfToday } from './programme/sales';
-  import { isPaymentSkipped } from './programme/skipped.svelte';
   import { isOver, standing } from './programme/ways';
   import { word } from 'texts:admin-programme';
   import Refusal from './Refusal.svelte';
@@ -114,14 +112,14 @@
 <Head title={tell('today')} sub={shown(iso(at), houseZone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' })}>
   {#if manages}<a class="button" href="/admin/programme">{word('programme.today.all')}</a><a class="button" href="/admin/event/new">{word('programme.new')}</a>{/if}
 </Head>
-{#if staff}{#await import('./register/RegisterNote.svelte') then { default: RegisterNote }}<RegisterNote />{/await}{/if}
-{#if manages}{#await import('./seller/SellerToDo.svelte') then { default: SellerToDo }}<SellerToDo />{/await}{/if}
 {#if operates()}{#await import('./services/ToDo.svelte') then { default: ToDo }}<ToDo />{/await}{/if}
 {#if problem}<Refusal {problem} />{/if}
 {#if may('finance')}{#await import('./Troubles.svelte') then { default: Troubles }}<Troubles />{/await}{/if}
 {#if may('finance')}{#await import('./unusual/UnusualNote.svelte') then { default: UnusualNote }}<UnusualNote />{/await}{/if}
 {#if manages}{#await import('./example/Example.svelte') then { default: Example }}<Example ongone={anew} />{/await}{/if}
-{#if all && (fresh || (manages && method.isMissing && !isPaymentSkipped()))}{#await import('./programme/First.svelte') then { default: First }}<section class="card first"><First onfilled={anew} isSelling={!fresh} /></section>{/await}{/if}
+{#if all && (manages || operates())}
+  {#await import('./setup/Checklist.svelte') then { default: Checklist }}<Checklist isSelling={!fresh} onfilled={anew} />{/await}
+{/if}
 {#if all && (all.length || !fresh)}
   <div class="day" class:alone={!staff}>
     <section class="card">
@@ -145,7 +143,7 @@
       {:else}<div class="empty"><p>{tell('today.none.next')}</p>{#if manages}<a class="button" href="/admin/event/new">{word('programme.new')}</a>{/if}</div>{/if}
     </section>
   </div>
-{:else if all}
+{:else if all && chores.all.length}
   <Needs dates={needing} {at} {chores} {datesAre} />
 {:else if !all && !problem}
   <div class="skeleton" aria-hidden="true"><div></div><div></div></div>
@@ -157,6 +155,5 @@
   .beside { display: grid; gap: var(--gap); grid-template-columns: minmax(0, 1fr); align-content: start; }
   @media (max-width: 73.99em) { .beside { display: contents; } .beside > :global(:nth-child(n + 2)) { order: 1; } }
   @media (min-width: 74em) { .day:not(.alone) { grid-template: auto auto 1fr / minmax(0, 1fr) 23rem; } .beside { grid-area: 1 / 2 / span 3; } }
-  .first { margin-block-end: var(--gap); }
   p { margin: 0; }
 </style>

@@ -5,7 +5,7 @@
   import { here, routeOf } from '../../router.svelte';
   import { viewer } from '../session.svelte';
   import { tell } from 'texts:admin';
-  import { entryAt, TABS } from './menu';
+  import { entryAt, tabsOf } from './menu';
   import { hrefOf } from './places';
 
   /** `window` is the window's title, where the page's alone would not say enough; `state` is for programs that read the page. */
@@ -14,7 +14,7 @@
   const address = routeOf(here.path).id;
   const [page] = address.split('/');
   const entry = entryAt(address, viewer());
-  const tabs = (entry && TABS[entry.name]) ?? [];
+  const tabs = (entry && tabsOf(entry, viewer())) ?? [];
   const isSetting = entry?.name === 'settings' && page !== 'settings';
 </script>
 
@@ -30,4 +30,8 @@
   <nav class="tabs sections" aria-label={tell(entry.label)}>
     {#each tabs as tab (tab.address)}<a href={hrefOf(tab.address)} aria-current={tab.address === page ? 'page' : undefined}>{tell(tab.label)}</a>{/each}
   </nav>
+{:else if isSetting}
+  {#await import('../settings/Tabs.svelte').catch(() => undefined) then loaded}
+    {#if loaded}<loaded.default current={hrefOf(address)} />{/if}
+  {/await}
 {/if}

@@ -12,7 +12,7 @@
   import { settingsFor } from '../settings/list';
   import { readSubscriptions, spanOf } from '../subscriptions/subscription';
   import { tell as tellStaff } from 'texts:admin';
-  import { entriesFor, TABS } from './menu';
+  import { entriesFor, tabsOf } from './menu';
   import { hrefOf } from './places';
   import { type Key as FrameKey, tell } from 'texts:admin-frame';
 
@@ -39,8 +39,11 @@
   });
 
   const fits = (text: string) => has(text, words);
-  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (TABS[entry.name] ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: address === 'programme' || address === 'subscriptions' || address === 'post' ? tell(`palette.also.${address}`) : '' })));
-  const places = [...pages, ...settingsFor(viewer()).map(({ href, title, also }) => ({ href, name: title, more: tellStaff('nav.settings'), also }))];
+  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (tabsOf(entry, viewer()) ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: address === 'programme' || address === 'subscriptions' || address === 'post' || address === 'memberships' || address === 'funds' ? tell(`palette.also.${address}`) : '' })));
+  const settings: Hit[] = settingsFor(viewer()).flatMap((setting) =>
+    setting.pages.map(({ href, title, also }) => ({ href, name: title, more: tellStaff('nav.settings'), also: `${also} ${setting.title}` })),
+  );
+  const places = [...pages, ...settings];
   const groups = $derived.by(() => {
     const shows = words.trim() ? dates.map(({ id, title, starts_at: at, zone }) => ({ href: `/admin/${may('orders') ? 'house' : 'door'}/${id}`, name: title, more: `${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}` })) : [];
     const seasons = words.trim() ? subscriptions.filter((hit) => fits(`${hit.name} ${hit.more} ${tell('palette.subscriptions')}`)).slice(0, MOST) : [];

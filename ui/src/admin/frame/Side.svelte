@@ -48,7 +48,7 @@
 <svelte:window onkeydown={(e) => { if (e.key === 'Escape') open = false; }} />
 
 {#snippet link(entry: Entry)}
-  <a href={hrefOf(entry.address)} aria-current={entry === current ? 'page' : undefined}>{tellStaff(entry.label)}{#if letters.on}<kbd aria-hidden="true">G {entry.key.toUpperCase()}</kbd>{/if}{#if entry.name === 'settings'}{#await import('../settings/Attention.svelte').catch(() => undefined) then count}{#if count}<count.default />{/if}{/await}{/if}</a>
+  <a href={hrefOf(entry.address)} aria-current={entry === current ? 'page' : undefined}>{tellStaff(entry.label)}{#if letters.on}<kbd aria-hidden="true">G {entry.key.toUpperCase()}</kbd>{/if}</a>
 {/snippet}
 
 <nav class="side" class:open id="side" aria-label={tell('menu')} bind:this={side}>

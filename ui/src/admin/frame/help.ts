@@ -44,6 +44,7 @@ export const HELP: Record<string, string> = {
   'plan-import': 'guide/seating-plans',
   'plan-generate': 'guide/seating-plans',
   'plan-move': 'guide/seating-plans#move-performances-to-another-version',
+  seller: 'guide/branding-and-visitor-information#enter-your-legal-details',
   looks: 'guide/branding-and-visitor-information',
   translations: 'guide/branding-and-visitor-information#translate-your-own-words',
   widget: 'guide/widget',
@@ -82,6 +83,7 @@ export const HELP: Record<string, string> = {
 /** The parts of the manual that texts refer to. */
 export const TOPICS = {
   microsoft: '/manual/operating/sending-messages#microsoft-365',
+  providers: '/manual/operating/payment-providers',
   restore: '/manual/operating/restore',
 };
 

@@ -24,7 +24,7 @@ const ENTRIES: Entry[] = [
   { name: 'settings', group: 'setup', address: 'settings', label: 'nav.settings', key: 'e' },
 ];
 
-export const TABS: Partial<Record<EntryName, Link[]>> = {
+const TABS: Partial<Record<EntryName, Link[]>> = {
   orders: [
     { address: 'orders', label: 'nav.orders' },
     { address: 'reservations', label: 'nav.reservations' },
@@ -32,6 +32,8 @@ export const TABS: Partial<Record<EntryName, Link[]>> = {
   ],
   customers: [
     { address: 'customers', label: 'nav.customers' },
+    { address: 'memberships', label: 'nav.memberships' },
+    { address: 'funds', label: 'nav.funds' },
     { address: 'post', label: 'nav.post' },
   ],
   reports: [
@@ -50,6 +52,9 @@ export const entriesFor = (viewer: Viewer): Entry[] =>
   ENTRIES.filter(({ name, address }) =>
     name === 'till' ? viewer.hasTills && hasRight(viewer.role, 'sell') : mayOpen(address, viewer),
   );
+
+export const tabsOf = ({ name }: Entry, viewer: Viewer): Link[] | undefined =>
+  TABS[name]?.filter(({ address }) => mayOpen(address, viewer));
 
 export function entryAt(address: string, viewer: Viewer): Entry | undefined {
   const entries = entriesFor(viewer);

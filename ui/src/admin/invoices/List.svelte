@@ -29,9 +29,9 @@
     work.do(() => save(`/api/v1/invoices/${sequence}`, { ...credentials(), accept: `application/${format}` }, `${number}.${format}`));
 </script>
 
-<Head title={word('invoices')}>{#if may('manage')}<a class="button" class:main={needsSeller} href="/admin/invoices/settings">{word('invoices.settings')}</a>{/if}</Head>
+<Head title={word('invoices')}>{#if may('manage')}<a class="button" href="/admin/invoices/settings">{word('invoices.settings')}</a>{/if}</Head>
 {#if list.problem}<Refusal problem={list.problem} retry={() => list.more()} />{:else if work.problem}<Refusal problem={work.problem} />{/if}
-{#if needsSeller}<div class="note warn">{word('invoices.seller.missing')}</div>{/if}
+{#if needsSeller}<div class="note warn">{#if may('manage')}<a href="/admin/seller">{word('invoices.seller.missing')}</a>{:else}{word('invoices.seller.missing')}{/if}</div>{/if}
 {#if list.items?.length}
   <div class="card">
     <table class="list-table cards">

@@ -39,7 +39,7 @@
     </ul>
     {#if missing.some((detail) => detail.startsWith('seller.'))}
       {#if may('manage')}<p>
-          <a href="/admin/invoices/settings" target="_blank">{word('invoices.missing.settings')}</a>
+          <a href="/admin/seller" target="_blank">{word('invoices.missing.settings')}</a>
         </p>{/if}
     {/if}
   </div>

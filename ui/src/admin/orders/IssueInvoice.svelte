@@ -77,7 +77,7 @@
     <label class="field"><span>{invoices('invoices.exemption')}</span><input required={lacks('exemption_reason')} maxlength="300" autocomplete="off" placeholder={preview?.invoice.exemption_reason ?? ''} bind:value={exemption} /></label>
   {/if}
   {#if preview}<Preview {preview} />{/if}
-  {#if needsSeller}<div class="note warn" role="alert"><p>{word('billing.seller')} {#if may('manage')}<a href="/admin/invoices/settings" target="_blank">{word('billing.seller.link')}</a>{/if}</p></div>
+  {#if needsSeller}<div class="note warn" role="alert"><p>{word('billing.seller')} {#if may('manage')}<a href="/admin/seller" target="_blank">{word('billing.seller.link')}</a>{/if}</p></div>
   {:else if problem}<Refusal {problem} />{/if}
 </Confirm>
 

@@ -10,7 +10,6 @@
   import { repeat } from '../repeat.svelte';
   import { organization } from '../session.svelte';
   import { finds, seasons, seats, sold, takings } from './events';
-  import First from './First.svelte';
   import { word } from 'texts:admin-programme';
 
   let { q, at }: { q: string; at: number } = $props();
@@ -76,7 +75,7 @@
   </div>
 {:else if !whole}{#if !problem}<div class="in"><div class="skeleton" aria-hidden="true"><div></div><div></div></div></div>{/if}
 {:else if all.length}<div class="empty"><h2>{word('programme.events.fits')}</h2><a class="button quiet" href="/admin/programme?view=events">{word('programme.events.all')}</a></div>
-{:else}<First onfilled={load} />{/if}
+{:else}<div class="empty"><p>{word('programme.empty.first')}</p><a class="button main" href="/admin">{word('programme.first.start')}</a></div>{/if}
 
 <style>
   th > a { text-decoration: none; }

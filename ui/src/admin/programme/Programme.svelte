@@ -26,7 +26,6 @@
   import Calendar from './Calendar.svelte';
   import Copy from './Copy.svelte';
   import Events from './Events.svelte';
-  import First from './First.svelte';
   import List from './List.svelte';
   import { addressOf, dayOf, fits, NOTHING, playsToday, span, step, type Wanted, wantedBy } from './months';
   import More from './More.svelte';
@@ -212,7 +211,7 @@
 <section class="card" aria-busy={!whole}>
   {#if !fresh || wanted.view === 'events'}<Bar {wanted} all={all ?? []} picked={wanted.view === 'events' ? [] : picked} onask={(asked) => (form = asked)} oncopy={() => (copying = true)} onnone={() => choose([])} />{/if}
   {#if wanted.view === 'events'}<Events q={wanted.q} {at} />
-  {:else if fresh}<First onfilled={() => { fresh = false; void load(month); }} />
+  {:else if fresh}<div class="empty"><p>{word('programme.empty.first')}</p><a class="button main" href="/admin">{word('programme.first.start')}</a></div>
   {:else if !all}{#if !problem}<div class="in"><div class="skeleton" aria-hidden="true"><div></div><div></div></div></div>{/if}
   {:else if dates.length && wanted.view}<Calendar dates={entriesOf(dates, at)} {month} {today} {at} onmore={(date, event) => more?.ask(date, event)} />
   {:else if dates.length}

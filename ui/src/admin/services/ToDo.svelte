@@ -1,4 +1,4 @@
-<!-- On Today, for operators: sales that are closed after a restore, and the services that are not set up yet. -->
+<!-- On Today, for operators: urgent alerts, an unconfirmed recovery key, and sales that are closed after a restore. -->
 <script lang="ts">
   import { stored } from '../../api/storage';
   import Urgent from '../health/Urgent.svelte';
@@ -11,10 +11,6 @@
   const EVERY_MS = 15_000;
   const status = serviceStatus(EVERY_MS);
   const backup = $derived(status.value?.backup);
-  const missing = $derived([
-    ...(status.value?.mail.source === 'none' ? (['mail'] as const) : []),
-    ...(backup?.condition === 'off' ? (['backup'] as const) : []),
-  ]);
 </script>
 
 <Urgent />
@@ -31,30 +27,9 @@
     reload={status.reload}
   />
 {/if}
-{#if missing.length}
-  <section class="card" aria-labelledby="services-to-do">
-    <header><h2 id="services-to-do">{word('services.to_do')}</h2></header>
-    <ul class="plain todo">
-      {#each missing as service (service)}
-        <li>
-          <span class="sign warn" aria-hidden="true">!</span>
-          <span class="what">{word(`services.to_do.${service}`)}</span>
-          <a class="button" href="/admin/services#{service}">{word(`services.${service}.set_up`)}</a>
-        </li>
-      {/each}
-    </ul>
-  </section>
-{/if}
 
 <style>
-  section,
   p {
     margin-block-end: var(--gap);
-  }
-  li {
-    flex-wrap: wrap;
-  }
-  .what {
-    flex: 1 1 12rem;
   }
 </style>

@@ -1,26 +1,47 @@
 <!-- All settings that the viewer may open, each with its current value. -->
 <script lang="ts">
-  import { list } from '../../i18n/format';
   import { has } from '../fold';
   import Head from '../frame/Head.svelte';
   import { viewer } from '../session.svelte';
   import { tell } from 'texts:admin';
-  import { GROUPS, settingsFor } from './list';
-  import { needingAttention, refresh, summaries } from './summaries.svelte';
+  import { GROUPS, type PageName, type Setting, settingsFor } from './list';
+  import { READERS, type Summary } from './readers';
   import { word } from 'texts:admin-settings';
 
   let { id: _ }: { id: string } = $props();
-  const TONES = { off: '', missing: 'warn', incomplete: 'warn', test: 'warn', check: 'warn', failing: 'bad' };
+  const TONES = { off: '', missing: 'warn', test: 'warn', check: 'warn', failing: 'bad' };
+  const summaries: Partial<Record<PageName, Summary>> = $state({});
   let search = $state('');
-  const found = $derived(
-    settingsFor(viewer()).filter(({ name, title, also }) =>
-      has(`${title} ${also} ${summaries[name]?.value ?? ''}`, search),
-    ),
-  );
-  const unfinished = $derived(needingAttention());
+  const all = $derived(settingsFor(viewer()));
+  const found = $derived(all.flatMap(rowIfFound));
 
+  /** The row has the value of the setting's first page and the titles of the others. It leads to the page that was found. */
+  function rowIfFound({ group, title, pages }: Setting) {
+    const { name } = pages[0];
+    const summary = summaries[name];
+    const value = summary?.value ?? (READERS[name] ? '…' : '');
+    const page =
+      pages.find((one) => has(`${one.title} ${one.also}`, search)) ?? (has(`${title} ${value}`, search) && pages[0]);
+    const isFirstNamed = !!value || title === pages[0].title;
+    const names = pages
+      .slice(isFirstNamed ? 1 : 0)
+      .map((one) => one.title)
+      .join(', ');
+    const others = isFirstNamed && names ? word('settings.others', { names }) : names;
+    const about = [value, others].filter(Boolean).join(' · ');
+    return page ? [{ group, name, title, about, tag: summary?.tag, href: page.href }] : [];
+  }
+  async function read(name: PageName): Promise<void> {
+    try {
+      summaries[name] = await READERS[name]?.();
+    } catch {
+      summaries[name] = { value: word('settings.unknown') };
+    }
+  }
   // An effect, because the values are worded again when the language changes.
-  $effect(() => void refresh());
+  $effect(() => {
+    for (const { pages } of all) void read(pages[0].name);
+  });
 </script>
 
 <Head title={tell('nav.settings')}>
@@ -32,15 +53,6 @@
     bind:value={search}
   />
 </Head>
-{#if unfinished[0] && !search}
-  <div class="note warn row">
-    <span class="what">
-      <strong>{word('settings.attention', { n: unfinished.length })}:</strong>
-      {list(unfinished.map(({ title }) => title))}
-    </span>
-    <a class="button main" href={unfinished[0].href}>{word('settings.open', { name: unfinished[0].title })}</a>
-  </div>
-{/if}
 <div class="groups">
   {#each GROUPS as group (group)}
     {@const settings = found.filter((setting) => setting.group === group)}
@@ -48,14 +60,11 @@
       <section class="card">
         <header><h2>{word(`settings.group.${group}`)}</h2></header>
         <ul class="plain">
-          {#each settings as { name, href, title } (name)}
-            {@const summary = summaries[name]}
+          {#each settings as { name, href, title, about, tag } (name)}
             <li data-setting={name}>
               <a {href}>
-                <span class="what"><b>{title}</b><br /><span class="small dim">{summary?.value ?? '…'}</span></span>
-                {#if summary?.tag}<span class="tag {TONES[summary.tag]}">
-                    {word(`settings.tag.${summary.tag}`)}
-                  </span>{/if}
+                <span class="what"><b>{title}</b><br /><span class="small dim">{about}</span></span>
+                {#if tag}<span class="tag {TONES[tag]}">{word(`settings.tag.${tag}`)}</span>{/if}
               </a>
             </li>
           {/each}

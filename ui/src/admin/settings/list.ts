@@ -1,53 +1,55 @@
-// The settings, for the Settings page and for the search.
+// The settings, for the Settings page, the tabs of a setting and the search.
 import { hrefOf, mayOpen, type Viewer } from '../frame/places';
 import { word } from 'texts:admin-settings';
 
 export const GROUPS = ['theatre', 'selling', 'money', 'email', 'people', 'system'] as const;
 
+/** Each setting is one job. `pages` has the names and addresses of its pages, which are tabs if there are several. */
 const SETTINGS = [
-  { group: 'theatre', name: 'seller', address: 'looks#seller' },
-  { group: 'theatre', name: 'venues', address: 'venues' },
-  { group: 'theatre', name: 'looks', address: 'looks' },
-  { group: 'theatre', name: 'translations', address: 'translations' },
-  { group: 'theatre', name: 'widget', address: 'widget' },
-  { group: 'selling', name: 'gifts', address: 'gifts/shop' },
-  { group: 'selling', name: 'extras', address: 'extras' },
-  { group: 'selling', name: 'funds', address: 'funds' },
-  { group: 'selling', name: 'memberships', address: 'memberships' },
-  { group: 'selling', name: 'register', address: 'register' },
-  { group: 'selling', name: 'wallets', address: 'wallets' },
-  { group: 'money', name: 'payments', address: 'payments' },
-  { group: 'money', name: 'bank', address: 'bank/settings' },
-  { group: 'money', name: 'defaults', address: 'price-defaults' },
-  { group: 'money', name: 'invoices', address: 'invoices/settings' },
-  { group: 'money', name: 'accounting', address: 'month/settings' },
-  { group: 'email', name: 'mail', address: 'services#mail' },
-  { group: 'email', name: 'templates', address: 'messages' },
-  { group: 'email', name: 'reminders', address: 'reminders' },
-  { group: 'email', name: 'outbox', address: 'outbox' },
-  { group: 'email', name: 'schedule', address: 'reports/schedule' },
-  { group: 'people', name: 'staff', address: 'staff' },
-  { group: 'people', name: 'audit', address: 'audit' },
-  { group: 'people', name: 'marketing', address: 'marketing' },
-  { group: 'people', name: 'privacy', address: 'privacy' },
-  { group: 'people', name: 'moving', address: 'move-in' },
-  { group: 'people', name: 'export', address: 'export' },
-  { group: 'system', name: 'health', address: 'health' },
-  { group: 'system', name: 'backup', address: 'services#backup' },
-  { group: 'system', name: 'keys', address: 'keys' },
-  { group: 'system', name: 'apps', address: 'apps' },
-  { group: 'system', name: 'webhooks', address: 'webhooks' },
+  { group: 'theatre', name: 'business', pages: { seller: 'seller', invoices: 'invoices/settings' } },
+  { group: 'theatre', name: 'venues', pages: { venues: 'venues' } },
+  { group: 'theatre', name: 'looks', pages: { looks: 'looks', translations: 'translations' } },
+  { group: 'theatre', name: 'widget', pages: { widget: 'widget' } },
+  { group: 'selling', name: 'gifts', pages: { gifts: 'gifts/shop' } },
+  { group: 'selling', name: 'extras', pages: { extras: 'extras' } },
+  { group: 'selling', name: 'register', pages: { register: 'register' } },
+  { group: 'selling', name: 'wallets', pages: { wallets: 'wallets' } },
+  { group: 'money', name: 'paying', pages: { payments: 'payments', bank: 'bank/settings' } },
+  { group: 'money', name: 'defaults', pages: { defaults: 'price-defaults' } },
+  { group: 'money', name: 'accounting', pages: { accounting: 'month/settings' } },
+  { group: 'email', name: 'mail', pages: { mail: 'services#mail' } },
+  {
+    group: 'email',
+    name: 'automatic',
+    pages: { templates: 'messages', reminders: 'reminders', schedule: 'reports/schedule' },
+  },
+  { group: 'email', name: 'outbox', pages: { outbox: 'outbox' } },
+  { group: 'people', name: 'staff', pages: { staff: 'staff', audit: 'audit' } },
+  { group: 'people', name: 'privacy', pages: { privacy: 'privacy', marketing: 'marketing' } },
+  { group: 'people', name: 'data', pages: { moving: 'move-in', export: 'export' } },
+  { group: 'system', name: 'health', pages: { health: 'health' } },
+  { group: 'system', name: 'backup', pages: { backup: 'services#backup' } },
+  { group: 'system', name: 'integrations', pages: { keys: 'keys', apps: 'apps', webhooks: 'webhooks' } },
 ] as const;
 
-export type SettingName = (typeof SETTINGS)[number]['name'];
+type KeysOf<Each> = Each extends unknown ? keyof Each : never;
+export type PageName = KeysOf<(typeof SETTINGS)[number]['pages']>;
 /** `also` has other words that people search for. */
-type Setting = { group: (typeof GROUPS)[number]; name: SettingName; href: string; title: string; also: string };
+export type SettingPage = { name: PageName; href: string; title: string; also: string };
+export type Setting = { group: (typeof GROUPS)[number]; title: string; pages: [SettingPage, ...SettingPage[]] };
 
+const pageOf = ([name, address]: [PageName, string]): SettingPage => ({
+  name,
+  href: hrefOf(address),
+  title: word(`settings.${name}`),
+  also: word(`settings.${name}.also`),
+});
+
+/** A setting of which the viewer may open only one page has the title of that page. */
 export const settingsFor = (viewer: Viewer): Setting[] =>
-  SETTINGS.filter(({ address }) => mayOpen(address, viewer)).map(({ group, name, address }) => ({
-    group,
-    name,
-    href: hrefOf(address),
-    title: word(`settings.${name}`),
-    also: word(`settings.${name}.also`),
-  }));
+  SETTINGS.flatMap(({ group, name, pages }): Setting[] => {
+    const all = Object.entries(pages) as [PageName, string][];
+    const [first, ...others] = all.filter(([, address]) => mayOpen(address, viewer)).map(pageOf);
+    if (!first) return [];
+    return [{ group, title: others.length ? word(`settings.${name}`) : first.title, pages: [first, ...others] }];
+  });

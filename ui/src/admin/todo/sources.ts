@@ -8,9 +8,9 @@ import { isUnratedExtra, isUnratedScheme } from '../extras/unrated';
 import { addMonths } from '../month/months';
 import { loadSending } from '../outbox/sending';
 import { dueAt } from '../orders/due';
-import { method } from '../payments/method';
+import { readPaymentMethod } from '../payments/standing';
 import type { Right } from '../rights';
-import { may, organization } from '../session.svelte';
+import { may, operates, organization } from '../session.svelte';
 import type { Key as TodoKey } from 'texts:admin-todo';
 
 type KindOf<Key> = Key extends `todo.${infer Kind}` ? Kind : never;
@@ -37,19 +37,28 @@ async function lostSales(): Promise<Chore[]> {
 }
 
 async function selling(): Promise<Chore[]> {
-  const params = { path: { organization: organization() ?? '' } };
-  const found = await given(client.GET('/api/v1/organizations/{organization}/payment-method', { params }));
+  const found = await readPaymentMethod();
   const chores: Chore[] = found.sales_closed ? [{ kind: 'closed' }] : [];
-  // The first steps stand beside this list, and must agree with it.
-  method.learn(found);
-  if (method.isMissing) chores.push({ kind: 'no_payment', href: may('manage') ? '/admin/settings' : undefined });
+  // Managers have this on their checklist.
+  if (!found.method && !found.transfer && !may('manage')) chores.push({ kind: 'no_payment' });
   return chores;
 }
 
 async function sending(): Promise<Chore[]> {
   const { has_mail_server, pauses } = await loadSending();
-  if (has_mail_server && !pauses.length) return [];
-  return [{ kind: has_mail_server ? 'paused' : 'no_mail', href: '/admin/outbox' }];
+  if (has_mail_server) return pauses.length ? [{ kind: 'paused', href: '/admin/outbox' }] : [];
+  // Managers and operators have this on their checklist.
+  return may('manage') || operates() ? [] : [{ kind: 'no_mail', href: '/admin/outbox' }];
+}
+
+async function webhooks(): Promise<Chore[]> {
+  const all = await every((query) => given(client.GET('/api/v1/webhooks', { params: { query } })));
+  return all.some(({ failed }) => failed) ? [{ kind: 'webhooks', href: '/admin/webhooks' }] : [];
+}
+
+async function wallets(): Promise<Chore[]> {
+  const { apple, google } = await given(client.GET('/api/v1/wallets'));
+  return apple?.trouble || google?.trouble ? [{ kind: 'wallets', href: '/admin/wallets' }] : [];
 }
 
 async function provider(): Promise<Chore[]> {
@@ -187,5 +196,7 @@ export const SOURCES: Source[] = [
   { right: 'orders', read: mails },
   { right: 'orders', read: tills },
   { right: 'manage', read: vatRates, everyMs: 300_000 },
+  { right: 'own', read: webhooks, everyMs: 300_000 },
+  { right: 'own', read: wallets, everyMs: 300_000 },
   { right: 'finance', read: lastMonth, everyMs: 300_000 },
 ];

@@ -1,0 +1,110 @@
+<!-- Who sells: one form for the legal notice and for invoices. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given } from '../../api/client';
+  import { Work } from '../../parts/work.svelte';
+  import Head from '../frame/Head.svelte';
+  import CountryField from '../invoices/CountryField.svelte';
+  import Field from '../kit/Field.svelte';
+  import Refusal from '../Refusal.svelte';
+  import { organization } from '../session.svelte';
+  import { type Draft, isBlank, sharedOf, toDraft, toParty, toSeller } from './draft';
+  import { tell } from 'texts:admin';
+  import { word as invoices } from 'texts:admin-invoices';
+  import { word } from 'texts:admin-seller';
+
+  let { id: _ }: { id: string } = $props();
+  const OPTIONAL = [
+    ['represented_by', 200],
+    ['register', 200],
+    ['phone', 64],
+  ] as const;
+  const params = { path: { organization: organization() ?? '' } };
+  const work = new Work();
+  let draft: Draft | undefined = $state();
+  let version = '';
+  let isSaved = $state(false);
+
+  const readInvoicing = () => given(client.GET('/api/v1/invoice-settings'));
+  const load = () =>
+    work.do(async () => {
+      const asked = client.GET('/api/v1/organizations/{organization}', { params });
+      const [profile, invoicing] = await Promise.all([given(asked), readInvoicing()]);
+      version = (await asked).response.headers.get('etag') ?? '';
+      draft = toDraft(profile.seller, invoicing.seller);
+    });
+  onMount(load);
+
+  function save(event: SubmitEvent, edited: Draft): void {
+    event.preventDefault();
+    isSaved = false;
+    void work.do(async () => {
+      const [headers, body] = [{ 'if-match': version }, { seller: toSeller(edited) }];
+      const asked = client.PATCH('/api/v1/organizations/{organization}', { params, headers, body });
+      await given(asked);
+      version = (await asked).response.headers.get('etag') ?? '';
+      // Read again, because the request replaces the numbering too, which a colleague may have changed.
+      const invoicing = await readInvoicing();
+      const seller = toParty(edited, invoicing.seller);
+      if (seller.name) await given(client.PUT('/api/v1/invoice-settings', { body: { ...invoicing, seller } }));
+      isSaved = true;
+    });
+  }
+</script>
+
+<Head title={word('seller')}>
+  <span role="status">{isSaved ? tell('looks.saved') : ''}</span>
+  {#if draft}<button class="button main" form="seller" disabled={work.busy}>{tell('looks.save')}</button>{/if}
+</Head>
+<p class="lead">{word('seller.hint')}</p>
+{#if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
+{#if draft}
+  {@const edited = draft}
+  {@const required = !isBlank(draft.seller)}
+  <form id="seller" class="cols even" oninput={() => (isSaved = false)} onsubmit={(event) => save(event, edited)}>
+    <div class="slip stack">
+      <Field label={word('seller.name')} bind:value={draft.seller.name} {required} maxlength={200} />
+      <label class="field">
+        <span>{word('seller.address')}</span>
+        <textarea class="input" rows="3" bind:value={draft.seller.address} {required} maxlength="500"></textarea>
+      </label>
+      <CountryField bind:value={draft.country} />
+      {#if draft.country === 'TR'}<p class="note warn">{invoices('invoices.turkey')}</p>{/if}
+      <Field
+        label={word('seller.vat_id')}
+        hint={draft.apart ? '' : word('seller.vat_id.hint')}
+        bind:value={draft.seller.vat_id}
+        maxlength={64}
+      />
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={!!draft.apart}
+          onchange={(event) => (edited.apart = event.currentTarget.checked ? sharedOf(edited.seller) : undefined)}
+        />
+        {word('seller.apart')}
+      </label>
+      {#if draft.apart}
+        <Field label={word('seller.apart.name')} bind:value={draft.apart.name} required maxlength={200} />
+        <label class="field">
+          <span>{word('seller.apart.address')}</span>
+          <textarea class="input" rows="3" bind:value={draft.apart.address} required maxlength="500"></textarea>
+        </label>
+        <label class="field">
+          <span>{word('seller.apart.tax')}</span>
+          <input bind:value={draft.apart.tax_id} maxlength="64" autocomplete="off" />
+        </label>
+      {/if}
+    </div>
+    <div class="slip stack">
+      {#each OPTIONAL as [field, maxlength] (field)}
+        <Field label={word(`seller.${field}`)} bind:value={draft.seller[field]} optional {maxlength} />
+      {/each}
+      <label class="field">
+        <span>{word('seller.text')}</span>
+        <textarea class="input" rows="4" bind:value={draft.seller.text} maxlength="5000"></textarea>
+        <span class="hint">{word('seller.text.hint')}</span>
+      </label>
+    </div>
+  </form>
+{/if}
