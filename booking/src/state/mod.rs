@@ -73,6 +73,7 @@ impl Default for Meta {
 }
 
 /// The per-proposal data that a rule gets in addition to the state.
+#[derive(Clone)]
 pub(crate) struct Context {
     pub(crate) now_ms: u64,
     pub(crate) at: Position,

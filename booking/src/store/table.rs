@@ -23,7 +23,7 @@ use crate::store::loader::Loading;
 use crate::store::record::{Record, RecordKey};
 
 /// Tracks the changes that one proposal makes to records.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Journal {
     /// Digest of all records.
     pub(crate) digest: Digest,

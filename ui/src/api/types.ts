@@ -13817,6 +13817,8 @@ export interface components {
             /** @description Why it was paid out as it was; staff only. */
             payout_reason?: string | null;
             reason: string;
+            /** @description `true` if an imported season ticket has replaced these imported tickets, so that no money has moved. */
+            replaced?: boolean | null;
             /** @description True if the tickets were returned and have been sold again. */
             resale?: boolean | null;
             /** @description `pending`, `sent` (to the provider), `done`, or `failed` (staff must resolve it). */
@@ -14899,9 +14901,11 @@ export interface components {
             households?: boolean;
             /** @description Set it on every batch but the last, so that no substitute takes the seat of a later row. */
             more?: boolean;
-            /** @description Whether they have paid for this package in another system. They then get season tickets for its remaining dates, which are booked at its prices as imported tickets are. Their old cards do not work. */
+            /** @description Whether they have paid for this package in another system. They then get season tickets for its remaining dates, which are booked at its prices as imported tickets are. Their old cards do not work. Imported tickets for their seats are replaced if they have their name or e-mail address. */
             paid?: boolean;
             preview?: boolean;
+            /** @description Whether imported tickets without a buyer are replaced too. */
+            replace_unnamed?: boolean;
             /** @description Up to 500, or 20,000 for a preview. */
             subscribers: components["schemas"]["ImportedSubscriber"][];
         };
@@ -14910,7 +14914,7 @@ export interface components {
             added?: boolean | null;
             /** @description The ticket type that an unchanged seat keeps, if the row names another. */
             kept_type?: string | null;
-            /** @description For a paid row. The subscriber gets a substitute on these dates, unless one of the tickets is their own: then the row is refused with `own-ticket`. */
+            /** @description For a paid row. The subscriber gets a substitute where the ticket is somebody else's. One of their own that cannot be replaced refuses the row with `own-ticket`. */
             taken?: components["schemas"]["TakenEvening"][];
         };
         SubscriberImportResult: components["schemas"]["RolloverOutcome"] & {
@@ -15013,6 +15017,8 @@ export interface components {
         /** @description A date on which the seat has a single ticket. */
         TakenEvening: {
             buyer: string;
+            /** @description Whether the ticket is the subscriber's own, was imported, and is replaced by the season ticket. */
+            replaced: boolean;
             starts_at: components["schemas"]["Time"];
         };
         TakenJson: {

@@ -139,6 +139,9 @@ pub(crate) struct RefundJson<'a> {
     /// True if the tickets were returned and have been sold again.
     #[serde(skip_serializing_if = "Option::is_none")]
     resale: Option<bool>,
+    /// `true` if an imported season ticket has replaced these imported tickets, so that no money has moved.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    replaced: Option<bool>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -328,6 +331,7 @@ pub(crate) fn refund<'a>(
         exchange: matches!(*refund.cause, Some(RefundCause::Exchange(_))).then_some(ExchangeId(refund.id.0)),
         part_of: refund.part_of(),
         resale: (*refund.cause == Some(RefundCause::Resale)).then_some(true),
+        replaced: refund.is_replacement().then_some(true),
         keeps_fees: refund.keeps_fees,
         ended_saving: Some(refund.ended_saving())
             .filter(|amount| *amount > 0)

@@ -6,8 +6,9 @@ use std::sync::Arc;
 use booking::State;
 use booking::catalogue::plans::Plan;
 use booking::customers::importing::RowOutcome;
-use booking::ids::{CustomerId, PackageId};
-use booking::selling::orders::{Order, TicketPlace};
+use booking::customers::is_same_name;
+use booking::ids::{CustomerId, PackageId, TicketId};
+use booking::selling::orders::{Buyer, Order, Ticket, TicketPlace};
 use booking::selling::packages::renewal::ImportedSubscriber;
 use booking::selling::packages::{Package, PackageDates, SeasonSeat, SeasonTicketState};
 use serde::Serialize;
@@ -21,6 +22,14 @@ use crate::json::time::Time;
 struct TakenJson {
     starts_at: Time,
     buyer: String,
+    /// Whether the ticket is the subscriber's own, was imported, and is replaced by the season ticket.
+    replaced: bool,
+}
+
+struct Single<'a> {
+    starts_at_ms: u64,
+    order: &'a Arc<Order>,
+    ticket: &'a Ticket,
 }
 
 #[derive(Debug, Default, Serialize, ToSchema)]
@@ -32,8 +41,8 @@ pub(super) struct NotesJson {
     /// The ticket type that an unchanged seat keeps, if the row names another.
     #[serde(skip_serializing_if = "Option::is_none")]
     kept_type: Option<String>,
-    /// For a paid row. The subscriber gets a substitute on these dates, unless one of the tickets is their own: then
-    /// the row is refused with `own-ticket`.
+    /// For a paid row. The subscriber gets a substitute where the ticket is somebody else's. One of their own that
+    /// cannot be replaced refuses the row with `own-ticket`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     taken: Vec<TakenJson>,
 }
@@ -42,27 +51,38 @@ pub(super) struct Notes<'a> {
     state: &'a State,
     package: PackageId,
     plan: &'a Plan,
-    /// The start of each date to come on which a seat has a single ticket, with its order, by the seat's label.
-    singles: BTreeMap<String, Vec<(u64, &'a Arc<Order>)>>,
+    /// The single tickets for the dates to come, by their seat's label.
+    singles: BTreeMap<String, Vec<Single<'a>>>,
+    replaces_unnamed: bool,
 }
 
 impl<'a> Notes<'a> {
-    pub(super) fn new(state: &'a State, package: &'a Package, plan: &'a Plan, now_ms: u64) -> Self {
+    pub(super) fn new(
+        state: &'a State,
+        package: &'a Package,
+        plan: &'a Plan,
+        replaces_unnamed: bool,
+        now_ms: u64,
+    ) -> Self {
         let mut singles: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (_, date) in PackageDates::for_renewal(state, package, now_ms).included() {
             let Some(own_plan) = state.plan(date.details.plan).filter(|own| own.venue == plan.venue) else { continue };
             for order in state.orders_of_showtime(date.id) {
                 for ticket in order.valid_tickets_at(date.id).filter(|one| order.season_ticket_of(one).is_none()) {
                     if let TicketPlace::Seat(seat) = ticket.place {
-                        singles.entry(own_plan.label(seat)).or_default().push((date.details.starts_at_ms, order));
+                        singles.entry(own_plan.label(seat)).or_default().push(Single {
+                            starts_at_ms: date.details.starts_at_ms,
+                            order,
+                            ticket,
+                        });
                     }
                 }
             }
         }
-        Self { state, package: package.id, plan, singles }
+        Self { state, package: package.id, plan, singles, replaces_unnamed }
     }
 
-    fn singles_of(&self, row: &ImportedSubscriber) -> &[(u64, &'a Arc<Order>)] {
+    fn singles_of(&self, row: &ImportedSubscriber) -> &[Single<'a>] {
         match row.place {
             TicketPlace::Seat(seat) if row.is_paid.is_some() => {
                 self.singles.get(&self.plan.label(seat)).map_or(&[], Vec::as_slice)
@@ -72,12 +92,23 @@ impl<'a> Notes<'a> {
     }
 
     /// Other systems export a subscription's evenings among the sold tickets, and they must not be booked twice.
-    pub(super) fn has_own_ticket(&self, row: &ImportedSubscriber) -> bool {
-        let name = row.details.name.to_lowercase();
-        self.singles_of(row).iter().any(|(_, order)| {
-            (!name.is_empty() && order.buyer.name.to_lowercase() == name)
-                || row.details.emails.iter().any(|email| email.eq_ignore_ascii_case(&order.buyer.email))
-        })
+    fn is_own(&self, row: &ImportedSubscriber, Single { order, ticket, .. }: &Single<'_>) -> bool {
+        let Buyer { name, email, .. } = &order.buyer;
+        let without_titles =
+            |name: &str| name.split(' ').filter(|word| !word.ends_with('.')).collect::<Vec<_>>().join(" ");
+        let plain = without_titles(name);
+        if name.is_empty() && email.is_empty() {
+            return self.replaces_unnamed && order.is_replaceable(ticket);
+        }
+        row.details.emails.iter().any(|own| own.eq_ignore_ascii_case(email))
+            || (!name.is_empty() && row.details.has_name(name))
+            || (plain.contains(' ') && is_same_name(&plain, &without_titles(&row.details.name)))
+    }
+
+    /// The row's own single tickets. `None` if one of them cannot be replaced.
+    pub(super) fn to_replace(&self, row: &ImportedSubscriber) -> Option<Box<[TicketId]>> {
+        let own = self.singles_of(row).iter().filter(|one| self.is_own(row, one));
+        own.map(|one| one.order.is_replaceable(one.ticket).then_some(one.ticket.id)).collect()
     }
 
     fn seats_of(&self, customer: CustomerId) -> impl Iterator<Item = &SeasonSeat> {
@@ -98,8 +129,11 @@ impl<'a> Notes<'a> {
 
     /// `outcome` is `None` for a row that was refused before it was proposed.
     pub(super) fn of(&self, row: &ImportedSubscriber, outcome: Option<&RowOutcome>) -> NotesJson {
-        let json =
-            |(ms, order): &(u64, &Arc<Order>)| TakenJson { starts_at: Time(*ms), buyer: order.buyer.name.to_string() };
+        let json = |one: &Single<'_>| TakenJson {
+            starts_at: Time(one.starts_at_ms),
+            buyer: one.order.buyer.name.to_string(),
+            replaced: row.replaces.as_deref().is_some_and(|ids| ids.contains(&one.ticket.id)),
+        };
         let taken = self.singles_of(row).iter().map(json).collect();
         match outcome {
             Some(RowOutcome::Unchanged(id)) => {

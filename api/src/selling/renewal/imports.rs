@@ -79,9 +79,13 @@ pub(crate) struct ImportBody {
     #[serde(default)]
     households: bool,
     /// Whether they have paid for this package in another system. They then get season tickets for its remaining dates,
-    /// which are booked at its prices as imported tickets are. Their old cards do not work.
+    /// which are booked at its prices as imported tickets are. Their old cards do not work. Imported tickets for
+    /// their seats are replaced if they have their name or e-mail address.
     #[serde(default)]
     paid: bool,
+    /// Whether imported tickets without a buyer are replaced too.
+    #[serde(default)]
+    replace_unnamed: bool,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -145,6 +149,7 @@ impl RowBody {
                 .map(|ms| ms.ok_or_else(|| wrong("since", "expected a year or a date in the past")))
                 .transpose()?,
             language: self.language.as_deref().map(str::trim).filter(|tag| !tag.is_empty()).map(Box::from),
+            replaces: Added(None),
             is_by_name: Added(None),
             is_paid: Added(self.paid.and_then(|paid| paid.then_some(()))),
         })
@@ -163,13 +168,14 @@ fn parse_all(
             Ok(row) => row,
             Err(problem) => return Some(NotedRowJson { row: RowJson::refused(&problem), notes: NotesJson::default() }),
         };
-        if notes.has_own_ticket(&row) {
+        let Some(tickets) = notes.to_replace(&row) else {
             let problem = Kind::Conflict.detail("the subscriber has a single ticket for this seat");
             return Some(NotedRowJson {
                 row: RowJson::refused(&problem.with_reason("own-ticket")),
                 notes: notes.of(&row, None),
             });
-        }
+        };
+        *row.replaces = Some(tickets).filter(|tickets| !tickets.is_empty());
         *row.is_by_name = households.then_some(());
         if let TicketPlace::Area(area) = row.place {
             let CustomerDetails { name, emails, phone, .. } = &row.details;
@@ -195,7 +201,7 @@ pub(crate) async fn create(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let ImportBody { mut subscribers, preview, more, households, paid } = request.json()?;
+    let ImportBody { mut subscribers, preview, more, households, paid, replace_unnamed } = request.json()?;
     for row in &mut subscribers {
         row.paid.get_or_insert(paid);
     }
@@ -209,7 +215,11 @@ pub(crate) async fn create(
     let shared = Arc::clone(&before);
     let parsed = app.finance.report_pool.run(move || {
         let (before, own, home) = &*shared;
-        parse_all((subscribers, households), (home, &Notes::new(before.state(), own, home, now_ms)), now_ms)
+        parse_all(
+            (subscribers, households),
+            (home, &Notes::new(before.state(), own, home, replace_unnamed, now_ms)),
+            now_ms,
+        )
     });
     let (rows, refusals) = parsed.await?;
     let batch = |rows: &[_], is_last| ImportSubscribers { organization, package, plan, rows: rows.to_vec(), is_last };
@@ -236,7 +246,7 @@ pub(crate) async fn create(
             }
         }
         let (before, own, home) = &*before;
-        let notes = Notes::new(before.state(), own, home, now_ms);
+        let notes = Notes::new(before.state(), own, home, replace_unnamed, now_ms);
         let noted =
             |(outcome, row)| NotedRowJson { row: RowJson::new(outcome, preview), notes: notes.of(row, Some(outcome)) };
         let mut outcomes = outcomes.iter().zip(&rows).map(noted);

@@ -266,3 +266,15 @@ async fn an_invoice_is_sent_with_its_pdf_and_paid_by_its_reference() {
         json!([null, [{ "method": "transfer", "amount": TICKET_PRICE }]])
     );
 }
+
+#[tokio::test]
+async fn a_buyer_who_cancels_is_told_not_to_transfer() {
+    let shop = Shop::open().await;
+    let hold = shop.hold("1-1").await;
+    let order = shop.order(&hold, json!({ "method": "transfer" })).await.expect(201);
+    shop.node
+        .with_token(&hold.1, "POST", &format!("/api/v1/orders/{}/cancel", id(&order)), &Value::Null)
+        .await
+        .expect(200);
+    assert!(shop.last_email(&order).text.contains("please don’t pay for it"));
+}

@@ -537,3 +537,24 @@ async fn a_paid_import_names_taken_evenings_and_books_nobody_twice() {
     assert_eq!(json!([again["rows"][1]["outcome"], again["booked"]["amount"]]), json!(["unchanged", 0]));
     assert!(again["rows"][1]["kept_type"].is_string(), "{again}");
 }
+
+#[tokio::test]
+async fn a_paid_import_replaces_the_subscribers_own_imported_tickets() {
+    let house = House::start().await;
+    let organization = get(&house.node, &format!("packages/{}", house.next)).await["organization"].take();
+    let ticket = |line: u32, name: &str| json!({"line": line, "showtime": house.dates[0], "place": format!("1-{line}"), "name": name, "price": "20"});
+    let tickets =
+        json!({"source": "old.csv", "tickets": [ticket(1, "Jung, Dr. Ida"), ticket(2, ""), ticket(3, "Tina Vale")]});
+    let path = format!("organizations/{}/imports", organization.as_str().unwrap());
+    call(&house.node, "POST", &path, &tickets).await.expect(200);
+    assert_eq!(get(&house.node, &path).await["tickets"], 3);
+    let person = |name: &str, place| json!({"details": {"name": name, "postal_address": place}, "place": place});
+    let rows = [person("Ida Jung", "1-1"), person("Ben Roth", "1-2"), person("Cem Vale", "1-3")];
+    for (unnamed, expected) in [(false, [true, false, false]), (true, [true, true, false])] {
+        let body = json!({"paid": true, "preview": true, "replace_unnamed": unnamed, "subscribers": rows});
+        let preview = house.send("POST", "subscriber-imports", &body).await.expect(200);
+        let replaced: Value =
+            preview["rows"].as_array().unwrap().iter().map(|row| row["taken"][0]["replaced"].clone()).collect();
+        assert_eq!((replaced, &preview["booked"]["amount"]), (json!(expected), &json!(18_000)), "{preview}");
+    }
+}

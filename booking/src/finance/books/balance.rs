@@ -82,6 +82,9 @@ impl State {
                 balance.is_written_off |= self.is_written_off(paid.order);
             }
         }
+        for refund in order.refunds.iter().filter(|refund| refund.is_replacement()) {
+            *balance.paid.entry(Method::Elsewhere).or_default() -= refund.amount;
+        }
         balance.paid.retain(|_, amount| *amount != 0);
         for (id, posting) in self.postings_of(order.id) {
             balance.rounding += posting.rounding;

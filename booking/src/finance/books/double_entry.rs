@@ -4,6 +4,7 @@
 use crate::finance::books::items::{Booking, Item, TaxSum};
 use crate::finance::books::ledger::{Posting, PostingId, PostingKind};
 use crate::finance::books::tenders::{Method, Tender};
+use crate::finance::refunds::Refund;
 use crate::rules_version;
 use crate::selling::orders::{Order, Payment};
 use crate::state::State;
@@ -88,7 +89,14 @@ impl State {
                 lines.push(line);
             }
         }
-        let sold = if let PostingKind::Sale(order) = posting.kind { self.order(order) } else { None };
+        let is_replacement = |order: &Order, id| order.refund(id).is_some_and(Refund::is_replacement);
+        let sold = if let PostingKind::Sale(order) = posting.kind {
+            self.order(order)
+        } else if let PostingKind::Refund(order, id) = posting.kind {
+            self.order(order).filter(|order| is_replacement(order, id))
+        } else {
+            None
+        };
         let is_imported = sold.is_some_and(|order| self.is_opening_balance(order));
         for mut item in self.posting_items(posting.kind) {
             if is_imported {

@@ -103,7 +103,10 @@ pub(crate) fn post_order(state: &mut State, cx: &mut Context, id: OrderId, clerk
         }
         let was_paid =
             count_of(PostingKind::Payout(id, refund.id)) > count_of(PostingKind::PayoutFailed(id, refund.id));
-        if was_paid != (refund.state == RefundState::Done) && state.refund_money_amount(id, refund) != 0 {
+        if was_paid != (refund.state == RefundState::Done)
+            && !refund.is_replacement()
+            && state.refund_money_amount(id, refund) != 0
+        {
             post_payout(state, cx, &order, refund, posted.is_empty());
         }
     }
@@ -198,6 +201,10 @@ fn post_refund(state: &mut State, cx: &mut Context, order: &Order, refund: &Refu
     }
     let by = last_step(order, &OrderStep::Refunding(refund.id)).map_or(Actor::Node, |(_, by)| by);
     let posting = Posting::new(PostingKind::Refund(order.id, refund.id), by, order.total.currency);
+    if refund.is_replacement() {
+        let tenders = Tender::only(Method::Elsewhere, -refund.amount);
+        return post(state, cx, order.organization, refund.requested_at_ms, Posting { tenders, ..posting });
+    }
     // A refund normally counts in a till when it is paid out. A refund of zero is never paid out, so it counts now.
     let till = till.filter(|_| refund.amount == 0 && refund.requested_at_ms == cx.now_ms);
     // Refunding the purchase of a gift voucher empties the voucher.

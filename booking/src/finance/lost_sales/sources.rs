@@ -163,7 +163,13 @@ fn lost_order(state: &State, later: &State, order: &Order) -> LostSale {
     let is_lost = !state.order(order.id).is_some_and(|known| known.was_paid());
     LostSale {
         order: is_lost.then(|| LostOrder::from_log(later, sold_order(later, order), None).into()),
-        refunds: order.refunds.iter().map(|refund| lost_refund(later, order, refund)).collect(),
+        // Importing the subscribers again replaces the tickets again.
+        refunds: order
+            .refunds
+            .iter()
+            .filter(|one| !one.is_replacement())
+            .map(|one| lost_refund(later, order, one))
+            .collect(),
         change: (order.was_paid() && order.transfer().is_some()).then_some(SaleChange::TransferPaid),
         invoice_payments: Added(Some(later.invoice_payments_at_desk(order.id))),
         ..lost_disputes(later, order.organization, order.id)

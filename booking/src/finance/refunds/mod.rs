@@ -7,6 +7,7 @@
 //! - `reports`: updates from the provider and from staff
 //! - `split`, `paying_back`: which of an order's payments get the money, and sending it there
 //! - `showtime`, `choice`: refunding all orders of a showtime that is called off; letting its buyers choose first
+//! - `replacing`: taking back imported tickets that a season ticket replaces
 //! - `resale`: refunds that wait until the place is sold again
 //!
 //! A ticket is refunded at the amount in its price line. For what the order has paid beside that, see `charges`.
@@ -16,6 +17,7 @@ pub mod charges;
 pub mod choice;
 pub mod lines;
 pub(crate) mod paying_back;
+pub(crate) mod replacing;
 pub(crate) mod reports;
 mod request;
 pub mod resale;
@@ -109,6 +111,8 @@ pub enum RefundCause {
     /// The part of that refund which goes to another payment.
     PartOf(RefundId),
     Resale,
+    /// The tickets were imported, and then turned out to be evenings of an imported subscriber. No money moves.
+    Replaced,
 }
 
 /// Append-only.
@@ -151,7 +155,11 @@ impl Refund {
 
     /// The debt of the others is posted with their exchange, or with the refund that they are a part of.
     pub(crate) fn has_own_posting(&self) -> bool {
-        matches!(*self.cause, None | Some(RefundCause::Resale))
+        matches!(*self.cause, None | Some(RefundCause::Resale | RefundCause::Replaced))
+    }
+
+    pub fn is_replacement(&self) -> bool {
+        *self.cause == Some(RefundCause::Replaced)
     }
 }
 
@@ -198,7 +206,7 @@ impl Order {
         match self.refund(id).and_then(|refund| *refund.cause) {
             Some(RefundCause::Exchange(nth)) => PostingKind::Exchange(self.id, nth),
             Some(RefundCause::PartOf(whole)) => self.posting_behind(whole),
-            Some(RefundCause::Resale) | None => PostingKind::Refund(self.id, id),
+            Some(RefundCause::Resale | RefundCause::Replaced) | None => PostingKind::Refund(self.id, id),
         }
     }
 }

@@ -166,7 +166,7 @@ fn acceptable_areas(
     acceptable.map(|(area, (_, counts))| AreaQuantity { area, quantity: counts.free }).collect()
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct FreedPlaces {
     seats: BTreeSet<u32>,
     areas: BTreeMap<u16, u32>,

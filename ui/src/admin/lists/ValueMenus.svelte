@@ -19,6 +19,8 @@
   };
   let { name, isFilter, choices, values, onanswer, hint }: Props = $props();
   const open = $derived(values.filter(({ answer }) => answer === undefined));
+  const SHOWN_MAX = 500;
+  const grouped = $derived(values.find(({ texts }) => texts)?.texts);
   const filled = $derived(values.filter(({ text }) => text).length > 1 ? 'lists.filled.other' : 'lists.filled');
   const labelOf = ({ text }: Value) => (text === FILLED ? word(filled) : text || word('lists.empty'));
 </script>
@@ -41,6 +43,12 @@
       </label>
     {/each}
   </div>
+  {#if grouped}
+    <details>
+      <summary>{word('lists.filled.show')}</summary>
+      <p class="small">{grouped.slice(0, SHOWN_MAX).join(' · ')}{grouped.length > SHOWN_MAX ? ' …' : ''}</p>
+    </details>
+  {/if}
   {#if open.length > 1}
     <p>
       <button class="button" type="button" onclick={() => onanswer(open, isFilter ? KEEP : LEAVE_OUT)}>

@@ -13,8 +13,8 @@ export const [KEEP, LEAVE_OUT] = ['#keep', '#leave-out'];
 /** Stands for all values of a column that has dates, or too many to ask about. */
 export const FILLED = '#filled';
 
-/** `key` names it among the answers. Without an `answer`, the page asks. */
-export type Value = { key: string; text: string; lines: number; answer: string | undefined };
+/** `key` names it among the answers. Without an `answer`, the page asks. `texts` are those that `FILLED` stands for. */
+export type Value = { key: string; text: string; lines: number; answer: string | undefined; texts?: string[] };
 export type Mapping = { column: Column; choices: Choice[]; values: Map<string, Value> };
 
 const FEW = 8;
@@ -22,13 +22,14 @@ const VALUES_MAX = { filter: 30, field: 200 };
 const STATUS = /status|\bstate\b|durum|zustand|cancel|resign|\bleft\b|decease|death|kundig|austritt|verstorben|iptal/;
 const BIRTHDAY = /birth|\bdob\b|geburt|dogum/;
 const GONE = /^(lapsed|former|resigned|suspended|terminated|dead|died|ehemalig|ausgeschieden|beendet|ruhend|eski)$/;
+const LEAVING = /†|gestorben|passed away|\b(verst|gest|gek|gekünd|ausg|ausgetr|dec|canc)\./i;
 const STAYING = /^(renewed|verlängert|yenilendi)$/;
 
 const isDate = (text: string) => /\d[./-]\d+[./-]\d|^\d{5}$|\p{L}{3}.* \d{4}$/u.test(text);
 const hasLeft = (text: string) => ['ended', 'never'].includes(answerOf(text)) || GONE.test(squeezed(text));
 /** A remark such as "husband died" may be about somebody else, so it only leads to a question. */
 const hintsAtLeaving = (text: string) =>
-  hasLeft(text) || /†|gestorben|passed away/i.test(text) || wordsOf(text).some(hasLeft);
+  hasLeft(text) || LEAVING.test(text) || wordsOf(text).some((word) => hasLeft(word) || STATUS.test(word));
 // A plain yes may stand under "Cancelled".
 const stays = (text: string) =>
   (text.length > 4 && isActive(text) && !/^(checked|dogru|doğru)$/i.test(text)) ||
@@ -77,7 +78,9 @@ export function mappingsOf(kind: Pick<Kind, 'fields' | 'hasConsents'>, source: S
       const text = own && isGrouped && (field || !hintsAtLeaving(own)) ? FILLED : own;
       const key = `${column.at} ${column.meaning} ${text}`;
       const answer = source.answers[key] ?? (text === FILLED ? undefined : guess(text));
-      values.set(text, { key, text, answer, lines: lines + (values.get(text)?.lines ?? 0) });
+      const { lines: before = 0, texts = text === FILLED ? [] : undefined } = values.get(text) ?? {};
+      texts?.push(own);
+      values.set(text, { key, text, answer, lines: before + lines, texts });
     }
     return { column, choices, values };
   });

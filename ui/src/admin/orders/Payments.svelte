@@ -60,8 +60,8 @@
   <h2 class="rule">{isOnlyDeducted(order) && !order.exchanges?.length ? word('owed.cancel.list') : tell('order.refunds')}</h2>
   <ul class="plain" data-refunds>
     {#each order.refunds as refund (refund.id)}
-      <li><span>{dateTime(refund.asked_at)} {#if refund.state === 'failed'}<span class="tag bad">{word('owed.failed')}</span>{:else if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else if !refund.donated && refund.deducted?.amount !== refund.amount.amount}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
-        {#if refund.exchange}<br />{word('order.refund.exchange')}{:else if refund.resale}<br />{word('order.resale.sold')}{:else if refund.part_of}<br />{word('order.refund.part')}{/if}
+      <li><span>{dateTime(refund.asked_at)} {#if refund.state === 'failed'}<span class="tag bad">{word('owed.failed')}</span>{:else if refund.to_pay_out}<span class="tag warn">{word('owed.due')}</span>{:else if !refund.donated && !refund.replaced && refund.deducted?.amount !== refund.amount.amount}<span class="dim small">{say(`refund.${refund.state}` as 'refund.done')}</span>{/if}
+        {#if refund.exchange}<br />{word('order.refund.exchange')}{:else if refund.replaced}<br />{word('order.refund.replaced')}{:else if refund.resale}<br />{word('order.resale.sold')}{:else if refund.part_of}<br />{word('order.refund.part')}{/if}
         {#if refund.tickets.length}<br />{say('places.n', { n: refund.tickets.length })}{/if}
         {#each refundedLines(order, refund.lines) as { name }, n (n)}<br />{name}{/each}
         {#if refund.donated}<br /><Filled text={word('order.refund.donated')} amount={money(refund.donated)} />{/if}

@@ -21,6 +21,7 @@ use crate::selling::orders::{Order, Ticket, TicketPlace, change, reseating};
 use crate::state::{Context, State};
 
 /// Places that a command has sold or freed at a showtime with returned tickets.
+#[derive(Clone)]
 pub(crate) struct PlaceMove {
     pub(crate) showtime: ShowtimeId,
     pub(crate) place: TicketPlace,

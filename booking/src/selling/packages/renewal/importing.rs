@@ -12,7 +12,8 @@ use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
 use crate::command::{ImportSubscribers, text};
 use crate::customers::CustomerDetails;
 use crate::customers::importing::{self, ImportedCustomer, RowOutcome};
-use crate::ids::RightId;
+use crate::finance::refunds::replacing;
+use crate::ids::{RightId, TicketId};
 use crate::selling::orders::TicketPlace;
 use crate::selling::packages::{self, Package, PackageDates, SeasonSeat};
 use crate::state::{Context, State};
@@ -34,6 +35,8 @@ pub struct ImportedSubscriber {
     /// As in [`ImportedCustomer`].
     pub is_by_name: Added<(), 12>,
     pub is_paid: Added<(), 12>,
+    /// Their evenings in this place that have been imported as single tickets.
+    pub replaces: Added<Box<[TicketId]>, 12>,
 }
 
 fn type_id(seating: &Seating<'_>, row: &ImportedSubscriber) -> Result<Box<str>, Rejection> {
@@ -108,6 +111,24 @@ fn import_row(
     Ok(outcome.created(customer))
 }
 
+/// The tickets stay unless the row changes something.
+fn import_replacing(
+    state: &mut State,
+    cx: &mut Context,
+    package: &Package,
+    row: &ImportedSubscriber,
+) -> Result<RowOutcome, Rejection> {
+    let Some(tickets) = row.replaces.as_deref() else { return import_row(state, cx, package, row) };
+    text::count("replaces", tickets.len(), 0, package.details.showtimes.len())?;
+    let before = (state.clone(), cx.clone());
+    let outcome =
+        replacing::replace(state, cx, package.organization, tickets).and_then(|()| import_row(state, cx, package, row));
+    if matches!(outcome, Err(_) | Ok(RowOutcome::Unchanged(_))) {
+        (*state, *cx) = before;
+    }
+    outcome
+}
+
 pub(crate) fn import(
     state: &mut State,
     cx: &mut Context,
@@ -125,7 +146,7 @@ pub(crate) fn import(
             return Err(Conflict::SalesClosed.into());
         }
     }
-    let import = |row| import_row(state, cx, &package, row).unwrap_or_else(RowOutcome::Refused);
+    let import = |row| import_replacing(state, cx, &package, row).unwrap_or_else(RowOutcome::Refused);
     let outcomes = c.rows.iter().map(import).collect();
     if c.is_last {
         renewal.work = Some(Work::Review(FIRST));

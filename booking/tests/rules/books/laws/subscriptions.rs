@@ -61,6 +61,7 @@ impl House {
                 ticket_type,
                 since_ms,
                 language: None,
+                replaces: Added(None),
                 is_by_name: Added(None),
                 is_paid: Added(is_paid.then_some(())),
             }

@@ -4,11 +4,13 @@ use booking::catalogue::ShowtimeState;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
     Access, CancelSubscription, ChangeCustomer, CreateCustomer, CustomerChange, DeletePackage, EraseCustomer,
-    MoveRights, Overrides, RenewalChange, Reseat, SetSeasonTicket, UpdatePackage,
+    ImportOrders, ImportShowtime, ImportTicket, MoveRights, Overrides, RenewalChange, Reseat, SetSeasonTicket,
+    UpdatePackage,
 };
 use booking::customers::importing::RowOutcome;
+use booking::finance::books::report::GroupBy;
 use booking::finance::terminations::{Contract, Ending};
-use booking::ids::RefundId;
+use booking::ids::{OrderId, RefundId};
 use booking::limits::{DAY_MS, RIGHT_KEPT_MS};
 use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
 use booking::selling::orders::{Payment, TicketPlace};
@@ -16,12 +18,15 @@ use booking::selling::packages::renewal::{
     self, Answer, ImportedSubscriber, News, Obstacle, Offers, Origin, RightState, SeatMove, Wish,
 };
 use booking::selling::packages::{PackagePrice, SeasonTicketState};
+use booking::state::invariants;
 use booking::{Added, Command, Rejection};
 
 use super::{
-    ANSWER_MS, BACK, FRONT, HALL, OFFER_MS, SEASON_MS, SWAPS_MS, Theatre, date, details, email, package, row, wish,
+    ANSWER_MS, BACK, DATES, FRONT, HALL, OFFER_MS, SEASON_MS, SWAPS_MS, Theatre, date, details, email, package, row,
+    wish,
 };
 use crate::fixture::{SHOP, SHOW_START_MS};
+use crate::imports;
 
 /// Ada has seats 11 and 12 in the first season, and Ben seat 2. The second is being prepared.
 pub(super) fn between_seasons(is_continuing: bool) -> Theatre {
@@ -470,6 +475,39 @@ fn a_running_season_is_moved_in_without_money_or_e_mails_and_is_renewed() {
         .map(|right| (right.since_ms, right.seats.len(), right.continues(theatre.state())))
         .collect();
     assert_eq!(rights, [(500, 1, true), (700, 2, true)], "the whole price has not gone up, and nobody is asked twice");
+}
+
+#[test]
+fn a_season_ticket_replaces_its_evenings_that_were_imported_as_single_tickets() {
+    let mut theatre = Theatre::new(1, |_, _| {});
+    let showtimes = (0..DATES).map(|nth| {
+        let showtime = theatre.state().showtime(date(0, nth)).unwrap();
+        ImportShowtime { showtime: showtime.id, plan: HALL, prices_version: showtime.prices_version }
+    });
+    let evening = |nth: u16| ImportTicket { showtime: nth, ..imports::seat(nth.into(), 11) };
+    let orders = vec![imports::old_order("1", &[evening(0), evening(1), evening(2), imports::seat(9, 12)])];
+    let (first, source, showtimes) = (OrderId(7_000), "old.csv".into(), showtimes.collect());
+    theatre.apply(ImportOrders { organization: SHOP, first, source, showtimes, orders }).unwrap();
+    let old = theatre.office.latest(first);
+    let own = old.tickets.iter().filter(|one| one.place == TicketPlace::Seat(11)).map(|one| one.id).collect();
+    let row = ImportedSubscriber { replaces: Added(Some(own)), ..paid("ada", 11, 700) };
+
+    let wrong = ImportedSubscriber { ticket_type: "none".into(), ..row.clone() };
+    assert!(matches!(theatre.import(vec![wrong])[..], [RowOutcome::Refused(_)]));
+    assert_eq!(theatre.office.latest(first), old, "a row that is refused takes no ticket away");
+
+    let messages = theatre.state().messages_before(None).count();
+    theatre.import(vec![row]);
+    assert!(matches!(theatre.right("ada").state, RightState::Kept(_)));
+    let (state, old) = (theatre.state(), theatre.office.latest(first));
+    assert_eq!(old.tickets.iter().filter(|one| one.is_valid()).count(), 1);
+    let balance = state.balance(&old);
+    assert_eq!((balance.paid.values().sum::<i64>(), balance.owed_to_buyer, balance.paid_out), (4_000, 0, 0));
+    assert_eq!((state.messages_before(None).count(), invariants::check(state)), (messages, Vec::new()));
+    let month = theatre.office.month_figures(theatre.office.this_month());
+    assert_eq!(month.details.unwrap().imported, 4_000 + BACK);
+    assert_eq!((month.takings(), month.tickets.len(), month.refunds.closing(), month.deferred.closing()), (0, 0, 0, 0));
+    assert_eq!(theatre.office.report(GroupBy::Event).total.takings(), 4_000 + BACK);
 }
 
 #[test]

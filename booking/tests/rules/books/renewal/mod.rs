@@ -79,6 +79,7 @@ fn row(name: &str, seat: u32, since_ms: u64) -> ImportedSubscriber {
         ticket_type,
         since_ms: Some(since_ms),
         language,
+        replaces: booking::Added(None),
         is_by_name: booking::Added(None),
         is_paid: booking::Added(None),
     }

@@ -182,3 +182,9 @@ test('a second name is not joined to the first without a question', () => {
   list.choose('Name 2', 'notes');
   expect(list.rows()).toMatchObject([{ refused: undefined, details: { name: 'Eva Paar', notes: 'Udo Paar' } }]);
 });
+
+test('abbreviations for leaving are not hidden among many notes', () => {
+  const leaving = ['verst. 2026', 'gek. 12/26', 'Austritt 30.9.26'];
+  const notes = Array.from({ length: 40 }, (_, n) => `Likes row ${n}`);
+  expect(withColumn('Bemerkung', [...notes, ...leaving]).questions()).toEqual(expect.arrayContaining(leaving));
+});

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { word as customers } from 'texts:admin-customers';
   import { word } from 'texts:admin-renewal';
+  import { client, given } from '../../../api/client';
   import { now } from '../../../api/now.svelte';
   import { dayKey, money } from '../../../i18n/format';
   import Filled from '../../../parts/Filled.svelte';
@@ -11,16 +12,17 @@
   import ListImport from '../../lists/ListImport.svelte';
   import { houseOf } from '../../live-house.svelte';
   import { shown } from '../../programme';
+  import { organization } from '../../session.svelte';
   import { asShowtime } from '../../subscriptions/as-performance';
   import { includedDates, type Subscription } from '../../subscriptions/subscription';
   import { readRenewal } from '../renewal';
   import Unusual from '../Unusual.svelte';
-  import { type Row, subscribers } from './kind';
+  import { type Row, type Settings, subscribers } from './kind';
   import { rowsIn } from './seats';
 
   type Props = { subscriptions: Subscription[]; next: Link; ondone?: () => Promise<void> };
   let { subscriptions, next, ondone }: Props = $props();
-  const settings: { paid?: boolean } = $state({});
+  const settings: Settings = $state({});
   // Nobody can have a season ticket for a draft.
   const asksPaid = (rows: Row[], has: (meaning: string) => boolean) =>
     !has('paid') &&
@@ -38,13 +40,15 @@
   const loaded = Query.of(async () => {
     const today = dayKey(new Date(now()).toISOString(), subscriptions[0]?.dates[0]?.zone ?? 'UTC');
     const targets = await Promise.all(subscriptions.map(targetOf));
-    return { targets, kind: subscribers(targets, today, settings) };
+    const path = { organization: organization() ?? '' };
+    const { tickets } = await given(client.GET('/api/v1/organizations/{organization}/imports', { params: { path } }));
+    return { targets, kind: subscribers(targets, today, settings), hasTickets: tickets > 0 };
   });
 </script>
 
 <p class="lead">{word('renew.import.lead')}</p>
 <Loaded of={loaded}>
-  {#snippet children({ targets, kind })}
+  {#snippet children({ targets, kind, hasTickets })}
     <ListImport {kind} {next} {ondone} asks={(rows, has) => asksPaid(rows, has) && settings.paid === undefined}>
       {#snippet options(rows, has)}
         {#if asksPaid(rows, has) || (settings.paid && !has('paid'))}
@@ -56,6 +60,11 @@
               <option value={false}>{word('renew.import.paid.none')}</option>
             </select>
             {#if settings.paid}<span class="hint">{word('renew.import.paid.more')}</span>{/if}
+          </label>
+        {/if}
+        {#if hasTickets && rows.some(({ seat }) => seat?.paid)}
+          <label class="check">
+            <input type="checkbox" bind:checked={settings.unnamed} />{word('renew.import.unnamed')}
           </label>
         {/if}
         {#each targets as { id, name, renewal } (id)}

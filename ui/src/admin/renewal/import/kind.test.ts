@@ -193,7 +193,7 @@ test.each(['de', 'tr'])('the template in %s is read like the English one', (lang
 
 test('a substitute seat, a kept ticket type and changed dates are named', () => {
   const [row] = read('Name,Email,Place,changed_dates', "Ann,ann@example.org,B 1,'2027-02-10 2027-03-10") as [Row];
-  const taken = [{ starts_at: '2027-04-10T17:30:00Z', buyer: 'Tina' }];
+  const taken = [{ starts_at: '2027-04-10T17:30:00Z', buyer: 'Tina', replaced: false }];
   expect(remarksOn(row, { outcome: 'created', taken }, 'Europe/Berlin')).toEqual([
     expect.stringMatching(/Apr.*(19|7):30.*\(Tina\).*substitute/),
     expect.stringMatching(/Feb.* and .*Mar.*first sold/),

@@ -135,21 +135,27 @@ function refined(columns: Column[], valuesOf: (column: Column) => string[]): Col
 
 const textOf = ({ section, row, seat, place }: Place) => [section, row, seat || place].filter(Boolean).join(' ');
 
-const takenIn = (answer?: Answers[number], zone?: string): string =>
-  list((answer?.taken ?? []).map(({ starts_at, buyer }) => startOf({ starts_at, zone }) + (buyer && ` (${buyer})`)));
+function takenIn(answer: Answers[number] | undefined, zone?: string, isReplaced = false): string {
+  const dates = (answer?.taken ?? []).filter(({ replaced }) => replaced === isReplaced);
+  return list(dates.map(({ starts_at, buyer }) => startOf({ starts_at, zone }) + (buyer && ` (${buyer})`)));
+}
 
 export function remarksOn({ changedDays = [] }: Row, answer?: Answers[number], zone?: string): string[] {
   if (!answer || answer.outcome === 'refused') return [];
   const comeBack = answer.outcome === 'unchanged' ? [] : changedDays.map(calendarDay);
+  const [taken, replaced] = [takenIn(answer, zone), takenIn(answer, zone, true)];
   return [
-    answer.taken?.length ? word('renew.import.taken', { dates: takenIn(answer, zone) }) : '',
+    taken && word('renew.import.taken', { dates: taken }),
+    replaced && word('renew.import.replaced', { dates: replaced }),
     answer.kept_type ? word('renew.import.kept_type', { name: answer.kept_type }) : '',
     comeBack.length ? word('renew.import.come_back', { dates: list(comeBack) }) : '',
   ].filter(Boolean);
 }
 
 /** `paid` is for a file that has no column for it. */
-export function subscribers(targets: Target[], today: string, settings: { paid?: boolean }): Kind<Row, Run> {
+export type Settings = { paid?: boolean; unnamed?: boolean };
+
+export function subscribers(targets: Target[], today: string, settings: Settings): Kind<Row, Run> {
   const readers = new Map(targets.map(({ id, plan }) => [id, placesReader(plan)]));
   const zoneOf = ({ target }: Row) => targets.find(({ id }) => id === target)?.zone;
   return {
@@ -184,7 +190,7 @@ export function subscribers(targets: Target[], today: string, settings: { paid?:
         seat: Object.fromEntries(Object.entries({ ...place, ...said }).filter(([, value]) => value)),
       }));
     },
-    start: (rows, mode) => new Run(rows, mode),
+    start: (rows, mode) => Object.assign(new Run(rows, mode), { replacesUnnamed: !!settings.unnamed }),
     words: () => ({
       menu: word('renew.import.menu'),
       nothing: word('renew.import.nothing'),

@@ -8,6 +8,7 @@ import { withWholeParties } from './parties';
 type Result = { exceptions: Right[]; issuing: number; not_issued: number };
 
 export class Run extends ListRun<Row> {
+  replacesUnnamed = false;
   /** By subscription, from its latest batch, which covers the earlier ones. */
   #results: Record<string, Result> = $state.raw({});
   /** The price of the season tickets, by subscription. */
@@ -31,7 +32,8 @@ export class Run extends ListRun<Row> {
     const target = batch[0]?.target ?? '';
     const subscribers = batch.map(({ details, seat }) => ({ details, ...seat }));
     const more = this.rows[this.sent + batch.length]?.target === target;
-    const request = { params: { path: { package: target } }, headers, body: { subscribers, more, ...this.mode } };
+    const body = { subscribers, more, replace_unnamed: this.replacesUnnamed, ...this.mode };
+    const request = { params: { path: { package: target } }, headers, body };
     const { rows, booked, ...result } = await given(
       client.POST('/api/v1/packages/{package}/subscriber-imports', request),
     );
