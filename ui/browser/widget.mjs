@@ -167,6 +167,10 @@ export const widget = (demo) => ({
     await button(dialog, 'Carry on').tap();
     await page.locator('button:focus', { hasText: 'Release seats' }).waitFor();
     await page.locator('[data-ended]:focus', { hasText: 'Your seats have been released' }).waitFor();
+    await look(page, 'time-up');
+    await button(page, 'Try for the same seats').tap();
+    await button(page, 'Checkout').waitFor();
+    assert.equal((await lines(page)).length, 2);
   },
 
   'widget: on a phone, seats are tapped, a lost answer holds them once, and a hold that ends is noticed': async () => {

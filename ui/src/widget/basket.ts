@@ -1,5 +1,5 @@
 //! The basket: what is selected for the open date, what is held for other dates, one total, one timer and the next step.
-import type { Schemas } from '../api/client';
+import { drawn, type Schemas } from '../api/client';
 import { cluster, minutes } from '../api/clock';
 import { type Problem, problemOf } from '../api/problem';
 import { orderFee, repeatedCodes } from '../basket/adjustments';
@@ -13,7 +13,17 @@ import { inWords, seatNamed } from '../show/rows';
 import { buyable, zone } from '../show/sale';
 import type { Choice } from './choice';
 import { type Child, exact, h, icon } from './dom';
-import { basketFor, canShareOrder, ended, type Held, loadHold, releaseHold, timeLeft } from './holds';
+import {
+  basketFor,
+  canShareOrder,
+  ended,
+  type Held,
+  heldFor,
+  holdAgain,
+  loadHold,
+  releaseHold,
+  timeLeft,
+} from './holds';
 import { notesOf } from './list';
 import { leaveFor } from './nodes';
 import { link, note, problemNote, whenSoldOut } from './parts';
@@ -55,10 +65,13 @@ function refusalView(choice: Choice): Child {
   );
 }
 
-function endedView(held: Held): Child {
+function endedView(held: Held, tryAgain: () => void): Child {
   const { order } = held.hold;
-  if (!order)
-    return note('warn', word(held.showtime.timed_entry ? 'basket.expired.slot' : 'basket.expired'), nameOf(held));
+  if (!order) {
+    const kind = held.showtime.timed_entry ? '.slot' : '';
+    const again = h('button.button.small', { onclick: tryAgain }, word(`basket.again${kind}`));
+    return note('warn', word(`basket.expired${kind}`), nameOf(held), !heldFor(held.showtime.id) && again);
+  }
   const onclick = () => leaveFor(`/o/${order}#${held.token}`);
   return note('good', word('basket.ordered'), '', h('button.button.small', { onclick }, word('basket.order')));
 }
@@ -66,6 +79,7 @@ function endedView(held: Held): Child {
 export class Basket {
   private busy = false;
   private problem: Problem | undefined;
+  private againKey = drawn();
 
   constructor(
     private readonly frame: HTMLElement,
@@ -90,6 +104,17 @@ export class Basket {
 
   private readonly thenFocus = (items: Held[], request: (held: Held) => Promise<void>) => () =>
     void this.act(items, request).then(() => this.focus());
+
+  private async tryAgain(held: Held): Promise<void> {
+    if (this.busy) return;
+    const others = ended.filter((other) => other !== held);
+    const isHeld = await this.act([held], () => holdAgain(held, this.againKey + held.hold.id));
+    const isAnswered = isHeld || (!!this.problem?.status && this.problem.status < 500);
+    if (isAnswered) this.againKey = drawn();
+    ended.push(...others, ...(isAnswered ? [] : [held]));
+    this.changed();
+    this.focus();
+  }
 
   /** Hands the holds over to Usher's checkout. Reading them first finds a node that is up, and any that have ended. */
   private async checkOut(showtime: Showtime): Promise<void> {
@@ -177,9 +202,11 @@ export class Basket {
     const lines = choice?.lines ?? [];
     const over = ended.filter((held) => canShareOrder(held.showtime, showtime));
     // Several holds become one order, which needs only one note.
-    const notes = [...new Map(over.map((held) => [held.hold.order ?? held.hold.id, held])).values()].map(endedView);
+    const notes = [...new Map(over.map((held) => [held.hold.order ?? held.hold.id, held])).values()].map((held) =>
+      endedView(held, () => void this.tryAgain(held)),
+    );
     const endings = h('div', { tabindex: -1, 'data-ended': '' }, ...notes);
-    if (!choice && !all.length) return [endings];
+    if (!choice && !all.length) return [endings, this.problem && problemNote(this.problem)];
 
     const held = choice?.held;
     const own = choice?.isHeld && held ? ticketsTotal(held.hold) : total(lines);

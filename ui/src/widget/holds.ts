@@ -3,6 +3,8 @@ import { client, given, type Schemas } from '../api/client';
 import { Skew } from '../api/clock';
 import { holdToken } from '../api/kept';
 import { problemOf } from '../api/problem';
+import { extrasOf, requestFor, ticketsOf } from '../basket/tickets';
+import { withProof } from '../pages/queue/proof';
 import { basketOf, keepBasket, storedDates } from './kept';
 import { readEvent } from './nodes';
 
@@ -105,6 +107,22 @@ export async function releaseHold({ hold, token, showtime }: Held): Promise<void
     if (![401, 404, 410].includes(status)) throw error;
   }
   forgetHold(showtime.id);
+}
+
+/** Asks for the places of a hold that has ended. The key makes a second try after a lost answer return the same hold. */
+export async function holdAgain(held: Held, key: string): Promise<void> {
+  const { voucher = null, joining = null, extras } = held.hold;
+  const body = { ...requestFor(ticketsOf(held.hold)), voucher, joining, extras: extrasOf(extras) };
+  const params = { path: { showtime: held.showtime.id } };
+  const ask = (proof = {}) => {
+    const headers = { 'Idempotency-Key': key, ...proof };
+    return given(client.POST('/api/v1/showtimes/{showtime}/holds', { params, headers, body }));
+  };
+  const hold = await ask().catch((error: unknown) => withProof(error, ask));
+  saveChange({ ...held, hold, token: hold.token ?? '' });
+  // The selection was emptied when the hold ended, and has to follow the new one.
+  keepBasket(held.showtime.id, { ...basketOf(held.showtime.id), isHeld: true });
+  notify();
 }
 
 export async function extendHold(held: Held): Promise<void> {
