@@ -230,7 +230,7 @@ export const buying = (demo) => ({
     await addToBasket(page, 'In den Warenkorb');
     await page.getByLabel('Name', { exact: true }).fill('Käthe');
     await page.getByRole('textbox', { name: 'E-Mail' }).fill('kaethe@example.org');
-    await page.getByRole('button', { name: /^Zahlungspflichtig bestellen/ }).click();
+    await page.getByRole('button', { name: /^Zahlungs\u00ad?pflichtig bestellen/ }).click();
     await pay(page);
     await page.getByRole('heading', { name: 'Vielen Dank für Ihre Bestellung!' }).waitFor({ timeout: 30_000 });
   },

@@ -62,7 +62,7 @@ export const oddBrowsers = (demo) => ({
     await takeBest(page, { best: /^Beste/, hold: 'In den Warenkorb' });
     await page.getByLabel('Name', { exact: true }).fill('Ada Lovelace');
     await page.getByRole('textbox', { name: 'E-Mail' }).fill(who);
-    await page.getByRole('button', { name: /^Zahlungspflichtig bestellen/ }).click();
+    await page.getByRole('button', { name: /^Zahlungs\u00ad?pflichtig bestellen/ }).click();
     await pay(page);
     await page.getByRole('heading', { name: 'Ihre Zahlung ist eingegangen' }).waitFor();
     const letter = await until('the tickets are sent', async () => (await letters(demo, who)).find((mail) => mail.to === who));

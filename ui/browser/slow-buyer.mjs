@@ -138,6 +138,45 @@ export const slowBuyer = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
+  'slow buyer: with two sellers, the warning and the end name the show that is not on the page': async () => {
+    const [near, far] = [await theatre(demo), await theatre(demo)];
+    await far.call('PATCH', `/events/${far.event}`, { title: 'Tin Moon' });
+    await far.call('PATCH', `/showtimes/${far.showtime}`, { hold_ttl_seconds: 30, max_extensions: 0 });
+    const page = await visitor(TALL_PHONE);
+    const holds = [await far.hold(1), await near.hold(2)];
+    await page.goto(`${demo.url}/basket#${holds.map(({ id, token }) => `${id}=${token}`).join('&')}`);
+    await button(page, 'Pay €40.00').waitFor();
+    await page.goto(`${demo.url}/help`);
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('Tin Moon', { exact: true }).waitFor();
+    await look(page, 'two-sellers-warning');
+    await dialog.getByRole('link', { name: 'Go to basket' }).tap();
+    await button(page, 'Pay €20.00').waitFor();
+    await button(page, 'Show these tickets').tap();
+    await hasFocus(page.getByRole('alert').filter({ hasText: 'no longer holding your tickets for Tin Moon' }));
+    await checkOnScreen(button(page, 'Try for them again'));
+    await look(page, 'two-sellers-time-up');
+    await button(page, 'Try for them again').tap();
+    await button(page, 'Pay €20.00').waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
+  'slow buyer: at 200 % text in German, no bar covers the button that pays': async () => {
+    const { hold } = await theatre(demo);
+    const browser = await openLarge();
+    try {
+      const page = await visitor({ ...PHONE, viewport: { width: 390, height: 1000 }, locale: 'de-DE' }, browser);
+      const [bar, payButton] = [page.getByRole('link', { name: 'Zur Kasse' }), page.locator('button.pay')];
+      await openBasket(page, demo, await hold(2));
+      await bar.waitFor();
+      await payButton.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+      await bar.waitFor({ state: 'hidden' });
+      await look(page, 'large-german-pay');
+    } finally {
+      await browser.close();
+    }
+  },
+
   'short basket: two tickets and all offers fit two phone screens up to Pay, and slow offers move nothing':
     async () => {
       const { id } = await showtimeLike(demo, 'Theater am Ufer');

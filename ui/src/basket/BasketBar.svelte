@@ -24,6 +24,8 @@
   const basket: TimedBasket = {
     get timed() {
       return active.map((item) => ({
+        id: item.hold,
+        title: item.title,
         expiresAt: new Date(item.expiresAt ?? 0).toISOString(),
         holdTimeMs: holdTimeOf(item),
         canExtend: !!item.extensionsLeft,
@@ -62,7 +64,7 @@
         <span role="alert">
           {tell('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
         </span>
-        <a href="/basket">{tell('lapsed.elsewhere.go')}</a>
+        <a href="/c/{stillLapsed[0]?.hold}">{tell('lapsed.elsewhere.go')}</a>
       </div>
     </section>
   {/if}

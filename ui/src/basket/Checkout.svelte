@@ -136,11 +136,11 @@
     );
     // Loaded now, because a node with another build may answer later.
     import('../pages/Order.svelte').catch(() => undefined);
-    // The margin makes everything above the screen count as seen, so a jump past the heading is noticed too.
+    // The margin makes everything above the screen count as seen, so a jump past the form is noticed too.
     const observer = new IntersectionObserver((entries) => (isBelowScreen = !entries.at(-1)?.isIntersecting), {
       rootMargin: '100000px 0px -120px',
     });
-    if (heading) observer.observe(heading);
+    if (heading?.parentElement) observer.observe(heading.parentElement);
     return () => observer.disconnect();
   });
 

@@ -121,7 +121,7 @@
         {tell('promo.dropped', { code: quote.dropped.join(', ') })}
       </span>{/if}
     {#if quote.promo && saving}<span class="hint saved">
-        <Filled text={tell('promo.applied')} code={quote.promo} sum={money(saving)} />
+        <Filled text={tell(saving.amount ? 'promo.applied' : 'promo.no_gain')} code={quote.promo} sum={money(saving)} />
       </span>{/if}
   </div>
   {#if quote.promo}<button class="button quiet small" type="button" onclick={remove}>

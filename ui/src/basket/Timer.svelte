@@ -44,6 +44,9 @@
   /** The reading of the holds before the warning of a deadline. */
   let reading = { deadline: 0, waitsUntil: 0 };
   const warnsAt = $derived(first ? warningMs(first.holdTimeMs) : 0);
+  const titles = $derived(
+    basket.timed.flatMap((hold) => (first && deadline(hold) - deadline(first) < warnsAt && hold.title) || []),
+  );
   let [announced, askedAt] = [0, -Infinity];
   let announcedFor: string | undefined;
 
@@ -133,13 +136,14 @@
   </h2>
   {#if warning}{@render warning(id, close)}{:else}
     <p {id} aria-live="assertive">
+      {#if titles.length}<strong>{titles.join(', ')}</strong><br />{/if}
       {refusal ? told(refusal) : tell(canExtend ? `timer.warn.more${kind}` : `timer.last${kind}`)}
     </p>
     <div class="row">
       <button class="button main" type="button" onclick={canExtend ? extend : close}>
         {tell(canExtend ? `timer.warn.keep${kind}` : 'timer.last.close')}
       </button>
-      {#if isElsewhere && !canExtend}<a class="button" href="/basket">{tell('timer.last.basket')}</a>{/if}
+      {#if isElsewhere}<a class="button" href="/c/{first?.id}">{tell('timer.last.basket')}</a>{/if}
     </div>
   {/if}
 </dialog>

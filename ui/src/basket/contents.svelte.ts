@@ -333,7 +333,8 @@ export class BasketContents {
   get timed(): TimedHold[] {
     return this.lines
       .filter((line) => line.isActive)
-      .map(({ hold, holdTimeMs }) => ({
+      .map(({ hold, holdTimeMs, seller, title }) => ({
+        title: this.lines.some((other) => other.seller !== seller) ? title : '',
         expiresAt: hold.expires_at,
         holdTimeMs,
         canExtend: !!hold.extensions_left,

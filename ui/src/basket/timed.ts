@@ -2,8 +2,15 @@
 import type { Skew } from '../api/clock';
 import type { Problem } from '../api/problem';
 
-/** `holdTimeMs` is what is left just after an extension. */
-export type TimedHold = { expiresAt: string; holdTimeMs: number; canExtend: boolean; hasSeats: boolean };
+/** `holdTimeMs` is what is left just after an extension. `title` is given where the page may show something else. */
+export type TimedHold = {
+  id?: string;
+  title?: string;
+  expiresAt: string;
+  holdTimeMs: number;
+  canExtend: boolean;
+  hasSeats: boolean;
+};
 export type TimedBasket = {
   /** Only those that are active. */
   readonly timed: TimedHold[];

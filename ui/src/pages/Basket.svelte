@@ -13,7 +13,6 @@
   import Timer from '../basket/Timer.svelte';
   import { isEmpty, WANTED } from '../basket/wanted.svelte';
   import { tell } from 'texts:basket';
-  import { list } from '../i18n/format';
   import { say } from '../i18n/words.svelte';
   import { home, wear } from '../parts/brand.svelte';
   import ProblemBox from '../parts/ProblemBox.svelte';
@@ -51,17 +50,14 @@
   const lines = $derived(contents.lines.filter((line) => line.seller === seller));
   const active = $derived(lines.filter((line) => line.isActive));
   const lapsed = $derived(lines.filter((line) => line.hasLapsed));
-  const elsewhere = $derived(contents.lines.filter((line) => line.seller !== seller && line.isActive));
-  const otherSellers = $derived([...new Set(elsewhere.map((line) => line.seller))]);
-  const titles = (of: string) =>
-    list([...new Set(elsewhere.filter((line) => line.seller === of).map((line) => line.title))]);
+  const elsewhere = $derived(contents.lines.filter((line) => line.seller !== seller));
   const more = $derived(seller && organization ? untrack(() => new MoreThanSeats(seller, organization)) : undefined);
   const holdStates = $derived(lines.map(({ hold }) => `${hold.id} ${hold.state}`).join());
   let wereActive: Line[] = [];
 
   $effect(() => {
-    const expired = lapsed.find((line) => line.hold.state === 'expired' && wereActive.includes(line));
-    wereActive = active;
+    const expired = wereActive.find((line) => line.hold.state === 'expired');
+    wereActive = contents.lines.filter((line) => line.isActive);
     if (expired) untrack(() => showWhy(expired));
   });
   $effect(() => {
@@ -80,7 +76,13 @@
   function reload(): void {
     if (!document.hidden && !hasOrdered && !isForeign) void contents.load();
   }
+  function tryAgain(line: Line): void {
+    chosenSeller = line.seller;
+    void contents.holdAgain(line).then(() => showWhy(line));
+  }
   function followOtherTab({ key }: StorageEvent): void {
+    // Reading writes to the storage too, so only a later deadline is a reason to read.
+    if (active.some(({ hold }) => (ofHold(hold.id)?.expiresAt ?? 0) > Date.parse(hold.expires_at))) reload();
     if (key !== WANTED || !more) return;
     more.wanted.read();
     if (!isEmpty(more.wanted.lines)) void more.loadParts();
@@ -132,14 +134,11 @@
           <p class="note warn" role="status">{tell('basket.substitute')}</p>
         {/if}
         {#each lines as line (line)}<Performance {line} {contents} />{/each}
-        {#each otherSellers as other (other)}
-          <div class="note">
-            <p>{tell('basket.separate', { titles: titles(other) })}</p>
-            <button class="button small" type="button" onclick={() => (chosenSeller = other)}>
-              {tell('basket.separate.show')}
-            </button>
-          </div>
-        {/each}
+        {#if elsewhere.length}
+          {#await import('../basket/OtherSellers.svelte') then { default: OtherSellers }}
+            <OtherSellers lines={elsewhere} onshow={(other) => (chosenSeller = other)} onretry={tryAgain} />
+          {/await}
+        {/if}
         {#if active.length}
           <p class="another"><a class="button quiet small" href={home()}>{tell('basket.add')}</a></p>
         {:else if contents.isLoaded}
