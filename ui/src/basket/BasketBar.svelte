@@ -8,6 +8,7 @@
   import { gainsTime, holdTimeMs, type TimedBasket } from './timed';
   import Timer from './Timer.svelte';
   import { tell } from 'texts:basket';
+  import { word } from 'texts:elsewhere';
 
   /** The seating plan has the window to itself, and nothing may lie on it. */
   let { isAlone }: { isAlone: boolean } = $props();
@@ -62,9 +63,9 @@
     <section class="band" aria-label={tell('basket.title')} tabindex="-1" bind:this={notice}>
       <div class="wrap">
         <span role="alert">
-          {tell('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
+          {word('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
         </span>
-        <a href="/c/{stillLapsed[0]?.hold}">{tell('lapsed.elsewhere.go')}</a>
+        <a href="/c/{stillLapsed[0]?.hold}">{word('lapsed.elsewhere.go')}</a>
       </div>
     </section>
   {/if}

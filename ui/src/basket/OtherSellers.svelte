@@ -2,7 +2,7 @@
 <script lang="ts">
   import { list } from '../i18n/format';
   import type { Line } from './contents.svelte';
-  import { tell } from 'texts:basket';
+  import { tell } from 'texts:elsewhere';
 
   type Props = { lines: Line[]; onshow: (seller: string) => void; onretry: (line: Line) => void };
   let { lines, onshow, onretry }: Props = $props();

@@ -115,7 +115,7 @@
     <p><Exact text={inWords(lost.map(({ label }) => label)).join('; ')} /></p>
     {#if !soldOut}
       <button class="button small" type="button" onclick={() => findBest(selection, [...lost, ...selection.lines])}>
-        {say('lost.similar', { n: selection.size })}
+        {tell('lost.similar', { n: selection.size })}
       </button>
     {/if}
   </div>
