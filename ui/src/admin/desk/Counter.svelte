@@ -25,11 +25,11 @@
   import { forCustomer, openFor, openRenewal, setBuyer } from './customer';
   import Grid from './Grid.svelte';
   import { shortcuts } from './keys';
-  import { recallSale, rememberSale } from './last-sale';
+  import { recallSale, rememberSale, type Sold } from './last-sale';
   import LastSale from './LastSale.svelte';
   import NextDates from './NextDates.svelte';
   import Pay from './Pay.svelte';
-  import { Sale, type Sold } from './sale.svelte';
+  import { Sale } from './sale.svelte';
   import Seats from './Seats.svelte';
   import Step from './Step.svelte';
   import ToCollect from './ToCollect.svelte';

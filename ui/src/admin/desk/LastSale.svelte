@@ -30,7 +30,7 @@
   import Resold from '../unusual/Resold.svelte';
   import { tell } from 'texts:admin';
   import { placesIn } from './places';
-  import type { Sold } from './sale.svelte';
+  import type { Sold } from './last-sale';
   import { word } from 'texts:admin-desk';
 
   /** Created again for each sale. `onback` is called when a dialog has closed. */

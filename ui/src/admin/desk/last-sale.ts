@@ -1,8 +1,9 @@
 // Remembers a clerk's last sale in this tab, so that it can still be undone or printed after a visit to another page.
-import { client, given } from '../../api/client';
+import { client, given, type Schemas } from '../../api/client';
 import { store, stored, visit } from '../../api/storage';
 import { organization, who } from '../session.svelte';
-import type { Sold } from './sale.svelte';
+
+export type Sold = { order: Schemas['Order']; change?: number | undefined; isRecalled?: boolean; isRenewal?: boolean };
 
 const KEPT_MS = 3_600_000;
 const key = () => `usher.last-sale.${organization()}.${who()}`;

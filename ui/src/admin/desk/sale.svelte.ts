@@ -4,7 +4,6 @@ import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
 import { type Problem, problemOf } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
-import type { House } from '../../seats/house';
 import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
 import { Latest } from '../kit/latest';
@@ -12,50 +11,31 @@ import { Once } from '../kit/once';
 import { bodyOf, joinedIn, type Obstacle, obstacleOf, type WantedLine } from '../lines/wanted';
 import { boxOfficePayment } from '../paying/box-office';
 import { Payment } from '../paying/payment.svelte';
-import type { OwnTill } from '../paying/till.svelte';
 import { withSeasonSeats } from '../subscriptions/as-performance';
 import { pathOf, type Subscription } from '../subscriptions/subscription';
-import { type Chosen, countsOf, type Offer, offersOf, seatsOf, sumOf, type Typed, typedOf, withHeld } from './basket';
+import { sumOf, typedOf } from './basket';
+import { Choice, type Desk } from './choice.svelte';
 import { spacesFor } from './companions';
 import { type Alternative, chosenAt } from './finding';
-import { orderOf, placesFor, samePlaces } from './holds';
-import { dropItem, extendItems, keepBuyer, keepItem, type OpenedBlock, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
+import { orderOf, samePlaces } from './holds';
+import { dropItem, extendItems, keepBuyer, keepItem, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
+import type { Sold } from './last-sale';
 import { SaleMember } from './member.svelte';
-import { lifting, needed, type Override } from './overrides';
+import { lifting, needed } from './overrides';
 import { ticketsIn } from './places';
-import { withDefaultFirst } from './quotas';
 import { agreedTerms, readTogether } from './together';
 
 type Hold = Schemas['Hold'];
-export type Sold = { order: Schemas['Order']; change?: number | undefined; isRecalled?: boolean; isRenewal?: boolean };
-/** With a `subscription`, `showtime` is that subscription in the shape of a performance. */
-type Desk = { house: House; showtime: Schemas['Showtime']; subscription?: Subscription | undefined; title: string; zone: string; version: () => number; till: OwnTill; onsold: (sold: Sold) => void };
 
 const WAYS = ['cash', 'card', 'gift', 'invoice', 'free'] as const;
 const TICK_MS = 250;
 const nobody = () => unknownCaller(language());
 
 /** Create it while a component is initialised. When that goes, this date's seats stay in the sale until their time is up. */
-export class Sale {
-  typed: Typed = $state.raw({});
-  chosen: Chosen[] = $state.raw([]);
-  voucher = $state('');
-  /** The overrides that the clerk has ticked. */
-  allowed: Override[] = $state([]);
-  /** This date's hold. It stays while the clerk asks for something else, until `find` changes it in one step. */
-  held: Hold | undefined = $state.raw();
-  /** Set if `held` is a reservation that is being collected or changed. */
-  reservation: Schemas['Reservation'] | undefined = $state.raw();
-  /** The hold that renews a subscriber's own seats, which needs no override. */
-  #renewal: string | undefined = $state();
-  /** Whether a change to that reservation has been saved. */
-  saved = $state(false);
+export class Sale extends Choice {
   buyer = $state(nobody());
-  block: OpenedBlock | undefined = $state();
   /** The note that could not be added to the last sale. */
   lostNote = $state('');
-  busy = $state(false);
-  refused: Problem | undefined = $state.raw();
   /** Another date whose seats were released because time ran out. */
   expired: SaleItem | undefined = $state.raw();
   /** This date's hold as it was when it last got another customer's prices. */
@@ -64,15 +44,6 @@ export class Sale {
   left: number | undefined = $state();
   readonly payment: Payment;
   readonly member: SaleMember;
-  readonly offers: Offer[];
-  /** The seats to mark on the plan. */
-  readonly mine: ReadonlySet<number>;
-
-  /** Overrides that the server turned out to need. */
-  #learnt: Override[] = $state.raw([]);
-  #edited = $state(false);
-  /** Held seats that make up the numbers typed before any others are looked for. */
-  #reusable: Chosen[] = $state.raw([]);
   /** What several holds cost together, which need not be their sum. */
   #quoted: { contents: string; options: Schemas['PaymentOptions'] } | undefined = $state.raw();
   /** Changes whenever the total may have. */
@@ -82,11 +53,10 @@ export class Sale {
   #releasing: Promise<unknown> = Promise.resolve();
   #gone = false;
 
-  constructor(readonly desk: Desk) {
+  constructor(desk: Desk) {
+    super(desk);
     this.payment = new Payment({ due: () => this.total ?? { amount: 0, currency: this.currency }, ways: () => WAYS, till: desk.till });
     this.member = new SaleMember(this);
-    this.offers = $derived(desk.version() >= 0 ? offersOf(desk.house).map((offer) => withDefaultFirst(offer, desk.showtime)) : []);
-    this.mine = $derived(new Set((this.hold ? this.#heldSeats : this.#wantedSeats).map(({ seat }) => seat)));
     this.#contents = $derived(JSON.stringify([this.#newWaiver, this.lines, this.items.map(({ hold }) => [hold.id, hold.receipt]), this.#stale.length]));
     $effect(() => {
       if (this.#contents) void untrack(() => this.#quote());
@@ -112,10 +82,6 @@ export class Sale {
     });
   }
 
-  /** This date's hold, if it is what the clerk asks for. */
-  get hold(): Hold | undefined {
-    return this.#edited ? undefined : this.held;
-  }
   /** The other dates in the sale. */
   get others(): SaleItem[] {
     return saleItems().filter(({ showtime }) => showtime.id !== this.desk.showtime.id);
@@ -129,7 +95,7 @@ export class Sale {
   }
   /** Whether all that is asked for is held, so that it can be paid for. */
   get ready(): boolean {
-    return this.held ? !this.#edited : !this.tickets && this.others.length > 0;
+    return this.held ? !this.edited : !this.tickets && this.others.length > 0;
   }
   /** The server's total, once it is known. */
   get total(): Schemas['Money'] | undefined {
@@ -191,11 +157,6 @@ export class Sale {
     const free = Math.max(0, Math.min(most, Math.floor(freePlaces ?? 0)));
     return most && !this.hasSubscription && (free || waivesFees) ? { free_places: free, fees: waivesFees } : undefined;
   }
-  /** Whether any place that is asked for or held comes from the block. */
-  get usesBlock(): boolean {
-    const { places = [], areas = [] } = this.block ?? {};
-    return [...this.#wantedSeats, ...this.#heldSeats].some(({ id }) => places.includes(id)) || this.offers.some((offer) => areas.includes(offer.area ?? '') && this.counts(offer).some(Boolean));
-  }
   get #ownCurrency(): string {
     return this.desk.showtime.price_tiers[0]?.price?.currency ?? this.offers[0]?.types[0]?.total.currency ?? 'EUR';
   }
@@ -206,86 +167,13 @@ export class Sale {
   get hasOtherCurrency(): boolean {
     return this.currency !== this.#ownCurrency;
   }
-  counts(offer: Offer): number[] {
-    return countsOf(offer, this.typed, this.chosen);
-  }
-  get tickets(): number {
-    return sumOf(this.offers.flatMap((offer) => this.counts(offer)));
-  }
-  get isRenewal(): boolean {
-    return !!this.hold && this.hold.id === this.#renewal;
-  }
-  /** The overrides to offer. */
-  get overrides(): Override[] {
-    if (this.isRenewal) return [];
-    const all = [...new Set([...(this.#addsNoPlaces ? [] : needed(this.desk.showtime, this.tickets, now())), ...this.#learnt])];
-    return all.filter((one) => (one === 'before_sale' ? !this.isPresale : one !== 'after_sale' || !this.desk.subscription));
-  }
   /** Somebody has to be asked for the money later, or will own a season ticket. */
   get needsName(): boolean {
     return this.hasSubscription || this.isJoining || this.payment.way === 'free' || !!this.waived?.free_places || this.payment.tenders.some(({ method }) => method === 'invoice');
   }
-  /** Held seats that are no longer asked for. The clerk can choose them again. */
-  get spare(): number[] {
-    return this.#heldSeats.map(({ seat }) => seat).filter((seat) => !this.mine.has(seat));
-  }
-
-  get #heldSeats(): Chosen[] {
-    const { house } = this.desk;
-    const seats = (this.held?.places ?? []).map(({ id, ticket_type }) => ({ ...chosenAt(house, house.ids.indexOf(id)), type: ticket_type ?? undefined }));
-    return seats.filter(({ seat }) => seat >= 0).sort((a, b) => a.seat - b.seat);
-  }
-  get #wantedSeats(): Chosen[] {
-    return withHeld(this.offers, this.typed, this.chosen, this.#reusable);
-  }
-  /** Whether a reservation gets no place that it does not have. Such a change needs no override. */
-  get #addsNoPlaces(): boolean {
-    if (!this.reservation || !this.held) return false;
-    const [had, seats] = [typedOf(this.offers, this.held), this.#heldSeats];
-    return this.offers.every((offer) => sumOf(this.counts(offer)) <= sumOf(had[offer.key] ?? [])) && this.#wantedSeats.every(({ id }) => seats.some((seat) => seat.id === id));
-  }
-
-  /** Call it when the clerk asks for something else. */
-  edit(): void {
-    [this.#edited, this.saved, this.refused] = [true, false, undefined];
+  override edit(): void {
+    super.edit();
     this.payment.reset();
-  }
-
-  setCount(offer: Offer, type: number, count: number): void {
-    if (this.busy) return;
-    this.edit();
-    const counts = offer.types.map((_, n) => (n === type ? count : (this.typed[offer.key]?.[n] ?? 0)));
-    this.typed = { ...this.typed, [offer.key]: counts };
-    // The first type also shows chosen seats that were not typed, so a smaller number there lets go of some.
-    const surplus = type || !count ? [] : seatsOf(offer, this.chosen).slice(sumOf(counts));
-    this.chosen = this.chosen.filter((seat) => !surplus.includes(seat));
-  }
-
-  /** A click on a held seat keeps the others. A click on a free one replaces those that were found automatically.
-      A reservation loses or gains just that seat. */
-  toggle(seat: number): void {
-    if (this.busy) return;
-    const [seats, held] = [this.hold ? this.#heldSeats : this.#wantedSeats, this.#heldSeats.find((one) => one.seat === seat)];
-    const clicked = seats.find((one) => one.seat === seat);
-    this.edit();
-    if (clicked && this.reservation) this.#countOneLess(clicked);
-    this.chosen = clicked ? seats.filter((one) => one !== clicked) : [...(this.reservation ? seats : this.chosen), held ?? chosenAt(this.desk.house, seat)];
-    this.#reusable = this.reservation ? this.#reusable.filter((one) => one.seat !== seat) : [];
-  }
-
-  #countOneLess({ tier, type }: Chosen): void {
-    const offer = this.offers.find((one) => !one.area && one.tier === tier);
-    if (!offer) return;
-    const counts = this.counts(offer);
-    const own = offer.types.findIndex(({ id }, n) => id === type && counts[n]);
-    const less = own >= 0 ? own : counts.findIndex(Boolean);
-    this.typed = { ...this.typed, [offer.key]: counts.map((count, n) => (n === less ? count - 1 : count)) };
-  }
-
-  /** Keeps the numbers, and leaves the seats to be chosen again. */
-  clearSeats(): void {
-    this.edit();
-    [this.chosen, this.#reusable] = [[], []];
   }
 
   async swap({ offer, counts, seats }: Alternative): Promise<void> {
@@ -306,7 +194,7 @@ export class Sale {
     try {
       await this.#releasing;
       const send = async (withSpaces: boolean) => {
-        const body = { ...this.#body(withSpaces), ...who };
+        const body = { ...this.body(withSpaces), ...who };
         if (this.desk.subscription) return this.#holdSubscription(this.desk.subscription, body);
         return given(held
           ? client.PATCH('/api/v1/holds/{hold}', { params: { path: { hold: held.id } }, body })
@@ -326,7 +214,7 @@ export class Sale {
     } catch (error) {
       const refused = (this.refused = problemOf(error));
       const override = lifting(refused);
-      if (override && !this.allowed.includes(override)) this.#learnt = [...this.#learnt, override];
+      if (override && !this.allowed.includes(override)) this.learnt = [...this.learnt, override];
       if (refused.code === 'seats-taken') this.chosen = this.chosen.filter(({ id }) => !refused.seats?.some((seat) => seat.id === id));
     }
     this.busy = false;
@@ -360,18 +248,6 @@ export class Sale {
       this.#forgetHold();
     }
     return withSeasonSeats(await given(client.POST('/api/v1/packages/{package}/holds', { ...pathOf(subscription.id), body })), subscription);
-  }
-
-  #body(withSpaces: boolean): Schemas['HoldBody'] {
-    const { offers, typed, chosen, mine } = this;
-    const seats = { wanted: this.#wantedSeats, held: this.held && this.#heldSeats, isReserved: !!this.reservation };
-    const wanted = placesFor({ house: this.desk.house, offers, typed, chosen, mine, ...seats }, withSpaces);
-    const [voucher, overrides] = [this.voucher.trim(), [...this.#ticked, ...(this.usesBlock ? ['blocked' as const] : [])]];
-    return { ...wanted, ...(voucher === (this.held?.voucher ?? '') ? {} : { voucher }), ...(overrides.length ? { overrides } : {}) };
-  }
-
-  get #ticked(): Override[] {
-    return this.overrides.filter((one) => this.allowed.includes(one));
   }
 
   /** Keeps this date in the sale while the clerk opens another. Returns false if its tickets could not be held. */
@@ -431,7 +307,7 @@ export class Sale {
       await this.#releasing;
       const held = withSeasonSeats(await hold(), subscription);
       skew.learn(held.now ?? new Date(now()).toISOString());
-      this.#renewal = held.id;
+      this.renewal = held.id;
       this.#load(held, undefined);
     } catch (error) {
       this.refused = problemOf(error);
@@ -503,12 +379,12 @@ export class Sale {
     this.#forgetHold();
     [this.typed, this.chosen, this.voucher, this.block] = [{}, [], '', undefined];
     this.allowed = this.allowed.filter((one) => one !== 'group');
-    this.#learnt = this.#learnt.filter((one) => one !== 'group');
+    this.learnt = this.learnt.filter((one) => one !== 'group');
   }
 
   #forgetHold(): void {
     dropItem(this.desk.showtime.id);
-    [this.held, this.reservation, this.#reusable, this.saved] = [undefined, undefined, [], false];
+    [this.held, this.reservation, this.reusable, this.saved] = [undefined, undefined, [], false];
   }
 
   #leave(): void {
@@ -521,7 +397,7 @@ export class Sale {
 
   #item(hold: Hold): SaleItem {
     const { showtime, title, zone } = this.desk;
-    return { hold, showtime, title, zone, reservation: this.reservation, overrides: this.#ticked, block: this.block, buyer: { ...this.buyer } };
+    return { hold, showtime, title, zone, reservation: this.reservation, overrides: this.ticked, block: this.block, buyer: { ...this.buyer } };
   }
 
   /** Puts a hold that was made earlier on the desk. */
@@ -532,8 +408,8 @@ export class Sale {
   }
 
   #take(hold: Hold): void {
-    [this.held, this.#edited] = [hold, false];
-    this.#reusable = this.#heldSeats;
+    [this.held, this.edited] = [hold, false];
+    this.reusable = this.heldSeats;
     const had = this.reservation?.waiver;
     const waiver = had && { ...had, free_places: Math.min(had.free_places ?? 0, ticketsIn(hold)) };
     if (this.reservation) this.reservation = { ...this.reservation, hold, waiver };
