@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { button, clean, clerk, focused, hold, look, printed } from './clerk.mjs';
 import { api, houseOf, showtimeLike, until } from './demo.mjs';
+import { layoutFlaws } from './flaws.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 import { DESK, live } from './visitor.mjs';
@@ -116,6 +117,60 @@ export const desk = (demo) => ({
     await page.locator(`[data-item=${dates[0]}]`).waitFor();
     await holdWithCode();
     for (const line of [/FIVE counts only once per order\s*€5.00/, /Order fees charged only once\s*.€2.00/, /To pay\s*€17.00/]) await page.getByText(line).waitFor();
+  },
+
+  'desk: five ticket types fit a laptop in English and German': async () => {
+    const { id, price_tiers: tiers } = await showtimeLike(demo, 'Theater am Ufer');
+    const names = ['Vollpreis', 'Ermäßigt', 'Studierende', 'Schwerbehinderte', 'Kinder bis 14'];
+    const typesOf = (tier) => names.map((name, n) => ({ id: `${tier.id}-${n}`, name, price: { amount: 4850 - n * 500, currency: 'EUR' } }));
+    const price_tiers = tiers.map((tier) => ({ id: tier.id, name: tier.name, categories: tier.categories, ticket_types: typesOf(tier) }));
+    await api(demo, 'PATCH', `/api/v1/showtimes/${id}`, { price_tiers });
+    const page = await clerk(demo, `/admin/desk/${id}`, undefined, { ...DESK, viewport: { width: 1366, height: 768 } });
+    for (const language of ['en', 'de']) {
+      await page.evaluate((code) => localStorage.setItem('usher.language', code), language);
+      await page.reload();
+      await live(page);
+      await hold(page, 2);
+      if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/desk-laptop-${language}.png` });
+      const hidden = await page.locator('.pay :is(button, input), [data-cell], .other').evaluateAll((controls) =>
+        controls.filter((control) => {
+          const { left, right, top, bottom, width } = control.getBoundingClientRect();
+          const isShownAt = (x, y) => (control.closest('label') ?? control).contains(document.elementFromPoint(x, y));
+          return width > 1 && !(isShownAt(left + 4, top + 4) && isShownAt(right - 4, bottom - 4));
+        }).map((control) => control.ariaLabel ?? control.textContent));
+      assert.deepEqual([hidden, await layoutFlaws(page)], [[], []]);
+      await page.keyboard.press('Escape');
+      await focused(page, '[data-cell]');
+    }
+  },
+
+  'desk: a reload keeps the tickets, a donation and the customer, of whom only the id is stored': async () => {
+    const { house, owner, date } = await studio(demo);
+    await api(house, 'POST', '/api/v1/funds', { name: 'New roof' });
+    const customer = await api(house, 'POST', '/api/v1/customers', { name: 'Helga Stein', emails: ['helga@example.org'] });
+    const page = await clerk(demo, `/admin/desk/${date}?customer=${customer.id}`, owner);
+    await page.locator('.pay').getByText('Helga Stein').waitFor();
+    await hold(page, 2);
+    await page.locator('[data-add-lines]').click();
+    await page.getByRole('dialog').getByLabel('Donation: New roof').fill('5');
+    await page.keyboard.press('Enter');
+    await page.locator('[data-total]').getByText('€25.00').waitFor();
+    await page.addInitScript(() => (window.keptAtLoad = JSON.stringify(sessionStorage)));
+    await page.reload();
+    await page.locator('[data-total]').getByText('€25.00').waitFor();
+    const kept = await page.evaluate(() => window.keptAtLoad);
+    assert.ok(kept.includes(customer.id));
+    assert.doesNotMatch(kept, /helga/i);
+
+    // A sale that went through just before a reload is not offered again.
+    const placed = {};
+    await page.route('**/api/v1/orders', async (route) => (placed.order = await (await route.fetch()).json()));
+    await button(page, /^Sell/).click();
+    await until('the order is placed', () => placed.order);
+    await page.reload();
+    await page.locator(`[data-sold=${placed.order.id}]`).waitFor();
+    assert.deepEqual([placed.order.customer, placed.order.total.amount], [customer.id, 2500]);
+    assert.equal(await page.locator('[data-held]').count(), 0);
   },
 
   'desk: three of four reserved come and one is a child, after sales have closed': async () => {

@@ -29,6 +29,7 @@
   import LastSale from './LastSale.svelte';
   import NextDates from './NextDates.svelte';
   import Pay from './Pay.svelte';
+  import { storeSale } from './reload';
   import { Sale } from './sale.svelte';
   import Seats from './Seats.svelte';
   import Step from './Step.svelte';
@@ -139,7 +140,7 @@
   const types = $derived(columnsOf(sale.offers).length);
 </script>
 
-<svelte:window {onkeydown} />
+<svelte:window {onkeydown} onpagehide={() => storeSale(sale.items, sale.buyer)} />
 <Head title={tell('nav.desk')} window="{tell('nav.desk')}: {shown.event.title}">
   {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: dates.length })}{#if subscription.renewal_phase}{' · '}<a href="/admin/subscription/{subscription.id}?view=renewal&list">{subscriptions('subs.renewal')}</a>{/if}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
   <a class="button" href={otherDates}>{word('desk.other')}<kbd aria-hidden="true">D</kbd></a>
@@ -149,7 +150,11 @@
 
 <div class="desk" class:many-types={types > 3} style:--last-height="{lastHeight}px" style:--types={types}>
   <form id="tickets" class="stack tickets" onsubmit={(e) => { e.preventDefault(); void find(); }}>
-    <Step number={1} at={step} title={subscription ? subscriptions('subs.tickets') : word('desk.tickets')} />
+    <Step number={1} at={step} title={subscription ? subscriptions('subs.tickets') : word('desk.tickets')}>
+      <button class="button quiet" type="button" onclick={startOver}>
+        {word(sale.isAllReserved ? (sale.ready && !sale.waiver ? 'desk.leave' : 'desk.reserve.discard') : 'desk.over')}<kbd aria-hidden="true">Esc</kbd>
+      </button>
+    </Step>
     {#if subscription && !isSoldAtDesk(subscription)}<div class="note warn"><p><strong>{subscriptions('subs.problem')}</strong><br />{subscription.problem}</p></div>
     {:else if showtime.state !== 'on_sale' && showtime.state !== 'closed'}<div class="note warn"><p>{word('desk.off')}</p></div>{/if}
     {#if sale.isRenewal}<div class="note"><p>{subscriptions('subs.desk.renewal')}</p></div>{/if}
@@ -169,7 +174,7 @@
     <button hidden aria-label={word('desk.find')}></button>
   </form>
   <div class="stack seats"><Seats bind:this={seats} {sale} {live} {step} /></div>
-  <div class="pay"><Pay bind:this={pay} {sale} {step} onover={startOver} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
+  <div class="pay"><Pay bind:this={pay} {sale} {step} onreserve={reserve} onremoved={() => grid?.focus()} /></div>
   <div class="stack collect">{#if subscription}<Dates {dates} />{:else}<ToCollect bind:this={toCollect} showtime={showtime.id} current={sale.reservation?.hold.id} wanted={new URLSearchParams(here.query).get('collect')} oncollect={collect} />{/if}</div>
   <div class="last" bind:offsetHeight={lastHeight}>
     <RecordNotices onback={focusGrid} />
@@ -192,7 +197,7 @@
 <style>
   :global(main):has(> .desk) { display: flex; flex-direction: column; padding-block-end: 0; }
   /* The tickets' column has room for the name of a price and a field for each ticket type, unless the plan would get too narrow. */
-  .desk { --tickets: min(10rem + var(--types) * 4.75rem, 100% - 39rem); flex: 1; display: grid; grid-template: 'tickets seats pay' auto 'collect seats pay' 1fr 'last last last' auto / minmax(var(--tickets), 1fr) minmax(0, 1.15fr) 21.75rem; margin: calc(-1 * var(--gap)) calc(-1 * var(--gutter)) 0; }
+  .desk { --tickets: min(10rem + var(--types) * 4.75rem, 100% - 41rem); flex: 1; display: grid; grid-template: 'tickets seats pay' auto 'collect seats pay' 1fr 'last last last' auto / minmax(var(--tickets), 1fr) minmax(0, 1.15fr) 21.75rem; margin: calc(-1 * var(--gap)) calc(-1 * var(--gutter)) 0; }
   .desk > * { padding: var(--s4) var(--gutter); }
   .tickets { grid-area: tickets; }
   .seats { grid-area: seats; gap: var(--s3); border-inline-start: 1px solid var(--hair); }

@@ -3,11 +3,15 @@
   import ChooseDate from './ChooseDate.svelte';
   import DeskFor from './DeskFor.svelte';
   import { leaveSale } from './items.svelte';
+  import { hasStoredSale, restoreSale } from './reload';
 
   let { id }: { id: string } = $props();
+  let isRestoring = $state(hasStoredSale());
+  void restoreSale().finally(() => (isRestoring = false));
   $effect(() => () => {
     if (!location.pathname.startsWith('/admin/desk')) leaveSale();
   });
 </script>
 
-{#if id}<DeskFor {id} />{:else}<ChooseDate />{/if}
+{#if isRestoring}<div class="skeleton" aria-hidden="true"><div></div><div></div></div>
+{:else if id}<DeskFor {id} />{:else}<ChooseDate />{/if}

@@ -52,14 +52,14 @@
 </script>
 
 <div class="table-scroll">
-  <table bind:this={table}>
+  <table bind:this={table} class:stacked={columns.length > 3}>
     {#if columns.some(Boolean)}<thead><tr><td></td>{#each columns as name (name)}<th scope="col">{name || word('desk.type.standard')}</th>{/each}</tr></thead>{/if}
     <tbody>
       {#each sale.offers as offer, row (offer.key)}
         {@const counts = sale.counts(offer)}
         <tr>
           <th scope="row"><span class="price"><i class="swatch" data-tier={Math.min(sale.desk.house.tiers.findIndex(({ id }) => id === offer.tier), COLOURS - 1)}></i>
-            <span>{offer.name}<br /><span class="dim small">{!known ? '…' : offer.free ? word('desk.left', { n: offer.free }) : word('desk.gone')}</span></span></span></th>
+            <span>{offer.name} <br /><span class="dim small">{!known ? '…' : offer.free ? word('desk.left', { n: offer.free }) : word('desk.gone')}</span></span></span></th>
           {#each columns as name, column (name)}
             {@const n = typeIn(offer, column)}
             {@const type = offer.types[n]}
@@ -93,4 +93,11 @@
   input { position: absolute; inset: 0; inline-size: 100%; padding: 1rem var(--s2) 0; border: 0; outline: 0; background: none; font-size: 1.5rem; font-weight: 650; text-align: end; }
   .on, .cell:focus-within { border-color: var(--accent); background: var(--accent-soft); }
   .cell:focus-within { outline: 2px solid var(--accent); }
+  /* With many ticket types, the name of a price goes above its fields. */
+  .stacked { display: grid; grid-template-columns: repeat(var(--types), 1fr); gap: var(--s1) var(--s2); padding-block: var(--s2); }
+  .stacked :is(thead, tbody, tr) { display: contents; }
+  .stacked thead td, .stacked .price br { display: none; }
+  .stacked thead th { align-self: end; padding: 0; }
+  .stacked tbody th { grid-column: 1 / -1; margin-block-start: var(--s1); }
+  .stacked tbody td { inline-size: auto; padding: 0; }
 </style>

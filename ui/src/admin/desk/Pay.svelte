@@ -35,7 +35,7 @@
   import Waiver from './Waiver.svelte';
   import { word } from 'texts:admin-desk';
 
-  let { sale, step, onover, onremoved, onreserve }: { sale: Sale; step: number; onover: () => void; onremoved: () => void; onreserve: () => void } = $props();
+  let { sale, step, onremoved, onreserve }: { sale: Sale; step: number; onremoved: () => void; onreserve: () => void } = $props();
   const KEYS = { cash: 'C', register: 'C', card: 'K', gift: 'V', invoice: 'I', free: 'F' };
   let tenders: ReturnType<typeof Tenders> | undefined = $state();
   let name: ReturnType<typeof NameField> | undefined = $state();
@@ -125,7 +125,9 @@
 
 <svelte:window onresize={() => (windowHeight = innerHeight)} />
 <form class="stack" style:--head-height="{headHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); void sale.sell(); }}>
-  <Step number={3} at={step} title={word('desk.pay')} />
+  <Step number={3} at={step} title={word('desk.pay')}>
+    <button class="button quiet" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
+  </Step>
   {#if meta('closed').length}<p class="note warn" role="status">{word('desk.sales_closed')}</p>{/if}
   {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
   {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
@@ -171,15 +173,14 @@
       {#if !sale.tickets}<p class="dim small">{word(sale.reservation ? 'desk.reserve.empty' : 'desk.find.hint')}</p>{/if}
     {/if}
   </div>
-  <p class="row" bind:this={foot}>
-    <button class="button quiet" type="button" onclick={onover}>{word(sale.isAllReserved ? (ready && !sale.waiver ? 'desk.leave' : 'desk.reserve.discard') : 'desk.over')}<kbd aria-hidden="true">Esc</kbd></button>
-    <button class="button quiet push" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
-  </p>
+  <div class="after" bind:this={foot}></div>
 </form>
 {#if isAdding && offer}<Choose {offer} lines={sale.lines} ondone={(lines) => { sale.setLines(lines); closeLines(); }} onno={closeLines} />{/if}
 
 <style>
-  .quiet { padding-inline: var(--s1); }
+  form > .note { margin: 0; }
+  .after { margin-block-start: calc(-1 * var(--s2)); scroll-margin-block-end: calc(var(--last-height) + var(--s3)); }
+  @media (height <= 50em) { form { gap: var(--s2); } }
   /* Only where the seats are further down the page. */
   @media (width > 50em) { .held { display: none; } }
   .next { display: grid; gap: var(--s2); }

@@ -88,7 +88,7 @@
     <div>
       <h3>{word('desk.others')}</h3>
       {#each others as other, n (other)}
-        <button class="other" type="button" onclick={() => takeOther(n)}><kbd aria-hidden="true">+{n + 1}</kbd><strong><Exact text={named(other.seats)} /></strong><span class="dim">{other.offer.name}</span><span class="push num"><Exact text={money({ amount: estimate(sale.member.charged([other])), currency: sale.currency })} /></span></button>
+        <button class="other" type="button" onclick={() => takeOther(n)}><kbd aria-hidden="true">+{n + 1}</kbd><span><strong><Exact text={named(other.seats)} /></strong> <span class="dim small">{other.offer.name}</span></span><span class="push num"><Exact text={money({ amount: estimate(sale.member.charged([other])), currency: sale.currency })} /></span></button>
       {/each}
     </div>
   {/if}
@@ -103,11 +103,9 @@
 <style>
   .got { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s1) var(--s3); min-block-size: 2rem; }
   .got :global(strong) { font-size: var(--t-2xl); line-height: 1.25; }
-  .plan :global(.map) { block-size: clamp(18rem, 100vh - 28rem, 44rem); border: 1px solid var(--hair); border-radius: var(--r-panel); }
-  .other { display: flex; align-items: center; gap: var(--s3); inline-size: 100%; min-block-size: var(--line-height); padding: 0; border: 0; border-block-end: 1px solid var(--hair); background: none; text-align: start; cursor: pointer; }
-  .other > * { flex: none; }
-  .other .dim { flex: 0 1 auto; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-  .other strong { max-inline-size: 60%; }
+  .plan :global(.map) { block-size: clamp(18rem, 100vh - 29rem, 44rem); border: 1px solid var(--hair); border-radius: var(--r-panel); }
+  .other { display: flex; align-items: center; gap: var(--s2); line-height: 1.2; inline-size: 100%; min-block-size: var(--line-height); padding: 2px 0; border: 0; border-block-end: 1px solid var(--hair); background: none; text-align: start; cursor: pointer; }
+  .other > :is(kbd, .num) { flex: none; }
   .other:hover { background: var(--card); }
   details { scroll-margin-block-start: 4rem; }
   summary { gap: var(--s2); min-block-size: var(--control); color: var(--accent); font-weight: 550; text-decoration: none; }

@@ -17,6 +17,7 @@ export type SaleItem = {
   zone: string;
   /** Set if the hold is a reservation. It has no timer and is never released here. */
   reservation: Schemas['Reservation'] | undefined;
+  isRenewal?: boolean;
   overrides: Override[];
   block: OpenedBlock | undefined;
   buyer: Caller;

@@ -8,7 +8,7 @@ export type Sold = { order: Schemas['Order']; change?: number | undefined; isRec
 const KEPT_MS = 3_600_000;
 const key = () => `usher.last-sale.${organization()}.${who()}`;
 
-export const rememberSale = ({ order, isRenewal }: Sold): void =>
+export const rememberSale = ({ order, isRenewal }: { order: { id: string }; isRenewal?: boolean | undefined }): void =>
   store(key(), { order: order.id, isRenewal, at: Date.now() }, visit);
 
 export async function recallSale(): Promise<Sold | undefined> {

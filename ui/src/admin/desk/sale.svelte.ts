@@ -67,6 +67,7 @@ export class Sale extends Choice {
       this.buyer = { ...(saleItems().findLast(({ buyer }) => hasDetails(buyer)) ?? this).buyer };
       if (kept) {
         [this.allowed, this.block] = [kept.overrides, kept.block];
+        if (kept.isRenewal) this.renewal = kept.hold.id;
         this.#load(kept.hold, kept.reservation);
       }
       const clock = setInterval(() => this.#tick(), TICK_MS);
@@ -397,7 +398,7 @@ export class Sale extends Choice {
 
   #item(hold: Hold): SaleItem {
     const { showtime, title, zone } = this.desk;
-    return { hold, showtime, title, zone, reservation: this.reservation, overrides: this.ticked, block: this.block, buyer: { ...this.buyer } };
+    return { hold, showtime, title, zone, reservation: this.reservation, isRenewal: hold.id === this.renewal, overrides: this.ticked, block: this.block, buyer: { ...this.buyer } };
   }
 
   /** Puts a hold that was made earlier on the desk. */

@@ -3,7 +3,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import type { SaleItem, Terms } from './items.svelte';
 
-async function readItem(id: string): Promise<Omit<SaleItem, 'buyer'>[]> {
+export async function readReserved(id: string): Promise<Omit<SaleItem, 'buyer'>[]> {
   const held = await given(client.GET('/api/v1/holds/{hold}', { params: { path: { hold: id } } }));
   const path = { showtime: held.showtime };
   const [showtime, all] = await Promise.all([
@@ -18,7 +18,7 @@ async function readItem(id: string): Promise<Omit<SaleItem, 'buyer'>[]> {
 
 /** One that cannot be read is left out, which the desk then says. */
 export async function readTogether({ together = [] }: Schemas['Reservation']): Promise<Omit<SaleItem, 'buyer'>[]> {
-  return (await Promise.all(together.map((id) => readItem(id).catch(() => [])))).flat();
+  return (await Promise.all(together.map((id) => readReserved(id).catch(() => [])))).flat();
 }
 
 export function countLeftOut(items: SaleItem[]): number {

@@ -1,0 +1,73 @@
+// Carries the desk's sale over a reload. Staff share computers, so the customer and reservations are stored as ids only.
+import { client, given } from '../../api/client';
+import { now } from '../../api/now.svelte';
+import { store, stored, visit } from '../../api/storage';
+import { language } from '../../i18n/words.svelte';
+import { type Caller, callerFor, callerOf } from '../customers/caller';
+import { readCustomer } from '../customers/customer';
+import { organization, who } from '../session.svelte';
+import { keepItem, leaveSale, leftItems, type SaleItem, saleItems, skew, wholeSale } from './items.svelte';
+import { rememberSale } from './last-sale';
+import { readReserved } from './together';
+
+type Item = Omit<SaleItem, 'buyer'>;
+type Kept = {
+  held: Item[];
+  reserved: string[];
+  customer: string | undefined;
+  whole: typeof wholeSale;
+  /** The page that showed the sale. On any other, the clerk is asked whether to carry on with it. */
+  path: string | undefined;
+};
+
+const key = () => `usher.desk-sale.${organization()}.${who()}`;
+
+export function storeSale(items: SaleItem[], buyer: Caller | undefined): void {
+  if (!who() || !items.length) return;
+  const kept: Kept = {
+    held: items.filter(({ reservation }) => !reservation).map((item) => ({ ...item, buyer: undefined })),
+    reserved: items.flatMap(({ reservation }) => reservation?.hold.id ?? []),
+    customer: buyer?.customer,
+    whole: wholeSale,
+    path: leftItems().length ? undefined : location.pathname,
+  };
+  store(key(), kept, visit);
+}
+
+// The sale outlasts the desk's page. A desk that is open knows more, and stores it again after this.
+addEventListener('pagehide', () => storeSale(saleItems(), saleItems().at(-1)?.buyer));
+// A page that comes back from the browser's cache still has its sale.
+addEventListener('pageshow', ({ persisted }) => persisted && saleItems().length && visit.set(key()));
+
+/** A request may have been under way at the reload, so the server says what has become of the hold. */
+async function readHeld(item: Item): Promise<Item[]> {
+  const hold = await given(client.GET('/api/v1/holds/{hold}', { params: { path: { hold: item.hold.id } } }));
+  if (hold.order) rememberSale({ order: { id: hold.order }, isRenewal: item.isRenewal });
+  if (hold.state !== 'active') return [];
+  skew.learn(hold.now ?? new Date(now()).toISOString());
+  // A subscription's hold cannot change, and the stored one has the season's own seats.
+  return [hold.package ? item : { ...item, hold: { ...item.hold, ...hold, token: item.hold.token } }];
+}
+
+export const hasStoredSale = (): boolean => !!visit.get(key());
+
+export async function restoreSale(): Promise<void> {
+  const kept = stored<Kept | undefined>(key(), undefined, visit);
+  if (!kept) return;
+  try {
+    const items = (await Promise.all([...kept.held.map(readHeld), ...kept.reserved.map(readReserved)])).flat();
+    if (!items.length) return;
+    const reservation = items.find((item) => item.reservation)?.reservation;
+    const buyer =
+      kept.customer && kept.customer !== reservation?.customer
+        ? callerFor(await readCustomer(kept.customer), language())
+        : callerOf(reservation ?? {}, reservation?.language || language());
+    for (const item of items) keepItem({ ...item, buyer });
+    Object.assign(wholeSale, kept.whole);
+    if (kept.path !== location.pathname) leaveSale();
+  } catch {
+    // The seats go back on sale when their time is up.
+  } finally {
+    visit.set(key());
+  }
+}
