@@ -35,9 +35,9 @@ export function storeSale(items: SaleItem[], buyer: Caller | undefined): void {
 }
 
 // The sale outlasts the desk's page. A desk that is open knows more, and stores it again after this.
-addEventListener('pagehide', () => storeSale(saleItems(), saleItems().at(-1)?.buyer));
+window.addEventListener('pagehide', () => storeSale(saleItems(), saleItems().at(-1)?.buyer));
 // A page that comes back from the browser's cache still has its sale.
-addEventListener('pageshow', ({ persisted }) => persisted && saleItems().length && visit.set(key()));
+window.addEventListener('pageshow', ({ persisted }) => persisted && saleItems().length && visit.set(key()));
 
 /** A request may have been under way at the reload, so the server says what has become of the hold. */
 async function readHeld(item: Item): Promise<Item[]> {

@@ -2,7 +2,7 @@
 import { onMount, untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
-import { type Problem, problemOf } from '../../api/problem';
+import { problemOf } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
