@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { sendNow } from './changes.mjs';
 import { api, signIn, until } from './demo.mjs';
+import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 import { barriers, DESK, tooWide, visitor } from './visitor.mjs';
 import { onAnotherDay } from './zones.mjs';
@@ -28,6 +29,31 @@ async function look(page, what) {
 }
 
 export const dates = (demo) => ({
+  'dates: days are ticked in a calendar by mouse and keyboard, and a postponed one gets a new date': async () => {
+    const { house, owner } = await newHouse(demo, `Repertory ${Date.now()}`);
+    const [event, first] = await eventWithDates(house, 'Woyzeck', ['2099-03-02T18:30:00Z']);
+    const page = await visitor(onAnotherDay(DESK));
+    await signIn(demo, page, owner);
+    await page.goto(`${demo.url}/admin/dates/${event}`);
+    await page.getByRole('button', { name: 'In a calendar' }).click();
+    await page.locator('[data-day="2099-04-28"]').click();
+    for (const key of ['ArrowDown', 'Space', 'ArrowRight', 'Enter', 'Enter', 'PageDown', 'Space']) await page.keyboard.press(key);
+    await page.getByRole('button', { name: 'Add 3 performances' }).waitFor();
+    await page.reload();
+    await page.locator('[data-day="2099-05-05"][aria-pressed=true]').waitFor();
+    await page.getByRole('button', { name: 'Add 3 performances' }).waitFor();
+    await look(page, 'calendar');
+    await page.getByRole('button', { name: 'Add 3 performances' }).click();
+    await page.getByText('3 performances added').waitFor();
+    const starts = (await datesOf(house, { id: event })).map((of) => of.local_starts_at.slice(5, 16));
+    assert.deepEqual(starts, ['03-02T19:30', '04-28T19:30', '05-05T19:30', '06-01T19:30']);
+
+    await api(house, 'PATCH', `/api/v1/showtimes/${first}`, { state: 'postponed' });
+    await page.goto(`${demo.url}/admin/dates/${event}?postponed=${first}`);
+    await page.getByRole('dialog').locator('[type=date]').waitFor();
+    await look(page, 'new-date');
+  },
+
   'dates: an event without dates comes on sale at painted prices, and one date is called off': async () => {
     // In the demo's organisation, the undo bar would appear on the pages of other scenarios.
     const { house, owner } = await newHouse(demo, `Orchard ${Date.now()}`);
@@ -37,7 +63,7 @@ export const dates = (demo) => ({
 
     // A run across the change of clocks, without what clashes.
     await page.goto(`${demo.url}/admin/dates/${it.event.id}`);
-    await page.getByRole('button', { name: 'Several performances' }).click();
+    await page.getByRole('button', { name: 'By weekday' }).click();
     await page.getByLabel('Venue').selectOption(it.venue.id);
     await page.getByLabel('Seating plan').selectOption(it.plan.id);
     for (const day of ['Sat', 'Sun', 'Tue']) await page.getByRole('button', { name: day, exact: true }).click();
@@ -104,7 +130,7 @@ export const dates = (demo) => ({
     await api(house, 'PATCH', `/api/v1/showtimes/${made[1].id}`, { ends_at: '2099-03-29T20:15:00Z' });
     await api(house, 'POST', `/api/v1/venues/${it.venue.id}/plans/generate`, { name: 'Main house · The Glass Orchard', sections: [{ name: 'House', rows: 5, seats: 8, categories: [{ category: 'Stalls' }] }] });
     await page.reload();
-    await page.getByRole('button', { name: 'Several performances' }).click();
+    await page.getByRole('button', { name: 'By weekday' }).click();
     assert.equal(await page.getByLabel('Length in minutes').inputValue(), '165');
     await page.getByLabel('Seating plan').selectOption({ label: 'Main house · The Glass Orchard, earlier version (40 seats)' });
     await page.getByLabel('From', { exact: true }).fill('2099-03-28');

@@ -215,7 +215,7 @@ export const scenes = {
   performances: {
     async show(page, demo) {
       await open(page, demo, `dates/${(await performance(demo, CONCERT)).event}`);
-      await button(page, 'Several performances').click();
+      await button(page, 'By weekday').click();
       for (const day of ['Thu', 'Fri', 'Sat']) await button(page, day).click();
       const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
       await field(page, 'From').fill(inDays(90));

@@ -92,7 +92,7 @@ export async function setUp(page, hand, title) {
   await next(link('Next: add performances'));
 
   // Three evenings a week, but not on Christmas Eve. Days that read the same in every order.
-  await hand.press(button('Several performances'));
+  await hand.press(button('By weekday'));
   await hand.when(field('From'), '12122098', '2098-12-12');
   await hand.when(field('Until'), '02022099', '2099-02-02');
   for (const day of ['Tue', 'Wed', 'Thu']) await hand.press(button(day));

@@ -65,7 +65,7 @@ async function run(demo) {
   await press('New event', 'link');
   await write({ Title: 'The Seagull' });
   await press('Next: add performances', 'link');
-  await press('Several performances');
+  await press('By weekday');
   await write({ From: '2099-03-02', Until: '2099-03-29', 'Sales open': '2099-01-10T10:00' });
   for (const day of ['Wed', 'Thu', 'Fri', 'Sat']) await press(day);
   await press('Add a matinee');
@@ -86,8 +86,8 @@ async function run(demo) {
     reason: 'House seats',
   });
   await press(/^Performances$/, 'link');
-  await press('One performance');
-  await write({ Date: '2099-04-01' });
+  await press('In a calendar');
+  await press(/ 1 April 2099/);
   await press('Add 1 performance');
   await page.getByText('1 performance added.').waitFor();
   await press('Select all', 'checkbox');

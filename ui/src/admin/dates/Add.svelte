@@ -1,4 +1,4 @@
-<!-- New dates: one, a run, or copies of others. What would be made is listed before it is made; each can be left out. -->
+<!-- New dates: ticked days, a run, or copies of others. What would be made is listed before it is made; each can be left out. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
@@ -9,6 +9,7 @@
   import { grouped } from '../../parts/grouped';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
+  import { today } from '../days';
   import { Query } from '../kit/query.svelte';
   import { pricesOf, type Priced, takenOver } from '../prices/sheet';
   import Refusal from '../Refusal.svelte';
@@ -42,7 +43,7 @@
     return of?.ends_at ? String(minutesBetween(of.starts_at, of.ends_at)) : undefined;
   });
   const fresh = (): Form => ({
-    how: event.timed_entry ? 'slots' : last ? 'run' : 'one', day: '', until: '', rules: [{ time: usual, days: [] }], slots: { every: 30, first: '10:00', last: '17:00', days: [] }, of: event.id, shift: String(SEASON), first: '',
+    how: event.timed_entry ? 'slots' : 'days', days: [], day: '', until: '', rules: [{ time: usual, days: [] }], slots: { every: 30, first: '10:00', last: '17:00', days: [] }, of: event.id, shift: String(SEASON), first: '',
     venue: last?.venue ?? venues[0]?.id ?? '', plan: last?.plan ?? '', capacity: '', lasts: runLength ?? '120', selling: { ...USUAL }, now: false, without: [],
   });
   let form: Form = $state({ ...untrack(fresh), ...stored<Partial<Form>>(kept, {}, visit) });
@@ -55,15 +56,16 @@
   $effect(() => store(kept, $state.snapshot(form), visit));
 
   /** Whoever has dates comes for those more often than for new ones. */
-  opened = untrack(() => !last || !!form.day || !!form.first);
+  opened = untrack(() => !last || form.days.length > 0 || !!form.day || !!form.first);
   function choose(how: Form['how']): void {
     if (!last && (how === 'slots') !== (form.how === 'slots')) [form.plan, form.lasts] = how === 'slots' ? [ROOM, '60'] : [plans?.[0]?.id ?? ROOM, '120'];
-    if (how === 'one' && form.how !== how) form.rules = form.rules.slice(0, 1);
+    if (how === 'days' && form.how !== how) form.rules = form.rules.slice(0, 1);
     [opened, form.how] = [!opened || form.how !== how || !last, how];
   }
 
   const venue = $derived(venues.find((of) => of.id === form.venue));
   const zone = $derived(venue?.zone ?? 'UTC');
+  const lastDay = $derived(dates.findLast(takesPlace)?.local_starts_at.slice(0, 10) ?? '');
 
   // The input is an object, so that a form that is reset reads the plans again: adding dates may have created one.
   const offered = new Query(() => (form.venue ? { of: form.venue } : undefined), async ({ of }) => {
@@ -179,7 +181,7 @@
           await blocks.send();
         }
       }
-      form = { ...form, day: '', until: '', first: '', without: [] };
+      form = { ...form, days: [], day: '', until: '', first: '', without: [] };
       wantedTwice = [];
       // The page about prices may come next: then nothing of this one goes on.
       store(kept, $state.snapshot(form), visit);
@@ -195,7 +197,7 @@
 <svelte:window onbeforeunload={(e) => { if (work.busy) e.preventDefault(); }} />
 <section class="card" aria-labelledby="add">
   <header><h2 id="add">{word('dates.add')}</h2>
-    <span class="either push" role="group" aria-labelledby="add">{#each ['one', 'run', 'slots', 'copy'] as const as how (how)}<button type="button" aria-pressed={opened && form.how === how} onclick={() => choose(how)}>{word(`dates.how.${how}`)}</button>{/each}</span></header>
+    <span class="either push" role="group" aria-labelledby="add">{#each ['days', 'run', 'slots', 'copy'] as const as how (how)}<button type="button" aria-pressed={opened && form.how === how} onclick={() => choose(how)}>{word(`dates.how.${how}`)}</button>{/each}</span></header>
   {#if opened}<form class="in stack" onsubmit={(e) => { e.preventDefault(); void add(); }}>
     {#if form.how === 'copy'}
       <div class="run">
@@ -205,7 +207,7 @@
       </div>
       <p class="small dim">{source.length ? word(Number(form.shift) % 7 ? 'dates.copy.other' : 'dates.copy.same', { n: source.length }) : word('dates.copy.none')} {source.length ? word('dates.copy.also') : ''}</p>
     {:else}
-      <When bind:form />
+      <When bind:form from={lastDay > today(zone) ? lastDay : today(zone)} />
       <div class="run">
         <label class="field"><span>{word('dates.venue')}</span><select bind:value={form.venue}>{#each venues as of (of.id)}<option value={of.id}>{of.name}{of.city ? `, ${of.city}` : ''}</option>{/each}</select></label>
         <label class="field"><span>{word('dates.plan')}</span>
@@ -218,7 +220,7 @@
       <details><summary>{word('dates.selling')}</summary><Selling bind:of={form.selling} /></details>
       {@const walls = wallsOf(form)}
       {#if !walls}<p class="note warn" role="status">{word('dates.too-many', { n: STARTS_MAX })}</p>
-      {:else if !walls.length && form.day && form.until}<p class="dim" role="status">{word('dates.no-times')}</p>
+      {:else if !walls.length && form.how !== 'days' && form.day && form.until}<p class="dim" role="status">{word('dates.no-times')}</p>
       {:else if walls.length && form.plan === ROOM && !form.capacity}<p class="dim" role="status">{word('dates.no-capacity')}</p>{/if}
     {/if}
 

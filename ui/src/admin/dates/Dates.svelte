@@ -95,7 +95,14 @@
     currency = currencyOf(all[0] ?? { price_tiers: [] }) ?? currency;
     elsewhere = all.filter(takesPlace).map(slotOf);
   }
-  onMount(load);
+  onMount(async () => {
+    await load();
+    const wanted = new URLSearchParams(here.query).get('postponed');
+    const of = dates.find((one) => one.id === wanted && one.state === 'postponed');
+    if (!of) return;
+    go(isOver(of) ? `${here.path}?past` : here.path, true);
+    [chosen, form] = [new Set([of.id]), newForm('postponed', [of])];
+  });
   followPending(load);
 
   async function applied(rows: Row[]): Promise<void> {

@@ -1,11 +1,12 @@
-<!-- The days and times of new performances: one day, a run whose times each have their weekdays, or time slots. -->
+<!-- The days and times of new performances: ticked days, a run whose times each have their weekdays, or time slots. -->
 <script lang="ts">
   import { date } from '../../i18n/format';
+  import Calendar from './Calendar.svelte';
   import { type Weekday, WEEKDAYS } from './rules';
   import type { Form } from './series';
   import { word } from 'texts:admin-dates';
 
-  let { form = $bindable() }: { form: Form } = $props();
+  let { form = $bindable(), from }: { form: Form; from: string } = $props();
   const RULES_MAX = 24;
   const dayName = (nth: number, weekday: 'short' | 'long') => date(`2024-01-0${nth + 1}T12:00:00Z`, 'UTC', { weekday });
   // The second time of a run is usually a Saturday matinee.
@@ -32,16 +33,16 @@
   </div>
 {/snippet}
 
-<div class="line">
-  <label class="field">
-    <span>{word(form.how === 'one' ? 'dates.day' : 'dates.from')}</span> <input type="date" bind:value={form.day} />
-  </label>
-  {#if form.how !== 'one'}
+{#if form.how === 'days'}
+  <Calendar bind:days={form.days} {from} />
+{:else}
+  <div class="line">
+    <label class="field"><span>{word('dates.from')}</span> <input type="date" bind:value={form.day} /></label>
     <label class="field">
       <span>{word('dates.until')}</span> <input type="date" min={form.day} bind:value={form.until} />
     </label>
-  {/if}
-</div>
+  </div>
+{/if}
 {#if form.how === 'slots'}
   <div class="line">
     <label class="field">

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { copied, type Form, made, type Showtime, sellingOf, USUAL, wallsOf } from './series';
 
-const form: Form = { how: 'run', day: '2027-02-02', until: '2027-02-11', rules: [{ time: '19:30', days: ['tue', 'sat'] }, { time: '', days: [] }, { time: '19:30', days: ['sat'] }, { time: '15:00', days: ['sun'] }], slots: { every: 30, first: '10:00', last: '17:00', days: [] }, of: '', shift: '', first: '', venue: '', plan: '', capacity: '', lasts: '120', selling: { ...USUAL, ends: '60' }, now: false, without: [] };
+const form: Form = { how: 'run', days: ['2027-02-02'], day: '2027-02-02', until: '2027-02-11', rules: [{ time: '19:30', days: ['tue', 'sat'] }, { time: '', days: [] }, { time: '19:30', days: ['sat'] }, { time: '15:00', days: ['sun'] }], slots: { every: 30, first: '10:00', last: '17:00', days: [] }, of: '', shift: '', first: '', venue: '', plan: '', capacity: '', lasts: '120', selling: { ...USUAL, ends: '60' }, now: false, without: [] };
 
 test('a run has its days, each time once, and the minutes', () => {
   expect(made(form, { plan: 'p' })).toEqual({ showtime: { plan: 'p' }, extra: ['2027-02-02T19:30', '2027-02-06T19:30', '2027-02-07T15:00', '2027-02-09T19:30'], duration_minutes: 120, sales_end_minutes_before: 60 });
-  expect(made({ ...form, how: 'one', lasts: '', selling: USUAL }, {})).toEqual({ showtime: {}, extra: ['2027-02-02T15:00', '2027-02-02T19:30'] });
+  expect(made({ ...form, how: 'days', lasts: '', selling: USUAL }, {})).toEqual({ showtime: {}, extra: ['2027-02-02T15:00', '2027-02-02T19:30'] });
 });
 
 test('what is not filled in yet makes nothing', () => {

@@ -1,4 +1,4 @@
-//! The dates that staff are about to make, as the interface takes them: one, a run, or copies of others on other days.
+//! The dates that staff are about to make, as the interface takes them: ticked days, a run, or copies of others on other days.
 import type { Schemas } from '../../api/client';
 import { movedPresales } from '../presales/rows';
 import { addDays, atClock, minutesBetween, wallOf } from '../wall';
@@ -14,7 +14,8 @@ export const USUAL: Selling = { opens: '', ends: '', order: '', buyer: '', baske
 
 /** What the form has. `without` are wall times that staff took out, each after the number of its series. */
 export type Form = {
-  how: 'one' | 'run' | 'slots' | 'copy';
+  how: 'days' | 'run' | 'slots' | 'copy';
+  days: string[];
   day: string; until: string; rules: Rule[]; slots: SlotRule;
   of: string; shift: string; first: string;
   venue: string; plan: string; capacity: string; lasts: string;
@@ -35,12 +36,13 @@ export function sellingOf(of: Selling, opens: string | undefined): Record<string
 }
 
 /** The wall times that the form asks for; undefined if there are too many. */
-export function wallsOf({ how, day, until, rules, slots }: Form): string[] | undefined {
-  if (how === 'one') return startsOf(day, day, rules.map(({ time }) => ({ time, days: [] })));
+export function wallsOf({ how, days, day, until, rules, slots }: Form): string[] | undefined {
+  const daily = rules.map(({ time }) => ({ time, days: [] }));
+  if (how === 'days') return days.flatMap((one) => startsOf(one, one, daily) ?? []);
   return startsOf(day, until, how === 'slots' ? slotRules(slots) : rules);
 }
 
-/** One date or a run, on a stage and at prices that are settled. */
+/** Ticked days or a run, on a stage and at prices that are settled. */
 export function made(form: Form, common: Record<string, unknown>): Series | undefined {
   const extra = wallsOf(form);
   if (!extra?.length) return undefined;

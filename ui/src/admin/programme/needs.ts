@@ -24,7 +24,7 @@ export function needsOf(dates: Listed[], now: number): Need[] {
       else needs.set(key, { kind, date, n, href });
     };
     if (is === 'cancelled' && date.places.sold && !isChoosing(date, now)) of('refund', date.id, date.places.sold, `/admin/house/${date.id}`);
-    else if (is === 'postponed') of('date', date.id, 1, `/admin/dates/${date.event}`);
+    else if (is === 'postponed') of('date', date.id, 1, `/admin/dates/${date.event}?postponed=${date.id}`);
     else if (is === 'draft' && !isOver(date, now)) of('draft', `draft ${date.event}`, 1, addressOf({ ...NOTHING, month: dayOf(date).slice(0, 7), state: 'draft', event: date.event }));
     else if (is === 'hidden') of('hidden', `hidden ${date.event}`, 1, `/admin/event/${date.event}`);
   }

@@ -21,7 +21,7 @@ test('what can be sold is sold; a full house is not, and at what is over nobody 
 
 test('a date that is called off leads to its refunds, a postponed one to its new date', () => {
   expect(first(date({ state: 'cancelled' }))).toMatchObject({ href: '/admin/house/sht_1', name: 'programme.refund', n: 90 });
-  expect(first(date({ state: 'postponed' }))?.href).toBe('/admin/dates/evt_1');
+  expect(first(date({ state: 'postponed' }))?.href).toBe(`/admin/dates/evt_1?postponed=${date({}).id}`);
 });
 
 test('a draft says what is missing, prices first', () => {

@@ -52,7 +52,7 @@ export function ways(date: Entry, now: number, categories?: string[]): Way[] {
   const slots: Way[] | undefined = date.slots && [{ key: 'h', href: slotsHref(date, now), name: 'programme.slots', n: date.slots.length }];
   if (slots && (is === 'cancelled' || is === 'postponed')) return slots;
   if (is === 'cancelled') return [{ ...house, name: date.places.sold ? 'programme.refund' : 'programme.refunds', n: date.places.sold }, orders];
-  if (is === 'postponed') return [{ key: '', href: `/admin/dates/${date.event}`, name: 'programme.newdate' }, house, orders];
+  if (is === 'postponed') return [{ key: '', href: `/admin/dates/${date.event}?postponed=${date.id}`, name: 'programme.newdate' }, house, orders];
   const sell: Way[] = is === 'on_sale' || is === 'later' ? [{ key: 's', href: `/admin/sale/${date.id}`, name: 'programme.sell' }] : [];
   const door: Way[] = is === 'over' ? [] : [{ key: 'd', href: `/admin/door/${date.id}`, name: 'programme.door' }];
   return [...(lacks ? [lacks] : sell), ...(slots ?? [house, orders]), ...door];
