@@ -1,7 +1,7 @@
 // Extras and donations for staff: setting them up, selling them at the desk, handing them out and refunding them.
 import assert from 'node:assert/strict';
 import { button, clerk, focused, hold, look, nav, openSetting, printed, shows } from './clerk.mjs';
-import { api } from './demo.mjs';
+import { api, until } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 
@@ -68,7 +68,16 @@ export const staffExtras = (demo) => ({
     const { page, call, open, event, showtime, cash } = await openHouse(demo, 'Open Mic');
     await setUp(page, 'Open Mic');
     await open(`event/${event}`);
-    await page.locator('[data-event-extras]').getByRole('link', { name: 'Wine' }).waitFor();
+    await page.locator('[data-event-extras]').getByRole('checkbox', { name: 'Wine', checked: true }).waitFor();
+
+    await open('event/new');
+    await page.getByLabel(/^Title/).fill('Matinee');
+    await page.getByText('Your usual extras have been added.').waitFor();
+    const eventsWithWine = async () => (await call('GET', '/extras')).items[0].events.length;
+    assert.equal(await eventsWithWine(), 2);
+    await look(page, 'usual-extras');
+    await page.getByLabel('Wine').uncheck();
+    await until('the new event has no wine', async () => (await eventsWithWine()) === 1);
 
     await open(`desk/${showtime}`);
     await hold(page, 2);

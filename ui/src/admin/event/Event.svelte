@@ -8,6 +8,7 @@
   import Confirm from '../Confirm.svelte';
   import { houseZone } from '../days';
   import ExtrasOfEvent from '../extras/OfEvent.svelte';
+  import { addUsualExtras } from '../extras/usual';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -70,6 +71,8 @@
   const copy = () => copying.do(async () => {
     asksCopy = false;
     const made = await editing.copy(word('event.copy.title', { title: editing.fields.title.trim() }).slice(0, 200));
+    // The copy exists by now, and its page shows which extras it has.
+    await addUsualExtras(made, editing.id).catch(() => undefined);
     go(hasDates && copiesDates ? `/admin/dates/${made}?copy=${editing.id}` : `/admin/event/${made}`);
   });
   const status = $derived.by(() => {
@@ -110,7 +113,7 @@
       <Sale {editing} />
       <Exchanges {editing} />
       <Questions {editing} />
-      {#if editing.id}<ExtrasOfEvent event={editing.id} />{/if}
+      {#if editing.id}<ExtrasOfEvent event={editing.id} isNew={!of} />{/if}
       <Venues {dates} />
       {#if editing.id}<PromoterLink event={editing.id} />{/if}
     </div>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { draftOf, emptyDraft, readDraft } from './extra';
+import { draftOf, emptyDraft, readDraft, usualAmong } from './extra';
 
 const wine = { ...emptyDraft('EUR', ['evt_1']), name: ' Wine ', price: '6,50', vat: '20' };
 
@@ -40,4 +40,14 @@ test('each field that cannot be read is named', () => {
   ];
   const { faults } = readDraft({ ...wine, name: '', price: '', vat: '101', stock: '-1', closes: '1.5', variants });
   expect(faults).toEqual(['name', 'price', 'variant.0.price', 'variant.1.name', 'vat', 'stock', 'closes']);
+});
+
+test('an extra is usual if it is on sale with most events', () => {
+  const wine = { events: ['a', 'b'], offered: true };
+  const others = [
+    { events: ['a', 'past'], offered: true },
+    { ...wine, offered: false },
+  ];
+  expect(usualAmong([wine, ...others], ['a', 'b', 'c'])).toEqual([wine]);
+  expect(usualAmong([wine], [])).toEqual([]);
 });

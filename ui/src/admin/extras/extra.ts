@@ -87,3 +87,7 @@ export function readDraft(draft: Draft): { body: Schemas['NewExtra']; faults: Fa
   };
   return { body, faults };
 }
+
+/** The extras on sale that more than half of these events have, which leaves out one production's own programme. */
+export const usualAmong = <T extends Pick<Schemas['Extra'], 'events' | 'offered'>>(extras: T[], ids: string[]): T[] =>
+  extras.filter(({ events, offered }) => offered && ids.filter((id) => events.includes(id)).length * 2 > ids.length);
