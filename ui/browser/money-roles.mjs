@@ -1,6 +1,6 @@
 // Who may move money: the box office gives reasons for unusual refunds, and the accountant does the bank work.
 import assert from 'node:assert/strict';
-import { button, clerk, look, nav } from './clerk.mjs';
+import { button, clerk, hold, look, nav } from './clerk.mjs';
 import { smallHouse } from './small-house.mjs';
 
 export const moneyRoles = (demo) => ({
@@ -17,9 +17,8 @@ export const moneyRoles = (demo) => ({
     await look(page, 'unusual-refund');
     await button(dialog, 'Cancel order').click();
     await button(dialog, 'Cash').click();
-    await button(dialog, /^Pay out/).click();
     await dialog.getByText('isn’t going back the way it was paid').waitFor();
-    await dialog.getByLabel('Reason').and(page.locator(':focus')).fill('Card left at home');
+    await dialog.getByLabel('Reason').fill('Card left at home');
     await button(dialog, /^Pay out/).click();
     await dialog.waitFor({ state: 'detached' });
 
@@ -29,6 +28,22 @@ export const moneyRoles = (demo) => ({
     await list.getByRole('row', { name: /Robin Ash Ticket used Taken ill €45.00/ }).waitFor();
     await list.getByRole('row', { name: /Paid out another way Card left at home/ }).waitFor();
     await look(manager, 'unusual-refunds');
+  },
+
+  'orders: undoing a sale whose ticket has been used needs a typed reason': async () => {
+    const { owner, showtime, call } = await smallHouse(demo, 'Undone');
+    const page = await clerk(demo, `/admin/desk/${showtime}`, owner);
+    await hold(page, 1);
+    await page.keyboard.press('Enter');
+    const order = await call('GET', `/orders/${await page.locator('[data-sold]').getAttribute('data-sold')}`);
+    await call('POST', `/showtimes/${showtime}/scans`, { ticket: order.tickets[0].id });
+    await button(page, /^Undo/).click();
+    const dialog = page.getByRole('dialog');
+    assert.equal(await dialog.getByLabel('Reason').inputValue(), '');
+    assert.ok(await dialog.locator('.call-off').isDisabled());
+    await dialog.getByLabel('Reason').fill('Left at once');
+    await dialog.locator('.call-off').click();
+    await button(dialog, /^Pay out/).waitFor();
   },
 
   'orders: an exchange that returns a card payment in cash needs a reason': async () => {

@@ -53,7 +53,6 @@
   const undone = $derived({ tickets: order.tickets.filter(({ state }) => state === 'valid').map(({ id }) => id), lines: refundableLines(order).map(({ line }) => ({ line })) });
   const preview = refundPreview(() => (asks === 'undo' && stands && !work.busy ? { order: order.id, body: undone } : undefined));
   const justification = new Justification({ choices: () => undone, previewed: () => preview.value?.unusual });
-  justification.reason = word('desk.undo.reason');
 
   const keepsSeats = () => sold.isRenewal && cluster.now() - Date.parse(order.placed_at) < RENEWAL_UNDO_MS;
 
@@ -70,14 +69,16 @@
   }
   async function cancel(): Promise<void> {
     const params = { path: { order: order.id } };
-    await work.do(async () => {
-      const reason = justification.reason.trim() || word('desk.undo.reason');
+    // Only an undo that is known to be ordinary gets the standard reason.
+    const reason = justification.reason.trim() || (preview.isCurrent ? word('desk.undo.reason') : '');
+    await work.do(() => justification.attempt(async () => {
       const body = { ...undone, keep_fees: false, to_gift_voucher: false, donate_to: null, reason };
       // Cancelling would leave the donations and the gift voucher.
       if (body.lines.length) await given(client.POST('/api/v1/orders/{order}/refunds', { params, body }));
       else await given(client.POST('/api/v1/orders/{order}/cancel', { params, body: { reason } }));
       order = await given(client.GET('/api/v1/orders/{order}', { params }));
-    });
+    }));
+    if (justification.wasRefused && !work.problem) return;
     if (due) asks = 'payout';
     else close();
   }
@@ -106,7 +107,7 @@
 {#if asks === 'invoice'}<IssueInvoice {order} ondone={(issued) => { invoice = issued; close(); }} onno={close} />
 {:else if asks === 'payout' && due}<PayOut {order} refund={due} ondone={(now) => { close(); order = now; }} onno={close} />
 {:else if asks === 'undo'}
-  <Confirm title={word('desk.undo.sure')} does={tell('cancel')} grave busy={work.busy} onyes={cancel} onno={close}>
+  <Confirm title={word('desk.undo.sure')} does={tell('cancel')} grave busy={work.busy} ready={!justification.isMissing} onyes={cancel} onno={close}>
     <p><Filled text={word(keepsSeats() ? 'desk.undo.renewal' : 'desk.undo.places')} places={placesIn(withSeasonSeatsOnce(order))} /> {#if !order.unpaid}<Filled text={word('desk.undo.back')} amount={total} />{/if}</p>
     {#if lines.length}<p>{word('desk.undo.lines', { lines: lines.join(' · ') })}</p>{/if}
     {#if order.unpaid}<InvoiceEffect amount={order.total} unpaid={order.unpaid} />{/if}

@@ -16,7 +16,7 @@
   import Refusal from '../Refusal.svelte';
   import { Justification } from '../unusual/justification.svelte';
   import Reason from '../unusual/Reason.svelte';
-  import { inMoney, usualPayout } from './owed';
+  import { inMoney, isOtherMethod, usualPayout } from './owed';
   import { word } from 'texts:admin-orders';
 
   type Props = { order: Schemas['Order']; refund: Schemas['Refund']; ondone: (order: Schemas['Order']) => void; onno: () => void };
@@ -24,7 +24,10 @@
   const [work, once, till] = [new Work(), new Once(), new OwnTill()];
   const due = $derived(inMoney(refund));
   const payment = new Payment({ due: () => due, ways: () => ['cash', 'card', 'transfer', 'gift'], till, out: true });
-  const justification = new Justification({ choices: () => payment.tenders.map(({ method, amount }) => [method, amount]) });
+  const justification = new Justification({
+    choices: () => payment.tenders.map(({ method, amount }) => [method, amount]),
+    previewed: () => (isOtherMethod(order, payment.tenders) ? ['other_method'] : []),
+  });
   const hasFailed = $derived(refund.state === 'failed');
   onMount(() => payment.propose(hasFailed ? [{ method: 'transfer', amount: due.amount }] : usualPayout(order, due.amount)));
 

@@ -67,3 +67,11 @@ export function usualPayout(order: Order, amount: number, creditsVouchers = fals
   take('cash', rest);
   return parts;
 }
+
+/** Whether cash or a card would pay out an order that was only ever paid in another of the desk's ways.
+    The server, which also compares the amounts, has the last word. */
+export function isOtherMethod({ payments, invoice_payments: later }: Order, tenders: Pick<Part, 'method'>[]): boolean {
+  const used = [...payments.map(({ kind }) => kind), ...(later ?? []).map(({ method }) => method)];
+  const isUnused = (method: Part['method']) => ['cash', 'card'].includes(method) && !used.includes(method);
+  return used.length > 0 && used.every(Boolean) && tenders.some(({ method }) => isUnused(method));
+}

@@ -39,7 +39,7 @@
 
   function ask(): void {
     [isAsking, chosen, work.problem] = [true, kept.map(({ line }) => line), undefined];
-    justification.reason = word('dispute.void.reason');
+    justification.reason = '';
   }
   async function takeBack(): Promise<void> {
     const reason = justification.reason.trim() || word('dispute.void.reason');
