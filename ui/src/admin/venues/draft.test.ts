@@ -24,3 +24,7 @@ test('a category for the rows behind takes half of the last one’s, and keeps i
 });
 
 test('every hall to begin with can be drawn', () => expect(HALLS.map((hall) => hallOf(planOf(HALL[hall]()))?.places.length)).toEqual([240, 440, 0]));
+
+test('no hall to begin with numbers its seats odd and even', () => {
+  expect(HALLS.flatMap((hall) => HALL[hall]().sections).map(({ numbering }) => numbering)).not.toContain('odd_even');
+});

@@ -63,8 +63,8 @@ export const HALL: Record<Hall, () => Draft> = {
   balcony: () => ({
     name: word('venues.hall'),
     sections: [
-      section(word('venues.stalls'), { rows: 14, seats: '24', aisles: '12', curve: 30, numbering: 'odd_even', categories: [{ category: word('venues.best'), to: 5 }, { category: word('venues.usual'), to: 0 }] }),
-      section(word('venues.balcony'), { rows: 4, seats: '26', aisles: '13', curve: 30, numbering: 'odd_even', categories: [{ category: word('venues.balcony'), to: 0 }] }),
+      section(word('venues.stalls'), { rows: 14, seats: '24', aisles: '12', curve: 30, categories: [{ category: word('venues.best'), to: 5 }, { category: word('venues.usual'), to: 0 }] }),
+      section(word('venues.balcony'), { rows: 4, seats: '26', aisles: '13', curve: 30, categories: [{ category: word('venues.balcony'), to: 0 }] }),
     ],
     areas: [],
   }),
