@@ -132,6 +132,17 @@ export const staffRenewal = (demo) => ({
     await nav(page, 'Waitlist');
     await page.getByText('Nobody is waiting.').waitFor();
     await look(page, 'renewal-waitlist');
+    await button(page, 'Add…').click();
+    await button(dialog, 'Add customer').click();
+    const newCustomer = page.getByRole('dialog', { name: 'Add customer' });
+    await newCustomer.getByLabel('Name', { exact: true }).fill('Nora Newcomer');
+    await button(newCustomer, 'Save').click();
+    await newCustomer.waitFor({ state: 'detached' });
+    await dialog.locator('.button.main').click();
+    await dialog.waitFor({ state: 'detached' });
+    // There are free seats, so she leaves the waitlist with an offer at once.
+    const rights = await house.call('GET', `/seat-rights?package=${page.url().match(/pkg_\w+/)[0]}`);
+    assert.equal(rights.items.find(({ name }) => name === 'Nora Newcomer').state, 'offered');
 
     await page.goto(`${demo.url}/admin/customer/${theo.customer}`);
     await page.locator('[data-rights]').getByText('House 1 7, 8').waitFor();

@@ -71,6 +71,10 @@ export const staffSubscriptions = (demo) => ({
       await scan(code, 'Already used');
       await page.context().setOffline(false);
       await until('the scan is uploaded', async () => (await read(`/showtimes/${showtime}/attendance`)).came === 1);
+
+      await house.call('PATCH', `/events/${(await read(`/showtimes/${showtime}`)).event}`, { state: 'archived' });
+      await page.goto(`${demo.url}/admin/subscription/${first.package}`);
+      await page.locator('[data-problem]').getByText('Sales stop while').waitFor();
       assert.deepEqual(page.complaints, []);
     },
 });

@@ -1,10 +1,11 @@
-<!-- Asks for an existing customer. -->
+<!-- Asks for a customer. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
   import Refusal from '../Refusal.svelte';
   import { contactLine, type Customer, customerName } from './customer';
+  import Edit from './Edit.svelte';
   import NameField from './NameField.svelte';
   import { word } from 'texts:admin-customers';
 
@@ -13,19 +14,23 @@
     does: string;
     hint?: string;
     except?: string;
+    /** Offers to add somebody who is not a customer yet. */
+    mayAdd?: boolean;
     /** More fields, below the customer. */
     children?: Snippet;
     onchosen: (customer: Customer) => unknown;
     onno: () => void;
   };
-  let { title, does, hint, except, children, onchosen, onno }: Props = $props();
+  let { title, does, hint, except, mayAdd, children, onchosen, onno }: Props = $props();
   const work = new Work();
+  let isAdding = $state(false);
   let typed = $state('');
   let chosen: Customer | undefined = $state.raw();
 </script>
 
 <Confirm
   {title}
+  titleId="choose-title"
   {does}
   ready={!!chosen}
   busy={work.busy}
@@ -36,12 +41,16 @@
     <NameField label={word('cus.search')} isSearch {except} bind:value={typed} onpick={(one) => (chosen = one)} />
     {#if chosen}<p class="note" role="status">
         <strong>{customerName(chosen)}</strong><br />{contactLine(chosen)}
-      </p>{/if}
+      </p>
+    {:else if mayAdd}
+      <div><button class="button" type="button" onclick={() => (isAdding = true)}>{word('cus.add')}</button></div>
+    {/if}
     {@render children?.()}
     {#if hint}<p class="dim">{hint}</p>{/if}
     {#if work.problem}<Refusal problem={work.problem} />{/if}
   </div>
 </Confirm>
+{#if isAdding}<Edit onsaved={(saved) => ([chosen, isAdding] = [saved, false])} onno={() => (isAdding = false)} />{/if}
 
 <style>
   /* The suggestions need room inside the dialog. */

@@ -68,6 +68,7 @@
     title={word('renew.wait.title')}
     does={word('renew.wait.do')}
     hint={word('renew.wait.hint')}
+    mayAdd
     onchosen={add}
     onno={() => (wanted = undefined)}
   >

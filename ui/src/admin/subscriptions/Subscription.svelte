@@ -111,8 +111,11 @@
   </Head>
   <Tabs {id} current="tickets" />
   {#if work.problem}<Refusal problem={work.problem} />
-  {:else if problem}<div class="note warn" data-problem>
-      <p><strong>{word('subs.problem')}</strong><br />{problem}</p>
+  {:else if problem || (subscription.state === 'on_sale' && subscription.sale === 'unavailable')}<div
+      class="note warn"
+      data-problem
+    >
+      <p><strong>{word('subs.problem')}</strong><br />{problem ?? word('subs.problem.other')}</p>
     </div>{/if}
   {#if live.problem && subscription.home}<Refusal problem={live.problem} retry={() => location.reload()} />{/if}
   <dl class="figures">
