@@ -1,4 +1,5 @@
 // What the clerk asks for on the date that is open, beside what is held for it.
+/* eslint-disable svelte/prefer-svelte-reactivity -- the sets here are replaced, never changed */
 import type { Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
 import type { Problem } from '../../api/problem';
