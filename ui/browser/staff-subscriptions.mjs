@@ -72,7 +72,9 @@ export const staffSubscriptions = (demo) => ({
       await page.context().setOffline(false);
       await until('the scan is uploaded', async () => (await read(`/showtimes/${showtime}/attendance`)).came === 1);
 
-      await house.call('PATCH', `/events/${(await read(`/showtimes/${showtime}`)).event}`, { state: 'archived' });
+      const showtimes = [{ id: last, patch: { state: 'cancelled' }, include: true }];
+      const { fingerprint } = await house.call('POST', '/showtime-changes/preview', { showtimes });
+      await house.call('POST', '/showtime-changes', { showtimes, fingerprint });
       await page.goto(`${demo.url}/admin/subscription/${first.package}`);
       await page.locator('[data-problem]').getByText('Sales stop while').waitFor();
       assert.deepEqual(page.complaints, []);
