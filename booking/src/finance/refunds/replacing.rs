@@ -31,7 +31,7 @@ pub(crate) fn replace(
     ids: &[TicketId],
 ) -> Result<(), Rejection> {
     for id in ids.iter().unique() {
-        let order = state.order_of_ticket(*id).and_then(|order| state.order_in_memory(order.id));
+        let order = state.order_of_ticket(*id);
         let order =
             order.filter(|order| order.organization == organization).cloned().ok_or(Conflict::NothingToRefund)?;
         let tickets =

@@ -14,6 +14,7 @@ use crate::customers::CustomerDetails;
 use crate::customers::importing::{self, ImportedCustomer, RowOutcome};
 use crate::finance::refunds::replacing;
 use crate::ids::{RightId, TicketId};
+use crate::operations::archive::ArchiveKey;
 use crate::selling::orders::TicketPlace;
 use crate::selling::packages::{self, Package, PackageDates, SeasonSeat};
 use crate::state::{Context, State};
@@ -146,6 +147,9 @@ pub(crate) fn import(
             return Err(Conflict::SalesClosed.into());
         }
     }
+    let replaced = c.rows.iter().flat_map(|row| row.replaces.as_deref().unwrap_or_default());
+    let archived = replaced.filter(|id| state.order_of_ticket(**id).is_none());
+    state.require_in_memory(archived.map(|id| ArchiveKey::Ticket(*id)).collect::<Vec<_>>())?;
     let import = |row| import_replacing(state, cx, &package, row).unwrap_or_else(RowOutcome::Refused);
     let outcomes = c.rows.iter().map(import).collect();
     if c.is_last {
