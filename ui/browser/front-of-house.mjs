@@ -50,7 +50,10 @@ export const frontOfHouse = (demo) => ({
       assert.equal((await call('GET', `/showtimes/${showtime}/blocks`)).items[0].release_minutes_before, 90);
 
       await nav(page, 'Front of house');
+      const toCollect = page.locator('[data-list=pickups] [data-left]');
+      await shows(toCollect, '2');
       await button(page, 'Hand over: Ida Marsh').click();
+      await shows(toCollect, '1');
       await button(page, 'Undo: Ida Marsh').click();
       await button(page, 'Hand over: Ida Marsh').click();
       await page.getByText('Collected', { exact: true }).waitFor();
@@ -67,6 +70,9 @@ export const frontOfHouse = (demo) => ({
       await nav(page, 'Front of house');
       await page.getByText('Bo Reed').waitFor();
       assert.doesNotMatch(await page.locator('main').innerText(), /7946|late train|€|Hand over|Undo/);
+      await signIn(demo, page, await house.member('accountant'));
+      await page.goto(`${demo.url}/admin/interval/${showtime}`);
+      await page.getByText('Nobody has ordered extras').waitFor();
       assert.deepEqual([refused, page.complaints], [[], []]);
     },
 

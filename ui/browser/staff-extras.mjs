@@ -119,8 +119,10 @@ export const staffExtras = (demo) => ({
     };
     const toCollect = page.locator('[data-totals] td:last-child');
     await open(`door/${showtime}`);
-    await page.getByRole('link', { name: 'Extras' }).click();
+    await page.getByRole('link', { name: 'Front of house' }).click();
     await shows(toCollect, '2', '1');
+    await open(`interval/${showtime}`);
+    await button(page, 'Scan for extras').click();
     await scan(tickets[0]);
     await verdict('ok').getByText('2 × Wine, red').waitFor();
     await shows(toCollect, '0', '0');
@@ -135,7 +137,9 @@ export const staffExtras = (demo) => ({
       .getByText(/Already handed out at \d/)
       .waitFor();
     await look(page, 'interval-again');
-    await page.getByRole('checkbox', { name: '2 × Wine, red' }).uncheck();
+    await page.getByRole('searchbox').fill('wine');
+    await page.getByRole('checkbox', { name: /2 × Wine, red.*Handed out at/ }).uncheck();
+    await page.getByRole('searchbox').fill('');
     await shows(toCollect, '2', '0');
     await page.getByRole('checkbox', { name: '1 × Wine, sparkling' }).uncheck();
     await shows(toCollect, '2', '1');

@@ -20,7 +20,6 @@
   import SeatLabel from './door/SeatLabel.svelte';
   import { oncePerSighting } from './door/sightings';
   import DoorChoice from './DoorChoice.svelte';
-  import ExtrasLink from './interval/Link.svelte';
   import { forgetDoor, keepDoorPage } from './kept-door';
   import { forgetScans } from './late-scans';
   import { isAway, OfflineDoor } from './offline-door.svelte';
@@ -210,7 +209,7 @@
   {@const { event, showtime, zone } = one}
   <Head title={event.title} window="{tell('door')}: {event.title}">
     {#snippet sub()}{dayShort(offline.opensAt ?? showtime.starts_at, zone)}, {#if isTimed}{tell('door.slots')}{:else}<Exact text={time(showtime.starts_at, zone)} />{/if}{/snippet}
-    {#if attendance}<span class="num" data-attendance><strong>{n(attendance.inside)}</strong> {tell('door.inside')} · {tell('door.came', { n: attendance.came, all: attendance.tickets })}</span><ExtrasLink {showtime} /><a class="button" href="/admin/front-of-house/{id}">{tell('front_of_house')}</a>{/if}
+    {#if attendance}<span class="num" data-attendance><strong>{n(attendance.inside)}</strong> {tell('door.inside')} · {tell('door.came', { n: attendance.came, all: attendance.tickets })}</span><a class="button" href="/admin/front-of-house/{id}">{tell('front_of_house')}</a>{/if}
   </Head>
 
   <div class="verdict" bind:this={panel} data-verdict={refused ? 'refused' : last ? (last.ok ? 'ok' : last.offer ? 'ask' : 'no') : 'none'} data-list={offline.ready} class:old={busy} role="status" aria-live="assertive">

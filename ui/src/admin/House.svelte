@@ -20,7 +20,6 @@
   import Confirm from './Confirm.svelte';
   import { seatsIn } from './desk/places';
   import Head from './frame/Head.svelte';
-  import ExtrasLink from './interval/Link.svelte';
   import ChangeBlocks from './house/ChangeBlocks.svelte';
   import Guests from './house/Guests.svelte';
   import Selecting from './house/Selecting.svelte';
@@ -154,9 +153,8 @@
     {#if may('manage')}<a class="button" href="/admin/queue/{id}">{tell('queue')}</a>{/if}
     {#if one.showtime.venue && may('manage')}<a class="button" href="/admin/venue/{one.showtime.venue}">{tell('house.notes')}</a>{/if}
     {#if may('manage')}<a class="button" href="/admin/audience/{id}">{tell('audience.see')}</a>{/if}
-    <ExtrasLink showtime={one.showtime} />
     {#if may('door')}<a class="button" href="/admin/door/{id}">{tell('today.door')}</a>{/if}
-    {#if may('door') && !isOff}<a class="button" href="/admin/front-of-house/{id}">{tell('front_of_house')}</a>{/if}
+    {#if !isOff}<a class="button" href="/admin/front-of-house/{id}">{tell('front_of_house')}</a>{/if}
     {#if may('sell') && !isOff}<a class="button main" href="/admin/sale/{id}">{tell('today.sell')}</a>{/if}
   </Head>
   {#snippet choice()}{#await import('./changes/OfferChoice.svelte') then { default: OfferChoice }}<OfferChoice showtime={one.showtime} ondone={reload} />{/await}{/snippet}

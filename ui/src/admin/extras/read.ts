@@ -14,7 +14,7 @@ export const readOpenFunds = (): Promise<Schemas['Fund'][]> =>
     given(client.GET('/api/v1/funds', { params: { query: { ...query, organization: organization() } } })),
   );
 
-export async function readOffered(showtime: string): Promise<Schemas['OfferedExtra'][]> {
+async function readOffered(showtime: string): Promise<Schemas['OfferedExtra'][]> {
   const params = { path: { showtime } };
   return (await given(client.GET('/api/v1/showtimes/{showtime}/extras', { params }))).items;
 }

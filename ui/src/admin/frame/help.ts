@@ -8,7 +8,7 @@ export const HELP: Record<string, string> = {
   desk: 'guide/desk',
   sale: 'guide/desk',
   door: 'guide/tickets-and-doors',
-  interval: 'guide/selling-extras#hand-extras-out',
+  interval: 'guide/front-of-house',
   'front-of-house': 'guide/front-of-house',
   programme: 'guide/setting-up-a-season',
   event: 'guide/setting-up-a-season',

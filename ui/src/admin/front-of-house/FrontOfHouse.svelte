@@ -12,20 +12,31 @@
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { tell } from 'texts:admin';
+  import Extras from './Extras.svelte';
   import { printSheet } from './print';
+  import Scanner from './Scanner.svelte';
   import Sheet from './Sheet.svelte';
   import { word } from 'texts:admin-front-of-house';
 
-  let { id }: { id: string } = $props();
-  const EVERY_MS = 15_000;
-  let search = $state('');
+  type Lists = { sheet?: Schemas['FrontOfHouse']; extras: Schemas['OrderedExtras'] };
 
-  async function read(showtime: string): Promise<{ shown: Shown; sheet: Schemas['FrontOfHouse'] }> {
-    const reading = given(
-      client.GET('/api/v1/showtimes/{showtime}/front-of-house', { params: { path: { showtime } } }),
-    );
-    const [shown, sheet] = await Promise.all([readShown(showtime), reading]);
-    return { shown, sheet };
+  let { id }: { id: string } = $props();
+  const EVERY_MS = 10_000;
+  let search = $state('');
+  let isScanning = $state(false);
+
+  /** An accountant may read the extras, but not the rest of the sheet. */
+  async function readLists(showtime: string): Promise<Lists> {
+    const params = { path: { showtime } };
+    if (!may('door')) {
+      return { extras: await given(client.GET('/api/v1/showtimes/{showtime}/ordered-extras', { params })) };
+    }
+    const sheet = await given(client.GET('/api/v1/showtimes/{showtime}/front-of-house', { params }));
+    return { sheet, extras: sheet.extras };
+  }
+  async function read(showtime: string): Promise<Lists & { shown: Shown }> {
+    const [shown, lists] = await Promise.all([readShown(showtime), readLists(showtime)]);
+    return { shown, ...lists };
   }
   const evening = new Query(() => id, read, { everyMs: EVERY_MS });
   const { value: page, problem, reload: load } = $derived(evening);
@@ -34,21 +45,26 @@
 <!-- A printout does not show the search, so it must not be narrowed by one. -->
 <svelte:window onbeforeprint={() => flushSync(() => (search = ''))} />
 {#if page}
-  {@const { shown, sheet } = page}
+  {@const { shown, sheet, extras } = page}
   {@const { event, showtime, zone } = shown}
   {#snippet warning()}
     {#if showtime.state === 'cancelled' || showtime.state === 'postponed'}
       <p class="note bad"><strong>{tell(`state.${showtime.state}`)}</strong></p>
     {/if}
   {/snippet}
-  {#snippet paper()}{@render warning()}<Sheet {sheet} {shown} onchange={load} />{/snippet}
+  {#snippet lists(search: string)}
+    {#if sheet}<Sheet {sheet} {shown} {search} onchange={load} />
+    {:else if extras.items.length}<Extras list={extras} {shown} {search} onchange={load} />
+    {:else}<p class="dim">{word('interval.none')}</p>{/if}
+  {/snippet}
+  {#snippet paper()}{@render warning()}{@render lists('')}{/snippet}
   <Head title={event.title} window="{tell('front_of_house')}: {event.title}">
     {#snippet sub()}
       {tell('front_of_house')} · <Exact text={whenOf(showtime)} />
       {#if showtime.doors_at}· <Filled text={word('foh.doors')} time={time(showtime.doors_at, zone)} />{/if}
     {/snippet}
     {#if may('orders')}<a class="button" href="/admin/house/{id}">{tell('today.house')}</a>{/if}
-    <a class="button" href="/admin/door/{id}">{tell('today.door')}</a>
+    {#if may('door')}<a class="button" href="/admin/door/{id}">{tell('today.door')}</a>{/if}
     <button class="button main" type="button" onclick={() => printSheet(tell('front_of_house'), shown, paper)}>
       {word('foh.print')}
     </button>
@@ -56,15 +72,27 @@
   <div class="lists">
     {#if problem}<Refusal {problem} retry={load} />{/if}
     {@render warning()}
-    <input
-      class="input no-print"
-      type="search"
-      autocomplete="off"
-      aria-label={word('foh.find')}
-      placeholder={word('foh.find')}
-      bind:value={search}
-    />
-    <Sheet {sheet} {shown} search={search.trim()} onchange={load} />
+    <div class="row find no-print">
+      <input
+        class="input"
+        type="search"
+        autocomplete="off"
+        aria-label={word('foh.find')}
+        placeholder={word('foh.find')}
+        bind:value={search}
+      />
+      {#if may('door') && (extras.items.length || isScanning)}
+        <button class="button" type="button" aria-expanded={isScanning} onclick={() => (isScanning = !isScanning)}>
+          {word('foh.scan')}
+        </button>
+      {/if}
+    </div>
+    {#if isScanning}
+      <div class="find no-print">
+        {#key id}<Scanner showtime={id} {zone} onchange={load} />{/key}
+      </div>
+    {/if}
+    {@render lists(search.trim())}
   </div>
 {:else if problem}
   <Head title={tell('front_of_house')} />
@@ -76,6 +104,10 @@
     max-inline-size: 64rem;
   }
   input {
+    flex: 1 1 16rem;
+    inline-size: auto;
+  }
+  .find {
     margin-block-end: var(--gap);
   }
 </style>

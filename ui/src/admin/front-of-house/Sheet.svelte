@@ -4,12 +4,12 @@
   import { language } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { seatsIn } from '../desk/places';
-  import { has } from '../fold';
   import ReleaseTime from '../house/ReleaseTime.svelte';
   import { placesInBlock } from '../house/selection';
   import type { Shown } from '../programme';
   import { tell } from 'texts:admin';
-  import { LISTS, listsOf } from './lists';
+  import Extras from './Extras.svelte';
+  import { extrasOf, LISTS, listsOf } from './lists';
   import Party from './Party.svelte';
   import { word } from 'texts:admin-front-of-house';
 
@@ -18,9 +18,7 @@
   const ROWS_NAMED = 12;
   const lists = $derived(listsOf(sheet, search));
   const empty = $derived(LISTS.filter((list) => !sheet[list].length).map((list) => word(`foh.${list}`)));
-  const extras = $derived(
-    sheet.extras.items.filter((one) => has([one.buyer, one.booking_reference, ...one.places].join(' '), search)),
-  );
+  const extras = $derived(extrasOf(sheet.extras, search));
   const figures = $derived([
     ['sold', sheet.places.sold],
     ['came', sheet.came],
@@ -28,8 +26,6 @@
     ['blocked', sheet.places.blocked],
     ['free', sheet.places.free],
   ] as const);
-  const quantities = (lines: { quantity: number; name: string }[]) =>
-    lines.map(({ quantity, name }) => `${quantity} × ${name}`).join(' · ');
 </script>
 
 <div class="stack">
@@ -53,31 +49,16 @@
     <section class="card" data-list={list}>
       <header>
         <h2>{word(`foh.${list}`)}</h2>
-        <span class="dim">{parties.length}</span>
+        <span class="dim" data-left>
+          {parties.filter(({ pickup }) => list !== 'pickups' || pickup !== 'collected').length}
+        </span>
       </header>
       <ul class="plain todo">
         {#each parties as party (party.order ?? party.reservation)}<Party {party} {list} {shown} {onchange} />{/each}
       </ul>
     </section>
   {/each}
-  {#if extras.length}
-    <section class="card" data-list="extras">
-      <header>
-        <h2>{word('foh.extras')}</h2>
-        <a class="button push no-print" href="/admin/interval/{shown.showtime.id}">{word('foh.extras.open')}</a>
-      </header>
-      <ul class="plain todo">
-        {#if !search}<li><strong>{quantities(sheet.extras.totals)}</strong></li>{/if}
-        {#each extras as { order, buyer, booking_reference, places, lines } (order)}
-          <li class="columns">
-            <strong>{buyer || booking_reference}</strong>
-            <span><Exact text={seatsIn(places).join(' · ')} /></span>
-            <span>{quantities(lines)}</span>
-          </li>
-        {/each}
-      </ul>
-    </section>
-  {/if}
+  {#if extras.length}<Extras list={sheet.extras} {shown} {search} {onchange} />{/if}
   {#if search}
     {#if !lists.length && !extras.length}<p class="dim" role="status">{word('foh.find.none')}</p>{/if}
   {:else}

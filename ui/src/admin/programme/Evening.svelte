@@ -31,7 +31,6 @@
     {:else if staff}<a class="button" href="/admin/house/{date.id}" aria-label="{tell('today.house')}{label}">{tell('today.house')}</a>{/if}
     {#if is !== 'cancelled' && is !== 'postponed'}<a class="button" href="/admin/door/{date.id}" aria-label="{tell('today.door')}{label}">{tell('today.door')}</a>{/if}
     {#if staff && !day && !date.slots && is !== 'cancelled' && is !== 'postponed'}<a class="button" href="/admin/front-of-house/{date.id}" aria-label="{tell('front_of_house')}{label}">{tell('front_of_house')}</a>{/if}
-    {#if staff && !day && is !== 'cancelled' && is !== 'postponed'}{#await import('../interval/Link.svelte').catch(() => undefined) then extras}{#if extras}<extras.default showtime={date} of={label} />{/if}{/await}{/if}
   </div>
 </li>
 

@@ -7,29 +7,27 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { seatsIn } from '../desk/places';
-  import { has } from '../fold';
+  import type { Shown } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
   import { collect, named } from './collect';
-  import { word } from 'texts:admin-interval';
+  import { extrasOf } from './lists';
+  import { word } from 'texts:admin-front-of-house';
 
   type Party = Schemas['PartyWithExtras'];
   type Line = Schemas['ExtraToCollect'];
-  type Props = { showtime: string; zone: string; list: Schemas['OrderedExtras']; onchange: () => Promise<void> };
-  let { showtime, zone, list, onchange }: Props = $props();
+  type Props = { list: Schemas['OrderedExtras']; shown: Shown; search: string; onchange: () => Promise<void> };
+  let { list, shown, search, onchange }: Props = $props();
   const work = new Work();
-  let search = $state('');
   let refusal = $state('');
 
-  const textOf = ({ buyer, booking_reference: reference, places, lines }: Party) =>
-    [buyer, reference, ...places, ...lines.map(({ name }) => name)].join(' ');
-  const found = $derived(list.items.filter((party) => has(textOf(party), search)));
+  const found = $derived(extrasOf(list, search));
 
   async function tick(box: HTMLInputElement, party: Party, line: Line): Promise<void> {
     const undo = !box.checked;
     refusal = '';
     await work.do(async () => {
-      const { verdict } = await collect(showtime, { ticket: party.ticket, lines: named([line]), undo });
+      const { verdict } = await collect(shown.showtime.id, { ticket: party.ticket, lines: named([line]), undo });
       if (verdict === 'collected' || verdict === 'undone') return;
       refusal = `${line.name}: ${sayIf(`interval.verdict.${verdict}`) ?? sayIf(`verdict.${verdict}`) ?? verdict}`;
     });
@@ -38,37 +36,28 @@
   }
 </script>
 
-<section class="card">
-  <table class="list-table" data-totals>
-    <thead>
-      <tr>
-        <th scope="col">{word('interval.prepare')}</th>
-        <th scope="col" class="n">{word('interval.ordered')}</th>
-        <th scope="col" class="n">{word('interval.left')}</th>
-      </tr>
-    </thead>
-    <tbody>
-      {#each list.totals as { name, quantity, collected } (name)}
+<section class="card" data-list="extras">
+  <header><h2>{word('foh.extras')}</h2></header>
+  {#if !search}
+    <table class="list-table" data-totals>
+      <thead>
         <tr>
-          <th scope="row">{name}</th>
-          <td class="n strong">{quantity}</td>
-          <td class="n">{quantity - collected}</td>
+          <th scope="col">{word('interval.prepare')}</th>
+          <th scope="col" class="n">{word('interval.ordered')}</th>
+          <th scope="col" class="n">{word('interval.left')}</th>
         </tr>
-      {/each}
-    </tbody>
-  </table>
-</section>
-<section class="card">
-  <header>
-    <h2>{word('interval.parties')}</h2>
-    <input
-      class="input no-print"
-      type="search"
-      aria-label={word('interval.search')}
-      placeholder={word('interval.search')}
-      bind:value={search}
-    />
-  </header>
+      </thead>
+      <tbody>
+        {#each list.totals as { name, quantity, collected } (name)}
+          <tr>
+            <th scope="row">{name}</th>
+            <td class="n strong">{quantity}</td>
+            <td class="n">{quantity - collected}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
   {#if work.problem || refusal}
     <div class="trouble no-print">
       {#if work.problem}<Refusal problem={work.problem} />{:else}<p class="note bad" role="alert">{refusal}</p>{/if}
@@ -78,12 +67,14 @@
     {#each found as party (party.order)}
       <li data-party={party.booking_reference}>
         <div>
-          <strong><Exact text={seatsIn(party.places).join(' · ')} /></strong>
-          <div>
-            {party.buyer}
-            <a class="small num" href="/admin/order/{party.order}"><Exact text={party.booking_reference} /></a>
+          <strong>{party.buyer || word('foh.nameless')}</strong>
+          <div class="small">
+            {#if may('orders')}
+              <a href="/admin/order/{party.order}"><Exact text={party.booking_reference} /></a>
+            {:else}<Exact text={party.booking_reference} />{/if}
           </div>
         </div>
+        <div><Exact text={seatsIn(party.places).join(' · ')} /></div>
         <div>
           {#each party.lines as line (`${line.order}/${line.line}`)}
             <label class="check">
@@ -96,34 +87,33 @@
               <span>
                 {line.quantity} × {line.name}
                 {#if line.collected_at}
-                  <span class="tag ok"><Filled text={word('interval.at')} time={time(line.collected_at, zone)} /></span>
+                  <span class="tag ok">
+                    <Filled text={word('interval.at')} time={time(line.collected_at, shown.zone)} />
+                  </span>
                 {/if}
               </span>
             </label>
           {/each}
         </div>
       </li>
-    {:else}<li class="dim">{word('interval.search.none')}</li>{/each}
+    {/each}
   </ul>
 </section>
 
 <style>
-  header input {
-    flex: 1 1 14rem;
-    inline-size: auto;
-    min-inline-size: 0;
-  }
   ul {
     margin: 0;
   }
   li {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 13rem), 1fr));
+    align-items: center;
     gap: 0 var(--s4);
     padding: var(--s2) var(--s4);
     break-inside: avoid;
   }
-  li + li {
+  li + li,
+  table ~ ul {
     border-block-start: 1px solid var(--hair);
   }
   li,

@@ -14,7 +14,7 @@
   import { allowSound, signal } from '../signal';
   import { tell } from 'texts:admin';
   import { collect, collectScanned, named, type Scan } from './collect';
-  import { word } from 'texts:admin-interval';
+  import { word } from 'texts:admin-front-of-house';
 
   let { showtime, zone, onchange }: { showtime: string; zone: string; onchange: () => void } = $props();
   const work = new Work();
