@@ -1,5 +1,6 @@
 //! The sales page, in an organization of its own so that no other scenario changes its figures.
 import assert from 'node:assert/strict';
+import { look } from './clerk.mjs';
 import { api, signIn, until } from './demo.mjs';
 import { eventWithDates, sell } from './programme.mjs';
 import { newHouse } from './season.mjs';
@@ -7,6 +8,17 @@ import { barriers, DESK, PHONE, tooWide, visitor } from './visitor.mjs';
 import { avoidMidnight, dayIn, onAnotherDay } from './zones.mjs';
 
 export const sales = (demo) => ({
+  'takings: neither table is wider than a laptop': async () => {
+    const page = await visitor({ ...DESK, viewport: { width: 1366, height: 768 } });
+    await signIn(demo, page);
+    await page.goto(`${demo.url}/admin/reports`);
+    await page.getByText('Breakdown').first().click();
+    await page.getByRole('columnheader', { name: 'Of which online' }).waitFor();
+    const hidden = await page.locator('.table-scroll').evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth));
+    assert.equal(Math.max(...hidden), 0);
+    await look(page, 'takings');
+  },
+
   'sales: today and this week are the house’s, though the browser is on another day': async () => {
     const { house, owner } = await newHouse(demo, `Meridian ${Date.now()}`);
     const zone = await avoidMidnight(house);

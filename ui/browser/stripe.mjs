@@ -48,15 +48,15 @@ async function payChargeback(page, amount) {
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
 
-/** A chargeback of €4 is still owed, and the report has the net receipts of the month end. */
+/** A chargeback of €4 is still owed. The month end's net receipts are the report's money in less out, less that. */
 async function checkNetReceipts(page, house) {
   await page.goto(`${house.url}/admin/reports`);
-  const lines = page.getByRole('region', { name: 'Reconciliation' }).locator('dl > div');
-  await lines.filter({ hasText: /^Chargebacks.*€4.00/ }).waitFor();
-  const receipts = await lines.filter({ hasText: 'Net receipts' }).locator('dd').innerText();
+  const flows = page.getByRole('region', { name: 'Money in and out' });
+  await flows.locator('dl > div').filter({ hasText: /^Chargebacks.*€4.00/ }).waitFor();
+  const moved = Number((await flows.locator('tfoot td').last().innerText()).replace(/[^\d.]/g, ''));
   await good(page, 'report');
   await page.goto(`${house.url}/admin/month/${venueDate().slice(0, 7)}`);
-  await page.getByRole('region', { name: 'Net receipts' }).locator('tfoot').getByText(receipts, { exact: true }).last().waitFor();
+  await page.getByRole('region', { name: 'Net receipts' }).locator('tfoot').getByText(`€${(moved - 4).toFixed(2)}`, { exact: true }).last().waitFor();
 }
 
 /** A gift voucher of €50 is bought by card, €4 of it is spent, and the payment is charged back. */

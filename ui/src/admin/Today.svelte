@@ -126,11 +126,11 @@
       <header><h2>{tell('today.now')}</h2>{#if tonight.length}<span class="dim push" data-tonight={sold(tonight)}>{word('programme.today.of', { sold: sold(tonight), n: seats(tonight) })}{#if takings(tonight)}, <Exact text={takings(tonight, true)} />{/if}</span>{/if}</header>
       {#if today.length}<ul class="plain">{#each today as date (date.id)}<Evening {date} {at} {staff} next={date === soonest} inside={inside[date.id]} />{/each}</ul>{:else}<p class="in dim">{tell('today.none')}</p>{/if}
     </section>
-    {#if staff}<div class="beside"><Needs dates={needing} {at} {chores} {datesAre} />{#await import('./renewal/Running.svelte') then { default: Running }}<Running zone={all[0]?.zone ?? houseZone} />{/await}{#if may('finance')}{#await import('./programme/Advance.svelte') then { default: Advance }}<Advance dates={season ?? []} />{/await}{/if}</div>{/if}
+    {#if staff}<div class="beside"><Needs dates={needing} {at} {chores} {datesAre} />{#await import('./renewal/Running.svelte') then { default: Running }}<Running zone={all[0]?.zone ?? houseZone} />{/await}</div>{/if}
     {#if staff && season}
       <dl class="figures">
         {#if sales}
-          <div><dt>{word(may('finance') ? 'programme.today.sold' : 'programme.today.valid')}</dt><dd data-sold-today>{n(sales.tickets)}</dd>{#if sales.tickets}<dd>{word('programme.today.ways', { online: sales.online, desk: sales.desk })}{sales.returned ? `; ${word('programme.today.returned', { n: sales.returned })}` : ''}</dd>{/if}</div>
+          <div><dt>{word(may('finance') ? 'programme.today.sold' : 'programme.today.valid')}</dt><dd data-sold-today>{n(sales.tickets)}</dd>{#if sales.tickets}<dd>{word('programme.today.ways', { online: sales.online })}{sales.returned ? `; ${word('programme.today.returned', { n: sales.returned })}` : ''}</dd>{/if}</div>
           {#if sales.paid || sales.cash}<div><dt>{word(may('finance') ? 'programme.today.takings' : 'programme.today.orders')}</dt><dd>{#each (sales.paid || n(0)).split(/ (?=\+)/) as amount (amount)}<div><Exact text={amount} /></div>{/each}</dd>{#if sales.cash}<dd>{word('programme.today.cash', { price: sales.cash })}</dd>{/if}{#if sales.elsewhere}<dd>{word('programme.today.elsewhere', { price: sales.elsewhere })}</dd>{/if}</div>{/if}
         {/if}
         <div><dt>{word('programme.today.week')}</dt><dd>{n(sold(week))}</dd><dd>{word('programme.of', { n: seats(week) })}</dd></div>

@@ -32,8 +32,7 @@ const FIGURES = {
   'sales less refunds': ['reports.column.takings', 'month.step.sales', 'nav.takings'],
   'a till’s sales less the refunds that it paid out': ['till.takings'],
   'sales less refunds, today': ['programme.today.takings', 'sales.glance.today.takings'],
-  'money received less paid back': ['month.takings', 'reports.money.receipts'],
-  'money received less paid back, before chargebacks': ['reports.money.received'],
+  'money received less paid back': ['month.takings'],
   'the value of valid tickets': ['sales.takings', 'programme.takings'],
   'today’s orders less their refunds': ['programme.today.orders'],
   'tickets sold before returns': ['till.tickets.sold'],
@@ -65,6 +64,12 @@ test.each([
 ])('the month end in %s speaks of takings only in the steps that start from them', (language, takings) => {
   const others = textsIn(language).filter(([key]) => key.startsWith('month.') && !key.startsWith('month.step'));
   expect(others.filter(([, text]) => takings.test(text))).toEqual([]);
+});
+
+test('a manager’s pages leave the accountant’s names for money alone', () => {
+  const ofManager = textsIn('en').filter(([key]) => /^(programme|sales|reports|till)\./.test(key));
+  const names = /Net receipts|Revenue earned|Paid in advance|Deferred revenue|Money received/;
+  expect(ofManager.filter(([, text]) => names.test(text))).toEqual([]);
 });
 
 test.each(TERMS)('the texts in %s have no other word for “%s”', (language, _term, synonyms) => {

@@ -25,6 +25,3 @@ export function takings(dates: Listed[], short = false): string {
   const all = dates.flatMap((date) => (date.takings?.amount ? date.takings : []));
   return [...new Set(all.map(({ currency }) => currency))].map((currency) => money(sum(all.filter((one) => one.currency === currency), currency), short)).join(' + ');
 }
-/** A date whose takings leave out what is still to be paid on invoice. */
-export const lessUnpaid = (date: Listed): Listed =>
-  date.takings && date.unpaid ? { ...date, takings: { ...date.takings, amount: date.takings.amount - date.unpaid.amount } } : date;

@@ -13,14 +13,14 @@ test('a day at the desk and online', () => {
     order(['valid'], { method: 'box_office', kind: 'comp' }),
     order([], { method: 'mock' }),
   ];
-  expect(sums(day.map(saleOf))).toEqual({ tickets: 4, online: 1, desk: 3, paid: '€130', cash: '' });
+  expect(sums(day.map(saleOf))).toEqual({ tickets: 4, online: 1, paid: '€130', cash: '' });
 });
 test('a report gives the tickets sold before returns, the takings and the cash', () => {
   const methods = [{ method: 'cash', received: 6_600, paid_out: 1_000 }, { method: 'card', received: 9_200, paid_out: 0 }];
   const rows = [{ key: 'online', figures: { tickets: 2, returned: 1, takings: 4_000 } }, { key: 'desk', figures: { tickets: 3, returned: 0, takings: 9_000 } }];
-  expect(reported({ sections: [{ currency: 'EUR', rows, money: { methods } }] } as Schemas['Report'])).toEqual({ tickets: 5, online: 2, desk: 3, returned: 1, paid: '€130', cash: '€56' });
+  expect(reported({ sections: [{ currency: 'EUR', rows, money: { methods } }] } as Schemas['Report'])).toEqual({ tickets: 5, online: 2, returned: 1, paid: '€130', cash: '€56' });
 });
-test('a day without sales', () => expect(sums([])).toEqual({ tickets: 0, online: 0, desk: 0, paid: '', cash: '' }));
+test('a day without sales', () => expect(sums([])).toEqual({ tickets: 0, online: 0, paid: '', cash: '' }));
 test('imported money is told apart', () => {
   const rows = ['desk', 'elsewhere'].map((key) => ({ key, figures: { tickets: 1, returned: 0, takings: 2_000 } }));
   expect(reported({ sections: [{ currency: 'EUR', rows }] } as Schemas['Report'])).toMatchObject({ paid: '€40', elsewhere: '€20' });

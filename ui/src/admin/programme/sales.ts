@@ -9,7 +9,7 @@ import { sumOf } from '../sales/glance';
 type Order = Pick<Schemas['Order'], 'id' | 'payments' | 'refunds' | 'tickets'>;
 /** What of an order counts. */
 export type Sale = { tickets: number; desk: boolean; paid: Schemas['Money'][] };
-export type Sales = { tickets: number; online: number; desk: number; returned?: number; paid: string; cash: string; elsewhere?: string };
+export type Sales = { tickets: number; online: number; returned?: number; paid: string; cash: string; elsewhere?: string };
 
 const PAGE = 100;
 /** Orders that are younger may still be paid, and are read again. */
@@ -29,16 +29,16 @@ const all = (amounts: Schemas['Money'][]) => [...new Set(amounts.map(({ currency
 export function sums(sales: Sale[]): Sales {
   const count = (of: Sale[]) => of.reduce((n, { tickets }) => n + tickets, 0);
   const desk = count(sales.filter((sale) => sale.desk));
-  return { tickets: count(sales), online: count(sales) - desk, desk, paid: all(sales.flatMap((sale) => sale.paid)), cash: '' };
+  return { tickets: count(sales), online: count(sales) - desk, paid: all(sales.flatMap((sale) => sale.paid)), cash: '' };
 }
 /** The figures of a report by channel, added up as the Sales page does so that both pages agree. */
 export function reported(report: Schemas['Report']): Sales {
   const day = sumOf(report.sections);
-  const ticketsIn = (channel: string) => sumOf(report.sections, (key) => key === channel).tickets;
+  const online = sumOf(report.sections, (key) => key === 'online').tickets;
   const takings = report.sections.map(({ currency }) => ({ amount: day.takings(currency), currency }));
   const imported = sumOf(report.sections, (key) => key === 'elsewhere');
   const elsewhere = all(report.sections.map(({ currency }) => ({ amount: imported.takings(currency), currency })));
-  return { tickets: day.tickets, online: ticketsIn('online'), desk: ticketsIn('desk'), returned: day.returned, paid: all(takings), cash: all(netCash(report)), elsewhere: elsewhere || undefined };
+  return { tickets: day.tickets, online, returned: day.returned, paid: all(takings), cash: all(netCash(report)), elsewhere: elsewhere || undefined };
 }
 
 /** Today's sales, read whole at first and from then on only what may have changed. */

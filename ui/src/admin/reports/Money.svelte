@@ -19,11 +19,6 @@
     { name: word('reports.money.gifts'), by: money.gift_vouchers },
     { name: word('reports.money.invoices'), by: -money.unpaid_invoices },
   ].filter(({ by }) => by));
-  const afterChargebacks = $derived(money.chargebacks ? [
-    { name: word('reports.money.chargebacks'), value: signed(money.chargebacks) },
-    ...(donations ? [{ name: word('reports.column.donations'), value: signed(-donations) }] : []),
-    { name: word('reports.money.receipts'), value: amount(received + money.chargebacks - donations), total: true },
-  ] : []);
   const differences = $derived(tillDifferences(money));
   const total = (side: 'received' | 'paid_out') => money.methods.reduce((sum, one) => sum + one[side], 0);
 </script>
@@ -43,7 +38,7 @@
         <tfoot><tr><th scope="row">{word('reports.total')}</th>{@render flow(total('received'), total('paid_out'))}</tr></tfoot>
       </table>
     </div>
-    {#if money.chargebacks}<footer><Sums lines={afterChargebacks} /></footer>{/if}
+    {#if money.chargebacks}<footer><Sums lines={[{ name: word('reports.money.chargebacks'), value: signed(money.chargebacks) }]} /></footer>{/if}
     {#if money.movements}
       <footer><Sums lines={[{ name: word('reports.money.movements'), value: signed(money.movements) }]} /></footer>
     {/if}
@@ -55,8 +50,7 @@
         { name: word('reports.column.takings'), value: amount(takings) },
         ...adjustments.map(({ name, by }) => ({ name, value: signed(by) })),
         { name: word('reports.money.expected'), value: amount(expected), total: true },
-        { name: word('reports.money.received'), value: amount(received) },
-        ...afterChargebacks,
+        { name: word('reports.money.net'), value: amount(received) },
         ...differences.map(({ kind, by }) => ({ name: word(`reports.money.${kind}`), value: signed(by) })),
       ]} />
     </div>

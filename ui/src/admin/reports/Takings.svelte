@@ -2,7 +2,7 @@
 <script lang="ts">
   import { amountIn, count } from '../books/format';
   import Chart from './Chart.svelte';
-  import { type Column, columnsOf, type Figures, isCount, type Section } from './figures';
+  import { type Column, columnsOf, type Figures, isCount, MAIN, type Section } from './figures';
   import { drillDown, type Filter, urlOf } from './filter';
   import { rowName } from './names';
   import { word } from 'texts:admin-reports';
@@ -10,20 +10,21 @@
   let { section, filter, suffix }: { section: Section; filter: Filter; suffix: string } = $props();
   const id = $props.id();
   // Staff sell nothing online, so by person that column would only have their refunds and exchanges.
-  const columns = $derived(columnsOf(section.rows).filter((column) => column !== 'online' || filter.by !== 'person'));
+  const used = $derived(columnsOf(section.rows).filter((column) => column !== 'online' || filter.by !== 'person'));
   const format = (column: Column, value: number) => (isCount(column) ? count(value) : amountIn(section.currency)(column === 'refunded' ? -value : value));
+  const main = $derived(used.filter((column) => MAIN.includes(column)));
+  const parts = $derived(used.filter((column) => !MAIN.includes(column)));
   const ROOMY_MAX = 8;
+  let isOpen = $state(false);
 </script>
 
-{#snippet cells(figures: Figures)}
+{#snippet cells(columns: Column[], figures: Figures)}
   {#each columns as column (column)}
     <td class="n" class:dim={!figures[column]} class:strong={column === 'takings'} data-column={column} data-name={word(`reports.column.${column}`)} translate="no">{figures[column] ? format(column, figures[column]) : '–'}</td>
   {/each}
 {/snippet}
 
-<section class="card" aria-labelledby={id}>
-  <header><h2 {id}>{word(`reports.title.${filter.by}`)}{suffix}</h2></header>
-  <Chart {section} by={filter.by} title={word(`reports.title.${filter.by}`) + suffix} />
+{#snippet table(columns: Column[])}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex: a wide table must scroll by keyboard -->
   <div class="table-scroll" tabindex="0" role="group" aria-labelledby={id}>
     <table class="list-table cards stacked" class:dense={columns.length > ROOMY_MAX}>
@@ -31,15 +32,28 @@
       <tbody>
         {#each section.rows as row, i (i)}
           {@const [name, detail] = [rowName(filter.by, row), drillDown(filter, row.key)]}
-          <tr data-row={row.key}><th scope="row" class="whole">{#if detail}<a href={urlOf(detail)}>{name}</a>{:else}{name}{/if}</th>{@render cells(row.figures)}</tr>
+          <tr data-row={row.key}><th scope="row" class="whole">{#if detail}<a href={urlOf(detail)}>{name}</a>{:else}{name}{/if}</th>{@render cells(columns, row.figures)}</tr>
         {/each}
       </tbody>
-      <tfoot><tr data-total><th scope="row" class="whole">{word('reports.total')}</th>{@render cells(section.total)}</tr></tfoot>
+      <tfoot><tr data-total><th scope="row" class="whole">{word('reports.total')}</th>{@render cells(columns, section.total)}</tr></tfoot>
     </table>
   </div>
+{/snippet}
+
+<section class="card" aria-labelledby={id}>
+  <header><h2 {id}>{word(`reports.title.${filter.by}`)}{suffix}</h2></header>
+  <Chart {section} by={filter.by} title={word(`reports.title.${filter.by}`) + suffix} />
+  {@render table(main)}
+  {#if parts.length}
+    <details class:no-print={!isOpen} bind:open={isOpen}>
+      <summary>{word('reports.breakdown')}</summary>
+      {#if isOpen}{@render table(['takings', ...parts])}{/if}
+    </details>
+  {/if}
 </section>
 
 <style>
+  summary { padding: var(--s3) var(--s4); cursor: pointer; }
   .list-table .n:not(:last-child) { padding-inline: var(--s2); }
   .dense .n:not(:last-child) { padding-inline: var(--s1); }
   thead .n { white-space: normal; }

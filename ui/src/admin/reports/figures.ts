@@ -12,6 +12,8 @@ const COUNTS = ['tickets', 'free', 'returned', 'exchanged_in', 'exchanged_out'] 
 const AMOUNTS = ['sold', 'refunded', 'exchanged', 'takings', 'online', 'fees', 'extras', 'memberships', 'discounts', 'taxed_gift_vouchers', 'tax', 'net', 'donations'] as const;
 export type Column = (typeof COUNTS | typeof AMOUNTS)[number];
 const ALWAYS: Column[] = ['tickets', 'takings', 'tax', 'net'];
+/** The other columns go into a second table, because all together are wider than a laptop. */
+export const MAIN: Column[] = [...ALWAYS, 'returned', 'sold', 'refunded', 'exchanged', 'donations'];
 /** Longer stretches are drawn without their empty days. */
 const MOST_DAYS = 731;
 

@@ -33,7 +33,6 @@
   const monday = $derived(until && mondayOf(until));
   const day = $derived(sumOf(channels));
   const online = $derived(sumOf(channels, (key) => key === 'online'));
-  const desk = $derived(sumOf(channels, (key) => key === 'desk'));
   const elsewhere = $derived(sumOf(channels, (key) => key === 'elsewhere'));
   const week = $derived(sumOf(days, (key) => key >= monday));
   const lastWeek = $derived(sumOf(days, (key) => key <= addDays(until, -7)));
@@ -46,7 +45,7 @@
     <div>
       <dt>{word('sales.glance.today')}</dt>
       <dd data-glance><Exact text={read ? count(day.tickets) : '–'} /></dd>
-      <dd>{word('sales.glance.channels', { online: online.tickets, desk: desk.tickets })}{day.returned ? `; ${word('sales.glance.returned', { n: day.returned })}` : ''}</dd>
+      <dd>{word('sales.glance.channels', { online: online.tickets })}{day.returned ? `; ${word('sales.glance.returned', { n: day.returned })}` : ''}</dd>
     </div>
     {#each days as { currency } (currency)}
       <div>
