@@ -188,7 +188,7 @@ async function settle(page, earlier) {
   await page.getByRole('link', { name: 'The Tempest' }).click();
   await page.getByRole('link', { name: 'Show the latest figures' }).click();
   await shows(takings('[data-total]'), '€60.00');
-  await page.locator('[data-house]').getByText('12%').waitFor();
+  await shows(page.locator('[data-house] [data-name=Sold]'), '6');
   await look(page, 'dates');
 }
 

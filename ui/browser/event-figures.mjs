@@ -13,7 +13,7 @@ const chooseEvent = (page, label) => page.getByRole('combobox', { name: 'Event',
 export const eventFigures = (demo) => ({
   'sales figures: two inputs from Today answer the four questions about an event': async () => {
     const { house, owner } = await newHouse(demo, `Monday ${Date.now()}`);
-    const [, earlier] = await eventWithDates(house, 'Lear', ['2099-04-01T18:00:00Z']);
+    const [, earlier] = await eventWithDates(house, 'Lear', ['2099-04-20T18:00:00Z']);
     const [, first, second, slow] = await eventWithDates(
       house,
       'Tempest',
@@ -29,6 +29,14 @@ export const eventFigures = (demo) => ({
     await nav(page, 'Reports');
     await page.getByText('Choose an event to compare it').waitFor();
     await page.locator(`[data-date=${slow}]`).getByText('3 reserved').waitFor();
+    const weakest = card(page, /^Emptiest/)
+      .locator('tbody tr')
+      .first();
+    await weakest
+      .and(page.locator(`[data-date=${slow}]`))
+      .getByText('6%')
+      .waitFor();
+    await look(page, 'weak-nights');
     await chooseEvent(page, 'Tempest');
     const pace = card(page, /^How is it selling/);
     await pace.getByText('ahead with 13% of its seats sold, against 0% for “Lear”').waitFor();

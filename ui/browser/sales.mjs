@@ -13,7 +13,7 @@ export const sales = (demo) => ({
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/reports`);
     await page.getByText('Breakdown').first().click();
-    await page.getByRole('columnheader', { name: 'Of which online' }).waitFor();
+    await page.getByRole('columnheader', { name: 'Of which fees' }).waitFor();
     const hidden = await page.locator('.table-scroll').evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth));
     assert.equal(Math.max(...hidden), 0);
     await look(page, 'takings');
@@ -61,6 +61,7 @@ export const sales = (demo) => ({
     await page.getByRole('link', { name: 'Sales: Twelfth Night' }).click();
     await figures('7', '€70.00', '2');
     await page.locator(`[data-date=${first}]`).getByText('10%').waitFor();
+    await page.getByText('still nearly empty: typically 4%').waitFor();
     await glance('7', '€70.00', '7', '€70.00');
 
     await page.getByRole('link', { name: '7 days' }).click();

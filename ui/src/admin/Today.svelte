@@ -11,7 +11,7 @@
   import Head from './frame/Head.svelte';
   import { every, isNew, type Listed, toCome } from './programme';
   import Evening from './programme/Evening.svelte';
-  import { seats, sold, takings } from './programme/events';
+  import { seats, sold, taken, takings } from './programme/events';
   import { dayOf, playsToday } from './programme/months';
   import Needs from './programme/Needs.svelte';
   import type { Sales, SalesOfToday } from './programme/sales';
@@ -103,9 +103,9 @@
     [season, calledOff, sales] = [ahead ?? season, off ?? calledOff, sums ?? sales];
     datesAre = ahead && off ? 'known' : 'failed';
   });
-  function filledText(taken: number, all: number): string {
-    const whole = Math.floor((taken / Math.max(1, all)) * 100);
-    return taken && !whole ? `< ${percent(0.01)}` : percent(whole / 100);
+  function filledText(part: number, all: number): string {
+    const whole = Math.floor((part * 100) / Math.max(1, all));
+    return part && !whole ? `< ${percent(0.01)}` : percent(whole / 100);
   }
 </script>
 
@@ -134,7 +134,7 @@
           {#if sales.paid || sales.cash}<div><dt>{word(may('finance') ? 'programme.today.takings' : 'programme.today.orders')}</dt><dd>{#each (sales.paid || n(0)).split(/ (?=\+)/) as amount (amount)}<div><Exact text={amount} /></div>{/each}</dd>{#if sales.cash}<dd>{word('programme.today.cash', { price: sales.cash })}</dd>{/if}{#if sales.elsewhere}<dd>{word('programme.today.elsewhere', { price: sales.elsewhere })}</dd>{/if}</div>{/if}
         {/if}
         <div><dt>{word('programme.today.week')}</dt><dd>{n(sold(week))}</dd><dd>{word('programme.of', { n: seats(week) })}</dd></div>
-        <div><dt>{word('programme.today.filled')}</dt><dd>{filledText(sold(week), seats(week))}</dd><dd>{word('programme.today.filled.more')}</dd></div>
+        <div><dt>{word('programme.today.filled')}</dt><dd>{filledText(taken(week), seats(week))}</dd><dd>{word('programme.today.filled.more')}</dd></div>
       </dl>
     {/if}
     <section class="card">

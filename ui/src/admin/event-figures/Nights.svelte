@@ -15,6 +15,8 @@
 
   let { occupancy }: { occupancy: Schemas['EventOccupancy'] } = $props();
   const NAMED = 3;
+  /** With a lower median than this, not even an empty night counts as behind. */
+  const BEHIND_FROM_PERMILLE = 100;
   const COLUMNS = ['sold', 'of_which', 'reserved', 'blocked', 'kept', 'capacity', 'share', 'behind_by'] as const;
   const title = $derived(word('run.nights'));
   const { showtimes: nights, median_permille: median } = $derived(occupancy);
@@ -34,6 +36,7 @@
 
   const answer = $derived.by(() => {
     if (typeof median !== 'number') return word('run.nights.few');
+    if (median < BEHIND_FROM_PERMILLE) return word('run.nights.low', { median: shareOf(median) });
     const behind = nights.filter((night) => night.behind_by).sort((a, b) => a.permille - b.permille);
     if (!behind.length) return word('run.nights.even', { median: shareOf(median) });
     const named = behind

@@ -25,7 +25,7 @@
         <h3><span class="vh full">{shown(`${day}T12:00:00Z`, 'UTC', { weekday: 'long', day: 'numeric', month: 'long' })}</span><span class="number" aria-hidden="true">{Number(day.slice(8))}</span></h3>
         {#each here as date (date.id)}
           {@const is = standing(date, at)}
-          {@const part = filled(date.places)}
+          {@const part = filled(date)}
           {@const says = is === 'on_sale' || is === 'over' ? percent(part / 100) : is === 'later' ? '' : word(`programme.is.${is}`)}
           <button type="button" class={is} popovertarget="ways" onclick={(e) => onmore(date, e)} data-date={date.id} title="{date.title}, {date.venue_name}: {date.places.sold} {word('programme.of', { n: seatsOf(date.places) })}">
             <span class="when"><Exact text={timesOf(date.slots ?? [date])} /><span>{says}</span></span>

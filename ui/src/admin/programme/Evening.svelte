@@ -24,7 +24,7 @@
     {#if is !== 'on_sale' && is !== 'over'}&nbsp;<span class="tag {is === 'cancelled' ? 'bad' : is === 'full' ? 'ok' : 'warn'}">{word(`programme.is.${is}`, { day: date.on_sale_from ? dayShort(date.on_sale_from, zone) : '' })}</span>{/if}</div>
   <div class="sold"><b data-count="sold">{n(date.places.sold)}</b> <span class="dim">{word('programme.of', { n: seatsOf(date.places) })}</span><br />
     {#if date.reserved}<span class="dim small" data-count="reserved">{word('programme.today.reserved', { n: date.reserved })}</span><br />{/if}
-    {#if inside}<b data-inside>{n(inside)}</b> <span class="dim">{word('programme.today.inside')}</span>{:else}<span class="fill" style:--part="{filled(date.places)}%" aria-hidden="true"></span>{/if}</div>
+    {#if inside}<b data-inside>{n(inside)}</b> <span class="dim">{word('programme.today.inside')}</span>{:else}<span class="fill" style:--part="{filled(date)}%" aria-hidden="true"></span>{/if}</div>
   <div class="row on">
     {#if staff && (is === 'on_sale' || is === 'later')}<a class="button" class:main={next} href="/admin/sale/{date.id}" aria-label="{tell('today.sell')}{label}">{tell('today.sell')}</a>{:else if staff}<span class="button none" aria-hidden="true">{tell('today.sell')}</span>{/if}
     {#if date.slots && may('manage')}<a class="button" href={slotsHref(date, at)} aria-label="{word('programme.times')}{label}">{word('programme.times')}</a>

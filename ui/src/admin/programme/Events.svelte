@@ -9,7 +9,7 @@
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
   import { organization } from '../session.svelte';
-  import { finds, seasons, seats, sold, takings } from './events';
+  import { finds, seasons, seats, sold, taken, takings } from './events';
   import { word } from 'texts:admin-programme';
 
   let { q, at }: { q: string; at: number } = $props();
@@ -61,7 +61,7 @@
             <td class="next">{#if next}{day(next)}, <Exact text={time(next.starts_at, next.zone ?? 'UTC')} />{:else if whole}<span class="dim">{word('programme.ahead.none')}</span>{/if}</td>
             <td class="n wide-only">{n(dates.length)}</td>
             <td class="n" data-name={word('programme.sold')}>{dates.length ? n(sold(dates)) : '–'}</td>
-            <td class="dim of">{#if all}{word('programme.of', { n: all })}&nbsp;<span class="fill" style:--part="{Math.floor((sold(dates) / all) * 100)}%" aria-hidden="true"></span>{/if}</td>
+            <td class="dim of">{#if all}{word('programme.of', { n: all })}&nbsp;<span class="fill" style:--part="{Math.floor((taken(dates) / all) * 100)}%" aria-hidden="true"></span>{/if}</td>
             <td class="n wide-only"><Exact text={takings(dates, true) || '–'} /></td>
             <td><span class="acts">
               <a href="/admin/dates/{event.id}" aria-label="{word(next ? 'programme.dates' : 'programme.dates.add')}: {event.title}">{word(next ? 'programme.dates' : 'programme.dates.add')}</a>

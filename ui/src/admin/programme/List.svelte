@@ -44,7 +44,7 @@
           <td class="n"><Exact text={timesOf(date.slots ?? [date])} /></td>
           <th scope="row" class="grow"><a href="/admin/event/{date.event}" class={is === 'cancelled' ? 'gone' : undefined}>{date.title}</a>{#if where}{' '}<span class="small dim venue">{date.venue_name}</span>{/if}</th>
           <td class="n">{is === 'draft' ? '–' : n(date.places.sold)}</td>
-          <td class="dim of"><span class="all">{word('programme.of', { n: seatsOf(date.places) })}</span>{#if is !== 'draft' && is !== 'cancelled'}<span class="fill" style:--part="{filled(date.places)}%" aria-hidden="true"></span>{/if}{#if date.reserved}<div class="small" data-reserved>{word('programme.reserved', { n: date.reserved })}</div>{/if}</td>
+          <td class="dim of"><span class="all">{word('programme.of', { n: seatsOf(date.places) })}</span>{#if is !== 'draft' && is !== 'cancelled'}<span class="fill" style:--part="{filled(date)}%" aria-hidden="true"></span>{/if}{#if date.reserved}<div class="small" data-reserved>{word('programme.reserved', { n: date.reserved })}</div>{/if}</td>
           <td class="n wide-only">{#if date.takings && is !== 'draft'}<Exact text={money(date.takings, true)} />{:else}–{/if}</td>
           <td class="state">{#if pending.showtimes[date.id]}<PendingTag id={date.id} />{:else if LOOKS[is]}<span class="tag {LOOKS[is]}">{word(`programme.is.${is}`)}</span>{:else}{word(`programme.is.${is}`, { day: date.on_sale_from ? dayShort(date.on_sale_from, zone) : '' })}{/if}</td>
           <td class="to"><span class="acts">

@@ -19,6 +19,7 @@ export function seasons(events: Schemas['Event'][], dates: Listed[], now: number
 export const finds = ({ event, dates }: Season, q: string): boolean => has([event.title, event.category ?? '', ...new Set(dates.map((date) => date.venue_name))].join(' '), q);
 
 export const sold = (dates: Listed[]): number => dates.reduce((n, date) => n + date.places.sold, 0);
+export const taken = (dates: Listed[]): number => dates.reduce((n, date) => n + (date.reserved ?? 0), sold(dates));
 export const seats = (dates: Listed[]): number => dates.reduce((n, date) => n + seatsOf(date.places), 0);
 /** What dates took, in each currency; nothing for whoever may not know, and where nothing was taken. */
 export function takings(dates: Listed[], short = false): string {

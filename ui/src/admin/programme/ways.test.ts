@@ -32,4 +32,9 @@ test('a draft says what is missing, prices first', () => {
   expect(ways(date({ state: 'draft' }), NOW, ['Stalls'])).toEqual([]);
 });
 
-test('a house is full when it is', () => expect([filled({ free: 1, held: 0, sold: 999, blocked: 0 }), filled({ free: 0, held: 0, sold: 5, blocked: 0 }), filled({ free: 0, held: 0, sold: 0, blocked: 0 })]).toEqual([99, 100, 0]));
+test.each([
+  [{ free: 1, held: 0, sold: 999, blocked: 0 }, 0, 99],
+  [{ free: 0, held: 0, sold: 5, blocked: 0 }, 0, 100],
+  [{ free: 0, held: 0, sold: 0, blocked: 0 }, 0, 0],
+  [{ free: 69, held: 6, sold: 25, blocked: 20 }, 4, 29],
+])('%j with %i reserved is %i percent full', (places, reserved, share) => expect(filled({ places, reserved })).toBe(share));

@@ -20,12 +20,14 @@ export function standing(date: Listed, now: number): Standing {
 /** Whether it has ended; without an end, a few hours after it began. */
 export const isOver = (date: Pick<Listed, 'starts_at' | 'ends_at'>, now: number): boolean => (date.ends_at ? Date.parse(date.ends_at) : Date.parse(date.starts_at) + DAY_MS / 6) < now;
 
-/** The part of its seats that is sold, as a whole percentage; never 100 while one is left. */
-export function filled({ free, held, sold, blocked }: Listed['places']): number {
-  const all = free + held + sold + blocked;
-  return all ? Math.floor((sold / all) * 100) : 0;
+/** The seats that can be sold, which leaves out those that are blocked or kept for subscribers. */
+export const seatsOf = ({ free, held, sold }: Listed['places']): number => free + held + sold;
+/** Sold and reserved seats as a whole percentage of those that can be sold, as on the server; never 100 while one is left. */
+export function filled({ places, reserved }: Pick<Listed, 'places' | 'reserved'>): number {
+  const all = seatsOf(places);
+  if (!all) return places.blocked ? 100 : 0;
+  return Math.floor(((places.sold + (reserved ?? 0)) * 100) / all);
 }
-export const seatsOf = ({ free, held, sold, blocked }: Listed['places']): number => free + held + sold + blocked;
 
 /** A way on from a date, with the key that goes there. */
 export type Way = { key: string; href: string; name: ProgrammeKey; n?: number };

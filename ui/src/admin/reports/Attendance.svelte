@@ -9,7 +9,7 @@
 
   let { rows, suffix }: { rows: Row[]; suffix: string } = $props();
   const id = $props.id();
-  const COLUMNS = ['places', 'sold', 'occupancy', 'admitted', 'absent'] as const;
+  const COLUMNS = ['places', 'sold', 'admitted', 'absent'] as const;
 </script>
 
 <section class="card" aria-labelledby={id}>
@@ -20,12 +20,11 @@
       {#each rows as row (row.key)}
         {#if row.house}
           {@const { places, sold, admitted } = row.house}
-          {@const [share, absent] = [places ? sold / places : 0, noShows(row, now())]}
+          {@const absent = noShows(row, now())}
           <tr data-house={row.key}>
             <th scope="row" class="whole"><a href="/admin/house/{row.key}">{rowName('showtime', row)}</a></th>
             <td class="n" data-name={word('reports.house.places')}>{count(places)}</td>
             <td class="n" data-name={word('reports.house.sold')}>{count(sold)}</td>
-            <td class="n" data-name={word('reports.house.occupancy')}>{percent(share)} <span class="fill" style:--part="{share * 100}%" aria-hidden="true"></span></td>
             <td class="n" data-name={word('reports.house.admitted')}>{count(admitted)}</td>
             <td class="n" data-name={word('reports.house.absent')}>{absent === undefined ? '–' : `${count(absent)} (${percent(absent / (sold || 1))})`}</td>
           </tr>

@@ -1,14 +1,15 @@
 <!-- How full each date is: a table with a bar in every row. -->
 <script lang="ts">
-  import { dayShort, percent, time } from '../../i18n/format';
+  import { dayShort, percent } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
+  import { type Entry, timesOf } from '../dates/days';
   import type { Listed } from '../programme';
   import { filled, seatsOf } from '../programme/ways';
   import { may } from '../session.svelte';
   import { word } from 'texts:admin-sales';
 
-  let { title, dates, link }: { title: string; dates: Listed[]; link: (date: Listed) => string } = $props();
-  const AT_FIRST = 10;
+  let { title, dates, link }: { title: string; dates: Entry[]; link: (date: Listed) => string } = $props();
+  const AT_FIRST = 6;
   let all = $state(false);
 </script>
 
@@ -20,9 +21,9 @@
         <thead><tr><th scope="col">{word('sales.date')}</th><th scope="col">{word('sales.event')}</th><th scope="col" class="n">{word('sales.sold')}</th><th scope="col">{word('sales.occupancy')}</th></tr></thead>
         <tbody>
           {#each all ? dates : dates.slice(0, AT_FIRST) as date (date.id)}
-            {@const [zone, share] = [date.zone ?? 'UTC', filled(date.places)]}
+            {@const [zone, share] = [date.zone ?? 'UTC', filled(date)]}
             <tr data-date={date.id}>
-              <th scope="row" class="whole"><a href={link(date)}>{dayShort(date.starts_at, zone)}, <Exact text={time(date.starts_at, zone)} /></a></th>
+              <th scope="row" class="whole"><a href={link(date)}>{dayShort(date.starts_at, zone)}, <Exact text={timesOf(date.slots ?? [date])} /></a></th>
               <td>{date.title}</td>
               <td class="n">{word('sales.of', { sold: date.places.sold, all: seatsOf(date.places) })}{#if date.reserved}<span class="dim" data-reserved>, {word('sales.reserved', { n: date.reserved })}</span>{/if}</td>
               <td class="whole share"><div><svg aria-hidden="true"><rect width="{share}%" height="100%" /></svg><span class="n">{percent(share / 100)}</span></div></td>

@@ -16,13 +16,14 @@
   import Waiting from '../frame/Waiting.svelte';
   import { tell } from 'texts:admin';
   import { Query } from '../kit/query.svelte';
-  import { every, type Listed, pages } from '../programme';
+  import { every, type Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
   import Chart from './Chart.svelte';
   import Glance from './Glance.svelte';
   import Occupancy from './Occupancy.svelte';
   import Pace from './Pace.svelte';
   import { currenciesOf, type Day, type Filter, filterOf, growth, PERIODS, rangeOf, takingsIn, total, urlOf } from './report';
+  import { emptiestFirst, readComingWeeks } from './weak';
   import { word } from 'texts:admin-sales';
 
   let { id: _ }: { id: string } = $props();
@@ -43,19 +44,13 @@
   const amountIn = (currency: string) => (amount: number, short = false) => money({ amount, currency }, short);
   const tickets = (day: Day) => day.tickets;
   const named = (day: Day | undefined) => date(day?.day ?? '', 'UTC', { day: 'numeric', month: 'long', year: 'numeric' });
+  const toDate = (one: Listed) => to({ event: one.event, showtime: one.id });
   const isUpcoming = (one: Listed) => PLAYING.includes(one.state ?? '') && Date.parse(one.starts_at) > untrack(now);
 
-  /** All dates of an event, to choose from; without an event, the first page of upcoming dates. */
-  async function readDates(event: string, from: string): Promise<Listed[]> {
-    if (event) return every({ event });
-    for await (const page of pages({ from, state: PLAYING.join() })) return page;
-    return [];
-  }
   async function read(asked: Filter): Promise<{ filter: Filter; current: Day[]; previous: Day[]; dates: Listed[] }> {
     const { days, event, showtime } = asked;
-    const at = new Date(now()).toISOString();
     const query = { ...rangeOf(today(), days), time_zone: houseZone, ...(showtime ? { showtime } : event ? { event } : {}) };
-    const [sales, dates, all] = await Promise.all([given(client.GET('/api/v1/sales', { params: { query } })), readDates(event, at), events ?? readEvents()]);
+    const [sales, dates, all] = await Promise.all([given(client.GET('/api/v1/sales', { params: { query } })), event ? every({ event }) : readComingWeeks(now()), events ?? readEvents()]);
     events = all.toSorted((a, b) => a.title.localeCompare(b.title));
     return { filter: asked, current: sales.days.slice(-days), previous: sales.days.slice(0, -days), dates };
   }
@@ -102,6 +97,9 @@
   {/snippet}
   <div class="stack" aria-busy={loading}>
     {#key `${report.filter.event} ${showtime}`}<Glance event={report.filter.event} {showtime} />{/key}
+    {#if !report.filter.event && !showtime}
+      <Occupancy title={word('sales.weak')} dates={emptiestFirst(dates, untrack(now))} link={toDate} />
+    {/if}
     <h2>{word('sales.last', { n: days })}</h2>
     <dl class="figures">
       {@render figure(word('sales.tickets'), tickets, number)}
@@ -125,7 +123,9 @@
       </div>
     {/if}
     {#if chosen}{#key chosen.id}<Pace date={chosen} {dates} />{/key}{/if}
-    <Occupancy title={word(showtime ? 'sales.occupancy' : 'sales.upcoming')} dates={dates.filter((one) => (showtime ? one.id === showtime : isUpcoming(one)))} link={(one) => (showtime ? `/admin/house/${one.id}` : to({ event: one.event, showtime: one.id }))} />
+    {#if report.filter.event || showtime}
+      <Occupancy title={word(showtime ? 'sales.occupancy' : 'sales.upcoming')} dates={dates.filter((one) => (showtime ? one.id === showtime : isUpcoming(one)))} link={(one) => (showtime ? `/admin/house/${one.id}` : toDate(one))} />
+    {/if}
   </div>
 {:else if !problem}
   <div class="skeleton" aria-hidden="true"><div></div><div></div></div>
