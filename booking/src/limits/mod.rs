@@ -4,9 +4,11 @@
 //! only split the work: the rest is done by later ticks.
 
 mod front_of_house;
+mod holds;
 mod lines;
 mod renewal;
 pub use front_of_house::*;
+pub use holds::*;
 pub use lines::*;
 pub use renewal::*;
 
@@ -94,19 +96,6 @@ pub const VOUCHER_SCOPE_MAX: usize = 100;
 /// The highest usage limit that a voucher can have.
 pub const VOUCHER_USES_MAX: u32 = 1_000_000;
 
-/// Default lifetime of a hold; a showtime can override it.
-pub const HOLD_TTL_MS: u64 = 300_000;
-pub const HOLD_TTL_MIN_MS: u64 = 30_000;
-pub const HOLD_TTL_MAX_MS: u64 = 7_200_000;
-/// The default and the highest number of times that a hold can be extended, as WCAG 2.2.1 asks. Only the first is
-/// granted while others are waiting for places.
-pub const EXTENSIONS: u8 = 10;
-/// Each of the others must gain this much time, or a fifth of the hold's TTL if that is less.
-pub const EXTENSION_GAIN_MIN_MS: u64 = 60_000;
-/// A showtime that allows at most this many extensions grants them all without these conditions.
-pub const GRANTED_EXTENSIONS_MAX: u8 = 3;
-/// Those extensions end this long after the hold was placed, or at its TTL if that is longer.
-pub const EXTENDED_UNTIL_MS: u64 = 1_800_000;
 /// Default limit of places per order; a showtime can override it.
 pub const PLACES_PER_ORDER: u32 = 10;
 /// The highest limit of places per order that a showtime can set.

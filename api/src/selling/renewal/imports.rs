@@ -247,9 +247,9 @@ pub(crate) async fn create(
         }
         let (before, own, home) = &*before;
         let notes = Notes::new(before.state(), own, home, replace_unnamed, now_ms);
-        let noted =
+        let json =
             |(outcome, row)| NotedRowJson { row: RowJson::new(outcome, preview), notes: notes.of(row, Some(outcome)) };
-        let mut outcomes = outcomes.iter().zip(&rows).map(noted);
+        let mut outcomes = outcomes.iter().zip(&rows).map(json);
         let booked =
             MoneyJson::new((booked(copy, package) - booked(before.state(), package)).max(0), own.details.currency);
         let rows = refusals.into_iter().filter_map(|refusal| refusal.or_else(|| outcomes.next())).collect();

@@ -1,5 +1,5 @@
-//! Takes back imported tickets that an imported season ticket replaces. Their price leaves the books the way it came, as
-//! paid elsewhere, so nothing is owed and nobody is told.
+//! Takes back imported tickets that an imported season ticket replaces. Their price leaves the books the way it came,
+//! as paid elsewhere, so nothing is owed and nobody is told.
 
 use itertools::Itertools as _;
 

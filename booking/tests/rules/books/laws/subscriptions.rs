@@ -114,7 +114,7 @@ impl Story {
         Ok(())
     }
 
-    /// Sells, renews or imports one or two season tickets, online or at the desk, and sometimes a single ticket with them.
+    /// Sells, renews or imports one or two season tickets, online or at the desk, sometimes with a single ticket.
     pub(super) fn subscribe(&mut self, rng: &mut Rng) -> Result<OrderId, Rejection> {
         let (customer, by, seats) = (rng.index(CUSTOMERS), rng.choose(&[Actor::Buyer, CLERK]), 1 + rng.index(2));
         self.house.voucher = rng.one_in(4).then(|| self.some_voucher(rng)).flatten();
