@@ -62,11 +62,15 @@ export const eventFigures = (demo) => ({
       .getByRole('row', { name: /3 May.* 0 0 3 0 0 50 6% 7$/ })
       .waitFor();
     await look(page, 'event-figures-tables');
+    await api(house, 'PATCH', `/api/v1/showtimes/${slow}`, { state: 'postponed' });
+    await page.reload();
+    await button(card(page, /^Which nights/), 'Table').click();
+    await page.getByRole('rowheader', { name: /3 May.*Postponed/ }).waitFor();
   },
 
   'sales figures: an order from a tagged link counts for its campaign, in a report that opens on this month':
     async () => {
-      const { owner, showtime, event, call } = await smallHouse(demo, 'Newsletter');
+      const { owner, showtime, event, call, sell: sellAtDesk } = await smallHouse(demo, 'Newsletter');
       const buyer = await visitor(PHONE);
       await buyer.goto(`${demo.url}/e/${event}?utm_source=poster&utm_campaign=old`);
       await buyer.getByRole('heading', { level: 1 }).waitFor();
@@ -97,6 +101,13 @@ export const eventFigures = (demo) => ({
       await page
         .getByText(/^“newsletter \/ spring” is the only campaign so far, and sold (\d+) of \1 tickets/)
         .waitFor();
+      await sellAtDesk(['adult', 'adult', 'adult'], 'cash', { name: 'Ida Marsh' });
+      await page.reload();
+      await card(page, /campaign/)
+        .locator('.ranking')
+        .getByText('3', { exact: true })
+        .waitFor();
+      await look(page, 'campaigns');
       await nav(page, 'Takings');
       const period = page.getByRole('combobox', { name: /^Period(?! applies)/ });
       assert.equal(await period.inputValue(), 'month');

@@ -96,7 +96,7 @@ export const frontOfHouse = (demo) => ({
     const { customer } = await house.sell(['adult', 'child'], 'cash', IDA);
     await house.sell(['adult'], 'cash', { name: 'Walter Upp' });
     await reserve(house, 'r0s5', { name: 'Bo Reed', phone: '020 7946 0555', note: 'Ring after six' });
-    await call('PATCH', `/showtimes/${showtime}`, { state: 'cancelled' });
+    await call('PATCH', `/showtimes/${showtime}`, { state: 'cancelled', reason: 'The lead is ill.' });
     const choice = { until: new Date(Date.now() + 7 * 86_400_000).toISOString(), default: 'refund' };
     await call('PUT', `/showtimes/${showtime}/choice`, choice);
 
@@ -118,7 +118,10 @@ export const frontOfHouse = (demo) => ({
     await page.getByText('1 person to ring').waitFor();
     await look(page, 'calls');
     await button(page, 'Print the list').click();
-    assert.match((await printed(page, 0)).text, /Bo Reed.*Ring after six.*Ida Marsh.*Rung by Robin Ash.*Walter Upp/s);
+    assert.match(
+      (await printed(page, 0)).text,
+      /The lead is ill.*Bo Reed.*Ring after six.*Ida Marsh.*Rung by Robin Ash.*Walter Upp/s,
+    );
 
     await nav(page, 'Reservation');
     await page.getByText('Reservation cancelled with the performance').waitFor();

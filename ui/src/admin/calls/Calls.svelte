@@ -54,8 +54,13 @@
   {/if}
 {/snippet}
 
+{#snippet whatChanged()}
+  <p><strong>{change}</strong></p>
+  {#if shown.showtime.reason}<p>{shown.showtime.reason}</p>{/if}
+{/snippet}
+
 {#snippet people(isPaper = true)}
-  {#if isPaper}<p><strong>{change}</strong></p>{/if}
+  {#if isPaper}{@render whatChanged()}{/if}
   {@render rows(toRing, 'ring', isPaper)}
   {#if unreachable.length}
     <p class="unreachable">
@@ -94,7 +99,7 @@
         </button>
       {/if}
     </header>
-    <p><strong>{change}</strong></p>
+    {@render whatChanged()}
     {#if counts.to_ring}<p class="dim">{word('calls.hint')}</p>{/if}
     {#if outcomes.some(({ outcome }) => outcome === 'automatic' || outcome === 'refunded')}
       <p class="dim">{word('calls.refunds.hint')}</p>

@@ -93,6 +93,7 @@
       count={days.length}
       values={series.flat().map((value) => value ?? 0)}
       {today}
+      anchor={days.includes(0) ? days.indexOf(0) : undefined}
       {format}
       label={(i) => label(days[i])}
       {reading}

@@ -35,7 +35,9 @@
     note={word('run.campaigns.note')}
   >
     {#snippet chart()}
-      {#each sections as section (section.currency)}<Chart section={drawn(section)} by="campaign" {title} />{/each}
+      {#each sections as section (section.currency)}
+        <Chart section={drawn(section)} by="campaign" {title} countsTickets />
+      {/each}
     {/snippet}
     {#snippet table()}
       <thead>

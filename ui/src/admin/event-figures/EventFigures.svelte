@@ -13,7 +13,7 @@
   import Nights from './Nights.svelte';
   import { word } from 'texts:admin-event-figures';
 
-  let { filter, events }: { filter: Filter; events: Schemas['Event'][] } = $props();
+  let { filter, events, postponed }: { filter: Filter; events: Schemas['Event'][]; postponed: string[] } = $props();
   const { event, compare, measure } = $derived(filter);
   const params = $derived({ path: { event } });
 
@@ -45,7 +45,7 @@
     {/snippet}
   </Loaded>
   <Loaded of={nights}>
-    {#snippet children(occupancy)}{#if occupancy.showtimes.length}<Nights {occupancy} />{/if}{/snippet}
+    {#snippet children(occupancy)}{#if occupancy.showtimes.length}<Nights {occupancy} {postponed} />{/if}{/snippet}
   </Loaded>
   <Loaded of={firstTimers}>
     {#snippet children(visitors)}{#if visitors.showtimes.length}<FirstTimers {visitors} />{/if}{/snippet}

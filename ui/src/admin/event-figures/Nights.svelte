@@ -8,12 +8,13 @@
   import Twin from '../sales/Twin.svelte';
   import { word as sales } from 'texts:admin-sales';
   import Columns from './Columns.svelte';
+  import { tell } from 'texts:admin';
   import { nightName } from './nights';
   import { word } from 'texts:admin-event-figures';
 
   type Night = Schemas['ShowtimeOccupancy'];
 
-  let { occupancy }: { occupancy: Schemas['EventOccupancy'] } = $props();
+  let { occupancy, postponed }: { occupancy: Schemas['EventOccupancy']; postponed: string[] } = $props();
   const NAMED = 3;
   /** With a lower median than this, not even an empty night counts as behind. */
   const BEHIND_FROM_PERMILLE = 100;
@@ -57,9 +58,11 @@
     kept,
     capacity,
   ];
+  const markedName = (night: Night) =>
+    nightName(night) + (postponed.includes(night.showtime) ? ` (${tell('state.postponed')})` : '');
   const reading = (night: Night) =>
     word('run.nights.reading', {
-      when: nightName(night),
+      when: markedName(night),
       share: shareOf(night.permille),
       sold: night.sold,
       reserved: night.reserved,
@@ -90,7 +93,7 @@
     <tbody>
       {#each nights as night (night.showtime)}
         <tr>
-          <th scope="row"><a href="/admin/house/{night.showtime}"><Exact text={nightName(night)} /></a></th>
+          <th scope="row"><a href="/admin/house/{night.showtime}"><Exact text={markedName(night)} /></a></th>
           {#each seatsOf(night) as seats, nth (nth)}
             <td class="n">{count(seats)}</td>
           {/each}

@@ -2,22 +2,29 @@
 <script lang="ts">
   import { date } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
-  import { amountIn, calendarDay } from '../books/format';
+  import { amountIn, calendarDay, count } from '../books/format';
+  import { netTickets } from '../sales/pace';
   import Plot from '../sales/Plot.svelte';
   import { everyDay, type Row, type Section, stacked } from './figures';
   import type { Grouping } from './filter';
   import { rowName } from './names';
   import { word } from 'texts:admin-reports';
 
-  let { section, by, title }: { section: Section; by: Grouping; title: string } = $props();
+  /** With `countsTickets`, the bars are tickets less returns, in one colour. */
+  type Props = { section: Section; by: Grouping; title: string; countsTickets?: boolean };
+  let { section, by, title, countsTickets = false }: Props = $props();
   const LARGEST = 8;
   const SHORT = { day: 'numeric', month: 'short' } as const;
 
-  const amount = $derived(amountIn(section.currency));
+  const amount: (value: number, short?: boolean) => string = $derived(countsTickets ? count : amountIn(section.currency));
   const overTime = $derived(by === 'day' || by === 'showtime');
 
   /** Refunds are drawn by their size, since all of them reduce the takings. */
   function barOf(row: Row | undefined, name: string, label = '') {
+    if (countsTickets && row) {
+      const tickets = netTickets(row.figures);
+      return { name, label, takings: tickets, online: tickets, parts: stacked(tickets, 0) };
+    }
     const sign = by === 'reason' ? -1 : 1;
     const { takings = 0, online = 0 } = row?.figures ?? {};
     return { name, label, takings, online, parts: stacked(sign * online, sign * (takings - online)) };
@@ -29,7 +36,7 @@
       return everyDay([...days.keys()]).map((day) => barOf(days.get(day), calendarDay(day), date(day, 'UTC', SHORT)));
     }
     if (by === 'showtime') return rows.filter((row) => row.starts_at).map((row) => barOf(row, rowName(by, row), date(row.starts_at ?? '', row.zone ?? 'UTC', SHORT)));
-    return rows.filter((row) => (by === 'reason' ? row.figures.takings < 0 : row.figures.takings)).map((row) => barOf(row, rowName(by, row))).sort((a, b) => Math.abs(b.takings) - Math.abs(a.takings));
+    return rows.filter((row) => (by === 'reason' ? row.figures.takings < 0 : countsTickets || row.figures.takings)).map((row) => barOf(row, rowName(by, row))).sort((a, b) => Math.abs(b.takings) - Math.abs(a.takings));
   });
   const bars = $derived(overTime ? all : all.slice(0, LARGEST));
   const values = $derived(bars.flatMap(({ parts }) => parts.flat()));
@@ -56,8 +63,10 @@
       </div>
     {/if}
     <div class="legend" aria-hidden="true">
-      <span><svg><rect width="100%" height="100%" /></svg>{word('reports.channel.online')}</span>
-      <span><svg><rect class="other" width="100%" height="100%" /></svg>{word('reports.chart.other')}</span>
+      {#if !countsTickets}
+        <span><svg><rect width="100%" height="100%" /></svg>{word('reports.channel.online')}</span>
+        <span><svg><rect class="other" width="100%" height="100%" /></svg>{word('reports.chart.other')}</span>
+      {/if}
       {#if bars.length < all.length}<span class="push">{word('reports.chart.largest', { n: bars.length })}</span>{/if}
     </div>
   </div>

@@ -14,12 +14,14 @@
     values: number[];
     /** The column that is read first, and whose label stands out. */
     today?: number;
+    /** The column that always has a label; the last one by default. */
+    anchor?: number | undefined;
     format: (value: number, short?: boolean) => string;
     label: (column: number) => string;
     reading: (column: number) => string;
     marks: Snippet<[Scales]>;
   };
-  let { title, count, values, today, format, label, reading, marks }: Props = $props();
+  let { title, count, values, today, anchor, format, label, reading, marks }: Props = $props();
   /** The room that a label needs, and the width of the widest bar. */
   const [LABEL_PX, BAR_PX] = [84, 96];
 
@@ -52,7 +54,7 @@
         <text x="-6" y="{y(line)}%" dy="0.35em" text-anchor="end">{format(line, true)}</text>
       {/each}
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" overflow="visible">{@render marks({ x, y, bar, picked: picked === undefined ? undefined : at })}</svg>
-      {#each labelled(count, Math.floor(width / LABEL_PX)) as i (i)}
+      {#each labelled(count, Math.floor(width / LABEL_PX), anchor) as i (i)}
         <text class:today={i === today} x="{x(i)}%" y="100%" dy="1.5em" text-anchor="middle">{label(i)}</text>
       {/each}
     </svg>

@@ -37,6 +37,7 @@
   const { problem } = $derived(figures);
   /** It stays on the page, with the filter it was made for, until the next one has arrived. */
   const report = $derived(problem ? figures.current : figures.value);
+  const postponed = $derived(report?.dates.filter(({ state }) => state === 'postponed').map(({ id }) => id) ?? []);
   const loading = $derived(!figures.isCurrent && !problem);
   const to = (change: Partial<Filter>) => urlOf({ ...filter, ...change });
   const number = (value: number) => new Intl.NumberFormat(language()).format(value);
@@ -76,7 +77,7 @@
     {#if !filter.event}<p class="dim pointer">{word('sales.questions')}</p>{/if}
   </div>
   {#if filter.event && !filter.showtime}
-    {#await import('../event-figures/EventFigures.svelte') then { default: EventFigures }}{#key filter.event}<EventFigures {filter} {events} />{/key}{/await}
+    {#await import('../event-figures/EventFigures.svelte') then { default: EventFigures }}{#key filter.event}<EventFigures {filter} {events} {postponed} />{/key}{/await}
   {/if}
 {/if}
 {#if problem}<Refusal {problem} retry={figures.reload} />{:else if loading}<Waiting text={tell('figures.waiting')} />{/if}

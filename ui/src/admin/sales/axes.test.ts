@@ -13,4 +13,6 @@ test('the last day always has a label, and the others as far as there is room', 
   expect(labelled(30, 0)).toEqual([29]);
 });
 
+test('the day of an opening has a label', () => expect(labelled(30, 6, 10)).toEqual([3, 10, 17, 24]));
+
 test('grid lines reach below zero for negative values', () => expect(gridLines(250, -120)).toEqual([-200, -100, 0, 100, 200, 300]));

@@ -11,9 +11,9 @@ export function gridLines(max: number, min = 0): number[] {
   return Array.from({ length: under + Math.max(1, Math.ceil(above / step)) + 1 }, (_, i) => (i - under) * step);
 }
 
-/** Which days get a label if `room` labels fit: evenly spaced back from the last one, in whole weeks unless they are close together. */
-export function labelled(days: number, room: number): number[] {
+/** Which days get a label if `room` labels fit: evenly spaced around `anchor`, in whole weeks unless they are close together. */
+export function labelled(days: number, room: number, anchor = days - 1): number[] {
   const least = Math.ceil(days / Math.max(1, room));
   const step = least > 3 ? Math.ceil(least / 7) * 7 : least;
-  return Array.from({ length: days }, (_, i) => i).filter((i) => (days - 1 - i) % step === 0);
+  return Array.from({ length: days }, (_, i) => i).filter((i) => (anchor - i) % step === 0);
 }
