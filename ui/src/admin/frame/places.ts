@@ -24,12 +24,6 @@ export type Place = {
   load: () => Promise<{ default: Component<{ id: string }> }>;
 };
 
-const frontOfHouse: Place = {
-  under: ['today', 'door', 'orders'],
-  for: ['door', 'orders'],
-  load: () => import('../front-of-house/FrontOfHouse.svelte'),
-};
-
 /** By the address after `/admin/`. The page gets the second segment as its `id`. */
 export const places: Record<string, Place> = {
   '': { under: ['today'], for: ['sell', 'operator'], load: () => import('../Today.svelte') },
@@ -42,8 +36,16 @@ export const places: Record<string, Place> = {
   desk: { under: ['desk'], for: ['sell'], load: () => import('../desk/Desk.svelte') },
   sale: { under: ['desk'], for: ['sell'], load: () => import('../desk/Desk.svelte') },
   door: { under: ['door'], for: ['door'], load: () => import('../Door.svelte') },
-  'front-of-house': frontOfHouse,
-  interval: frontOfHouse,
+  'front-of-house': {
+    under: ['today', 'door', 'orders'],
+    for: ['door', 'orders'],
+    load: () => import('../front-of-house/FrontOfHouse.svelte'),
+  },
+  interval: {
+    under: ['today', 'door', 'orders'],
+    for: ['door', 'orders'],
+    load: () => import('../front-of-house/FrontOfHouse.svelte'),
+  },
   programme: { under: ['programme'], for: ['manage'], load: () => import('../programme/Programme.svelte') },
   event: { under: ['programme'], for: ['manage'], load: () => import('../event/Event.svelte') },
   dates: { under: ['programme'], for: ['manage'], load: () => import('../dates/Dates.svelte') },
