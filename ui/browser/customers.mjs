@@ -116,8 +116,8 @@ export const customers = (demo) => ({
     const page = await clerk(demo, '/admin/customers/import', owner);
     const file = fileURLToPath(new URL('samples/customers-zeros.xlsx', import.meta.url));
     await page.getByLabel('CSV or Excel file').setInputFiles(file);
-    await page.getByText('Eva Lenz 030 23125001 · 01067 Dresden').waitFor();
     await page.getByLabel('Merkmal 7').selectOption('Refuses marketing by phone');
+    await page.getByText('Eva Lenz 030 23125001 · 01067 Dresden').waitFor();
     await button(page, 'Check 2 lines').click();
     await page.getByText('Phone: 0 customers allow it. 1 customer refuses it.').waitFor();
     await page.getByText(/Line 3:.*hidden.*Its refusal of marketing still counts/s).waitFor();

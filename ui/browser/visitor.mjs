@@ -76,7 +76,7 @@ export async function openOffers(page, ...titles) {
 export const holdInBasket = (page) => page.locator('[data-hold]').first().getAttribute('data-hold');
 /** If the provider takes over two seconds to create its page, the buyer is shown the order, which then links to it. */
 export async function reachPaymentPage(page) {
-  const [number, link] = [page.locator('input[name=number]'), page.locator('a.button.main[href*="/pay/"]')];
+  const [number, link] = [page.locator('input[name=number]'), page.locator('a.button.main[href*="/pay/"]:visible')];
   await number.or(link).first().waitFor();
   // This fails if the page is already being left.
   await link.evaluateAll((links) => links[0]?.click()).catch(() => undefined);

@@ -14274,6 +14274,8 @@ export interface components {
             /** @description For `wrong_showtime`: the showtime that the ticket is for. */
             showtime?: string | null;
             since?: components["schemas"]["Time"] | null;
+            /** @description True if the ticket was imported, and its buyer's season ticket has replaced it. */
+            subscriber?: boolean | null;
             ticket?: components["schemas"]["Ticket"] | null;
             /** @description The name of the ticket's type, such as Child, or of its tier if that has no types. */
             ticket_type_name?: string | null;

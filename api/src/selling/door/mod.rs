@@ -122,6 +122,9 @@ struct ScannedJson<'a> {
     /// ticket.
     #[serde(skip_serializing_if = "Option::is_none")]
     buyer: Option<&'a str>,
+    /// True if the ticket was imported, and its buyer's season ticket has replaced it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    subscriber: Option<bool>,
     /// The names of the buyer's membership schemes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     memberships: Vec<String>,
@@ -267,6 +270,8 @@ fn with_ticket(app: &App, id: Option<TicketId>, verdict: ScannedJson<'_>) -> Res
     let mut json = verdict;
     json.ticket = tickets::view(order, &showtimes, ticket);
     json.ticket_type_name = priced.map(|(view, line)| view.ticket_type_name(line.tier, line.ticket_type));
+    let is_replaced = order.refunds.iter().any(|refund| refund.is_replacement() && refund.tickets.contains(&ticket.id));
+    json.subscriber = is_replaced.then_some(true);
     json.buyer = is_imported(order).then_some(&*order.buyer.name);
     json.memberships = crate::selling::memberships::view::door_badges(&app.cluster.state(), order, ticket);
     ApiResponse::ok(&json)

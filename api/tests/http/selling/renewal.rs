@@ -542,7 +542,7 @@ async fn a_paid_import_names_taken_evenings_and_books_nobody_twice() {
 async fn a_paid_import_replaces_the_subscribers_own_imported_tickets() {
     let house = House::start().await;
     let organization = get(&house.node, &format!("packages/{}", house.next)).await["organization"].take();
-    let ticket = |line: u32, name: &str| json!({"line": line, "showtime": house.dates[0], "place": format!("1-{line}"), "name": name, "price": "20"});
+    let ticket = |line: u32, name: &str| json!({"line": line, "showtime": house.dates[0], "place": format!("1-{line}"), "name": name, "price": "20", "code": format!("OLD{line}")});
     let tickets =
         json!({"source": "old.csv", "tickets": [ticket(1, "Jung, Dr. Ida"), ticket(2, ""), ticket(3, "Tina Vale")]});
     let path = format!("organizations/{}/imports", organization.as_str().unwrap());
@@ -557,4 +557,11 @@ async fn a_paid_import_replaces_the_subscribers_own_imported_tickets() {
             preview["rows"].as_array().unwrap().iter().map(|row| row["taken"][0]["replaced"].clone()).collect();
         assert_eq!((replaced, &preview["booked"]["amount"]), (json!(expected), &json!(18_000)), "{preview}");
     }
+    house
+        .send("POST", "subscriber-imports", &json!({"paid": true, "more": true, "subscribers": [rows[0]]}))
+        .await
+        .expect(200);
+    let scan = json!({"code": "OLD1"});
+    let scanned = call(&house.node, "POST", &format!("showtimes/{}/scans", house.dates[0]), &scan).await.expect(200);
+    assert_eq!(json!([scanned["verdict"], scanned["subscriber"]]), json!(["void", true]));
 }

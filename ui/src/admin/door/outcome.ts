@@ -17,8 +17,11 @@ export type Outcome = {
   offer?: { label: StaffKey; scan: Schemas['ScanBody'] };
 };
 
+type Scanned = Pick<Schemas['Scanned'], 'verdict' | 'card' | 'ticket' | 'subscriber'>;
+
 /** A node answers for a card as for that evening's ticket, which would not tell staff what to say to the subscriber. */
-export function verdictOf({ verdict, card, ticket }: Pick<Schemas['Scanned'], 'verdict' | 'card' | 'ticket'>): string {
+export function verdictOf({ verdict, card, ticket, subscriber }: Scanned): string {
+  if (subscriber && verdict === 'void') return 'subscriber';
   if (!card) return verdict;
   if (verdict === 'replaced') return ticket ? 'card.passed_on' : 'card.old';
   if (verdict === 'void') return 'card.void';

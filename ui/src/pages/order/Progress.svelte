@@ -105,7 +105,7 @@
 {#snippet payLink()}
   {#if payment?.page}
     <a class="button main" href={payment.page}>
-      <Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} />
+      <span><Filled text={say(payment.declined ? 'pay.again' : 'pay.on')} price={money(payment.amount)} /></span>
     </a>
   {/if}
 {/snippet}

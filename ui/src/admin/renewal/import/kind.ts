@@ -146,6 +146,7 @@ export function remarksOn({ changedDays = [] }: Row, answer?: Answers[number], z
   const [taken, replaced] = [takenIn(answer, zone), takenIn(answer, zone, true)];
   return [
     taken && word('renew.import.taken', { dates: taken }),
+    answer.taken?.some(({ buyer, replaced }) => !buyer && !replaced) ? word('renew.import.taken.unnamed') : '',
     replaced && word('renew.import.replaced', { dates: replaced }),
     answer.kept_type ? word('renew.import.kept_type', { name: answer.kept_type }) : '',
     comeBack.length ? word('renew.import.come_back', { dates: list(comeBack) }) : '',
