@@ -508,6 +508,6 @@ pub(crate) async fn read(
         (hold, showtime_view, now_ms, can_extend, state.index())
     };
     let mut json = hold_json(&showtime_view, &hold, Some(now_ms), None).with_package(&app, &hold);
-    json.extensions_left = if can_extend { json.extensions_left.max(1) } else { 0 };
+    json.extensions_left = json.extensions_left.max(can_extend.into());
     Ok(ApiResponse::ok(&json)?.at_index(index))
 }
