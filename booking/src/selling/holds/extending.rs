@@ -35,8 +35,8 @@ impl State {
         if self.inventory(id).is_none_or(|inventory| inventory.total().get(PlaceState::Held) <= free) {
             return false;
         }
-        let active = self.holds.all.index().deadlines.for_showtime(id).map(|(_, hold)| hold);
-        let mut baskets = active.filter(|hold| self.reservation(*hold).is_none()).filter_map(|hold| self.hold(hold));
+        let mut baskets =
+            self.active_holds(id).filter(|hold| self.reservation(*hold).is_none()).filter_map(|hold| self.hold(hold));
         baskets.try_fold(free, |left, hold| left.checked_sub(hold.places.count())).is_none()
     }
 
