@@ -3,7 +3,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { campaign, withCampaign } from '../api/campaign';
-  import { client, drawn, given } from '../api/client';
+  import { client, given } from '../api/client';
+  import { Once } from '../api/once';
   import { type Problem, problemOf, told } from '../api/problem';
   import { money } from '../i18n/format';
   import { language, say, sayIf } from '../i18n/words.svelte';
@@ -65,7 +66,7 @@
   let isBelowScreen = $state(false);
   let newTotal = $state('');
   let lastDue: number | undefined;
-  let idempotencyKey = drawn();
+  const once = new Once();
 
   const { options, basis } = $derived(quote);
   /** A single hold without codes or further lines has its own final price, so paying by card need not wait for a quote. */
@@ -154,32 +155,34 @@
     const [holds, token, shown] = [lines.map(({ hold }) => hold.id), lines[0]?.item.token, due];
     const { name, email, phone } = details.buyer;
     try {
-      const placed = await given(
-        client.POST('/api/v1/orders', {
-          headers: { ...tokensOf(lines), 'Idempotency-Key': idempotencyKey },
-          body: {
-            holds,
-            ...wanted,
-            memberships: wanted.memberships?.map((one) => ({ ...one, start_requested: !!start })),
-            ...campaign,
-            buyer: {
-              name: name.trim(),
-              email: email.trim(),
-              language: language(),
-              ...(phone.trim() ? { phone: phone.trim() } : {}),
-              ...who.fields,
+      const placed = await once.send((key) =>
+        given(
+          client.POST('/api/v1/orders', {
+            headers: { ...tokensOf(lines), ...key },
+            body: {
+              holds,
+              ...wanted,
+              memberships: wanted.memberships?.map((one) => ({ ...one, start_requested: !!start })),
+              ...campaign,
+              buyer: {
+                name: name.trim(),
+                email: email.trim(),
+                language: language(),
+                ...(phone.trim() ? { phone: phone.trim() } : {}),
+                ...who.fields,
+              },
+              payment: {
+                method,
+                return_url: withCampaign(`${location.origin}/c/${holds[0]}?payment={PAYMENT_STATUS_TOKEN}`),
+                gift_vouchers: quote.gifts,
+              },
+              text_messages: !!phone.trim() && details.choices.texts,
+              marketing_consent: details.choices.marketing === organization ? consentWording : undefined,
+              voucher: quote.promo || null,
+              answers: changed(fields, details.answers),
             },
-            payment: {
-              method,
-              return_url: withCampaign(`${location.origin}/c/${holds[0]}?payment={PAYMENT_STATUS_TOKEN}`),
-              gift_vouchers: quote.gifts,
-            },
-            text_messages: !!phone.trim() && details.choices.texts,
-            marketing_consent: details.choices.marketing === organization ? consentWording : undefined,
-            voucher: quote.promo || null,
-            answers: changed(fields, details.answers),
-          },
-        }),
+          }),
+        ),
       );
       onordered();
       if (placed.lines?.some(({ membership }) => membership))
@@ -197,9 +200,6 @@
 
   /** Shows a refusal where the buyer can do something about it. */
   async function explain(problem: Problem): Promise<void> {
-    const isRefused = problem.status >= 400 && problem.status < 500;
-    // A refusal is its key's answer for good, so the next attempt needs a new one.
-    if (isRefused) idempotencyKey = drawn();
     if (who.takes(problem)) return;
     const member = /^\/buyer\/(name|email|phone)$/.exec(problem.pointer ?? '')?.[1];
     const phoneKey = problem.reason === 'country-not-served' ? 'messages.sms.country.checkout' : 'messages.sms.wrong';
@@ -207,7 +207,7 @@
     if (problem.code === 'answer-wrong' && (await askAgain(problem))) return;
     const isRestTooSmall = problem.code === 'amount-too-small' && quote.gifts.length;
     refusal = isRestTooSmall ? { ...problem, code: 'rest-too-small' } : problem;
-    if (!isRefused) return;
+    if (problem.status < 400 || problem.status >= 500) return;
     // A hold may have ended or been ordered, and a code may have been used up.
     const before = lapsed.length;
     await contents.load();

@@ -1,7 +1,8 @@
 //! What the basket page shows and changes: each hold with its performance, as the cluster last confirmed it.
-import { drawn, type Schemas } from '../api/client';
+import type { Schemas } from '../api/client';
 import { Skew } from '../api/clock';
 import { allKept, holdToken, isOffer, ofHold, queueTicket } from '../api/kept';
+import { Once } from '../api/once';
 import { type Problem, problemOf } from '../api/problem';
 import { device } from '../api/storage';
 import { dayShort, time } from '../i18n/format';
@@ -45,8 +46,8 @@ export class Line {
   isRemoved = $state(false);
   /** The names of the extras that could not be held again with the seats. */
   lostExtras: string[] = $state.raw([]);
-  /** The last attempt to hold the seats again that got no answer. Repeating it must not compete with itself. */
-  unanswered = { body: '', key: '' };
+  /** An attempt to hold the seats again that got no answer must not compete with its repeat. */
+  readonly once = new Once();
 
   constructor(
     item: BasketItem,
@@ -311,21 +312,17 @@ export class BasketContents {
         ...(voucher ? { voucher } : {}),
         ...(joining ? { joining } : {}),
       };
-      if (line.unanswered.body !== JSON.stringify(body)) line.unanswered = { body: JSON.stringify(body), key: drawn() };
       try {
         const hold = await (renewal
           ? holdRenewal(renewal)
-          : placeHold(showtime, body as Schemas['HoldBody'], line.unanswered.key));
+          : line.once.send((key) => placeHold(showtime, body as Schemas['HoldBody'], key), body));
         dropItem(line.item);
         line.item = { ...describe(line.show, season), hold: hold.id, token: hold.token ?? '', renewal };
         saveItem(line.item, hold);
         [line.hold, line.isRemoved, line.removedTicket] = [hold, false, undefined];
-        line.unanswered = { body: '', key: '' };
         await this.holdExtrasAgain(line, extras);
       } catch (error) {
-        const problem = lacking(problemOf(error), best);
-        if (problem.status >= 400 && problem.status < 500) line.unanswered = { body: '', key: '' };
-        line.problem = problem;
+        line.problem = lacking(problemOf(error), best);
       }
     });
   }
@@ -373,9 +370,8 @@ export class BasketContents {
   }
 }
 
-function placeHold(showtime: string, body: Schemas['HoldBody'], key: string): Promise<Hold> {
-  const ask = (proof = {}) =>
-    requestHold(showtime, body, { 'Idempotency-Key': key, ...queueTicket(showtime), ...proof });
+function placeHold(showtime: string, body: Schemas['HoldBody'], key: Record<string, string>): Promise<Hold> {
+  const ask = (proof = {}) => requestHold(showtime, body, { ...key, ...queueTicket(showtime), ...proof });
   return ask().catch(async (error: unknown) => {
     if (problemOf(error).code !== 'proof-required') throw error;
     return (await import('../pages/queue/proof')).withProof(error, ask);

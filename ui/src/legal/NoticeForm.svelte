@@ -2,9 +2,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { readKnownBuyer } from '../account/session';
-  import { client, drawn, given, type Schemas } from '../api/client';
+  import { client, given, type Schemas } from '../api/client';
   import { knownAs } from '../api/kept';
   import { now } from '../api/now.svelte';
+  import { Once } from '../api/once';
   import { dayKey, localZone } from '../i18n/format';
   import { language, say } from '../i18n/words.svelte';
   import { brand, wear } from '../parts/brand.svelte';
@@ -38,8 +39,7 @@
   let isProved = $state(!!buyer);
   let preview: Notice | undefined = $state.raw();
   let isPreviewing = $state(false);
-  /** A notice that got no answer is repeated with its key, so that it stays one notice. */
-  let unanswered = { body: '', key: '' };
+  const once = new Once();
 
   function isLikely(one: Notice['contract']): unknown {
     const { sells_gifts, sells_memberships, sells_packages, sells_continuing } = brand() ?? {};
@@ -91,11 +91,9 @@
     submitted.preventDefault();
     if (work.busy || !body) return;
     const whole = { ...body, language: language() };
-    if (unanswered.body !== JSON.stringify(whole)) unanswered = { body: JSON.stringify(whole), key: drawn() };
-    const request = { headers: { ...headers, 'Idempotency-Key': unanswered.key }, body: whole };
-    await work.do(async () => onsent(await given(client.POST('/api/v1/terminations', request))));
-    const status = work.problem?.status ?? 0;
-    if (status >= 400 && status < 500) unanswered.body = '';
+    const request = (key: Record<string, string>) =>
+      given(client.POST('/api/v1/terminations', { headers: { ...headers, ...key }, body: whole }));
+    await work.do(async () => onsent(await once.send(request, whole)));
   }
 </script>
 

@@ -1,13 +1,13 @@
 <!-- Asks whether a credit is the same transfer as an earlier record, and shows both side by side. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import { calendarDay } from '../books/format';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { word } from 'texts:admin-bank';
 

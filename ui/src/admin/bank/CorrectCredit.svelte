@@ -1,6 +1,7 @@
 <!-- Reverses a credit or undoes a decision about it. It shows what will change before anything is sent. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -8,7 +9,6 @@
   import { calendarDay } from '../books/format';
   import Confirm from '../Confirm.svelte';
   import { word as correctionWord } from 'texts:admin-corrections';
-  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { signedAmount } from './lists';
   import { word } from 'texts:admin-bank';

@@ -1,6 +1,7 @@
 <!-- Asks before a credit is assigned to an order, ignored, or marked as sent back. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -8,7 +9,6 @@
   import Copy from '../books/Copy.svelte';
   import { shared } from '../books/words';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import { transferDue } from '../orders/owed';
   import TransferEffect from '../orders/TransferEffect.svelte';
   import Refusal from '../Refusal.svelte';

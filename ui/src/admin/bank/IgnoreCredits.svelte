@@ -2,11 +2,11 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import { signedAmount, totals } from './lists';
   import StillPays from './StillPays.svelte';

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '../../api/client';
+  import { Once } from '../../api/once';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Amount from '../books/Amount.svelte';
@@ -9,7 +10,6 @@
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';
   import { dateTime } from '../days';
-  import { Once } from '../kit/once';
   import { Payment, recordsOnlyTransfers } from '../paying/payment.svelte';
   import type { Method } from '../paying/tenders';
   import Tenders from '../paying/Tenders.svelte';

@@ -1,8 +1,8 @@
 // Saves a caller's answers and new contact details to their record, once the order or reservation has named it.
 import { client, given } from '../../api/client';
+import { Once } from '../../api/once';
 import { problemOf } from '../../api/problem';
 import { Work } from '../../parts/work.svelte';
-import { Once } from '../kit/once';
 import { organization } from '../session.svelte';
 import {
   additionsTo,

@@ -2,12 +2,12 @@
 import { onMount, untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
+import { Once } from '../../api/once';
 import { problemOf } from '../../api/problem';
 import { language } from '../../i18n/words.svelte';
 import { buyerOf, type Caller, callerOf, getsRecord, hasDetails, unknownCaller } from '../customers/caller';
 import { updateRecord } from '../customers/record-updates.svelte';
 import { Latest } from '../kit/latest';
-import { Once } from '../kit/once';
 import { bodyOf, joinedIn, type Obstacle, obstacleOf, type WantedLine } from '../lines/wanted';
 import { boxOfficePayment } from '../paying/box-office';
 import { Payment } from '../paying/payment.svelte';

@@ -1,9 +1,9 @@
 // The money side of an exchange: the server's preview of the latest input, and the request that confirms it.
 import { untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
+import { Once } from '../../api/once';
 import { type Problem, problemOf } from '../../api/problem';
 import { Latest } from '../kit/latest';
-import { Once } from '../kit/once';
 import { usualPayout } from '../orders/owed';
 import { Payment } from '../paying/payment.svelte';
 import { restOf } from '../paying/tenders';

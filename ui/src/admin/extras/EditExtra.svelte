@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { client, given } from '../../api/client';
+  import { Once } from '../../api/once';
   import { say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
@@ -9,7 +10,6 @@
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
   import Field from '../kit/Field.svelte';
-  import { Once } from '../kit/once';
   import { EXTRA_VARIANTS_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import { currencies } from '../till/currencies';

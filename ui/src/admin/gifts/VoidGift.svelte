@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { money } from '../../i18n/format';
   import { giftLineOf } from '../../lines/lines';
   import Filled from '../../parts/Filled.svelte';
@@ -9,7 +10,6 @@
   import { go } from '../../router.svelte';
   import { methodName } from '../books/words';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import { refundsDue } from '../orders/owed';
   import { Payment } from '../paying/payment.svelte';
   import Tenders from '../paying/Tenders.svelte';

@@ -2,13 +2,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import type { Area } from '../../seats/house';
   import { inWords } from '../../show/rows';
   import Confirm from '../Confirm.svelte';
   import { sumOf } from '../desk/basket';
-  import { Once } from '../kit/once';
   import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { money } from '../../i18n/format';
   import { lineName } from '../../lines/lines';
   import { tell as linesWord } from 'texts:lines';
@@ -9,7 +10,6 @@
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import Ending from '../memberships/Ending.svelte';
   import InvoiceEffect from '../orders/InvoiceEffect.svelte';
   import { refundPreview } from '../orders/refund-preview.svelte';

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { money } from '../../i18n/format';
   import { language, say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
@@ -12,7 +13,6 @@
   import Chosen from '../customers/Chosen.svelte';
   import NameField from '../customers/NameField.svelte';
   import WhoIsMeant from '../customers/WhoIsMeant.svelte';
-  import { Once } from '../kit/once';
   import { boxOfficePayment } from '../paying/box-office';
   import { Payment } from '../paying/payment.svelte';
   import Tenders from '../paying/Tenders.svelte';

@@ -1,7 +1,7 @@
 // Sends rows to the server in batches, as a preview or for good. After a failure it carries on where it stopped.
 import type { Schemas } from '../../api/client';
+import { Once } from '../../api/once';
 import { byPerson } from '../customers/import/refusals';
-import { Once } from '../kit/once';
 import type { Row } from './kind';
 
 export type Outcome = Exclude<Schemas['CustomerImportOutcome'], 'refused'>;

@@ -2,12 +2,12 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
+  import { Once } from '../../api/once';
   import { problemOf } from '../../api/problem';
   import { money } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import Refusal from '../Refusal.svelte';
   import Effects from './Effects.svelte';
   import { planOf, Queue } from './plan';

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { client, given } from '../../api/client';
+  import { Once } from '../../api/once';
   import { Work } from '../../parts/work.svelte';
   import { go } from '../../router.svelte';
   import Amount from '../books/Amount.svelte';
@@ -11,7 +12,6 @@
   import { word as setup } from 'texts:admin-extras';
   import Head from '../frame/Head.svelte';
   import Field from '../kit/Field.svelte';
-  import { Once } from '../kit/once';
   import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import { currencies } from '../till/currencies';

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { LANGUAGES, language, say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
@@ -9,7 +10,6 @@
   import CountryField from '../invoices/CountryField.svelte';
   import Preview from '../invoices/Preview.svelte';
   import { word as invoices } from 'texts:admin-invoices';
-  import { Once } from '../kit/once';
   import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';

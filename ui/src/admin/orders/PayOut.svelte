@@ -2,13 +2,13 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Copy from '../books/Copy.svelte';
   import { shared } from '../books/words';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import { Payment } from '../paying/payment.svelte';
   import Tenders from '../paying/Tenders.svelte';
   import { OwnTill } from '../paying/till.svelte';

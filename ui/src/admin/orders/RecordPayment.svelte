@@ -2,11 +2,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { type Money, money } from '../../i18n/format';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import { Payment } from '../paying/payment.svelte';
   import Tenders from '../paying/Tenders.svelte';
   import { OwnTill } from '../paying/till.svelte';

@@ -2,11 +2,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { type Money, money } from '../../i18n/format';
   import { Work } from '../../parts/work.svelte';
   import Amount from '../books/Amount.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import { amountOf, textOf } from '../prices/amounts';
   import Refusal from '../Refusal.svelte';
   import TransferEffect from './TransferEffect.svelte';

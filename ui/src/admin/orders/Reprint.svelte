@@ -1,9 +1,9 @@
 <!-- Prints tickets again: copies, or replacements with new codes for ones that were lost. -->
 <script lang="ts">
   import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { Work } from '../../parts/work.svelte';
   import Confirm from '../Confirm.svelte';
-  import { Once } from '../kit/once';
   import Setup from '../printing/Setup.svelte';
   import { printTickets } from '../printing/tickets';
   import { word as printing } from 'texts:admin-printing';

@@ -2,12 +2,12 @@
 import { onDestroy } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
+import { Once } from '../../api/once';
 import { type Problem, problemOf } from '../../api/problem';
 import { ticketsIn } from '../desk/places';
 import { NewHold } from '../exchange/new-hold.svelte';
 import { countOf, holdBody } from '../exchange/places';
 import { Latest } from '../kit/latest';
-import { Once } from '../kit/once';
 import { Query } from '../kit/query.svelte';
 import { namesOf } from '../orders/groups';
 import { bodyOf, type Dated, type Deadline, isAhead, movedDeadline } from './deadline';

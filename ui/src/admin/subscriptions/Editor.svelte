@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given } from '../../api/client';
+  import { Once } from '../../api/once';
   import type { Problem } from '../../api/problem';
   import { say } from '../../i18n/words.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -9,7 +10,6 @@
   import ExchangeRule from '../event/ExchangeRule.svelte';
   import { exchangeLacks, USUAL_EXCHANGES } from '../event/fields';
   import Head from '../frame/Head.svelte';
-  import { Once } from '../kit/once';
   import { Query } from '../kit/query.svelte';
   import { PACKAGE_SHOWTIMES_MAX } from '../limits';
   import PresaleFields from '../presales/Fields.svelte';

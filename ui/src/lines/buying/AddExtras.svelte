@@ -2,7 +2,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { campaign, withCampaign } from '../../api/campaign';
-  import { client, drawn, given, type Schemas } from '../../api/client';
+  import { client, given, type Schemas } from '../../api/client';
+  import { Once } from '../../api/once';
   import { type Problem, problemOf } from '../../api/problem';
   import { leaveFor } from '../../basket/leave';
   import { isFinal, Quote } from '../../basket/quote.svelte';
@@ -34,8 +35,7 @@
   let isOrdering = $state(false);
   let heading: HTMLElement | undefined = $state();
   let redeem: ReturnType<typeof Redeem> | undefined = $state();
-  /** A request that got no answer is repeated with its key, so that it stays one order. */
-  let unanswered = { body: '', key: '' };
+  const once = new Once();
 
   const { organization } = $derived(order);
   const { offers, headers } = $derived(open);
@@ -81,17 +81,16 @@
     if (await redeem?.finish()) return void (isOrdering = false);
     const return_url = withCampaign(`${location.origin}/o/${order.id}?added&payment={PAYMENT_STATUS_TOKEN}`);
     const body = { holds: [], ...wanted, ...campaign, payment: { method, return_url, gift_vouchers: quote.gifts } };
-    if (unanswered.body !== JSON.stringify(body)) unanswered = { body: JSON.stringify(body), key: drawn() };
-    const [shown, keyed] = [options.due, { ...headers, 'Idempotency-Key': unanswered.key }];
+    const shown = options.due;
     try {
-      const placed = await given(client.POST('/api/v1/orders', { headers: keyed, body }));
+      const placed = await once.send(
+        (key) => given(client.POST('/api/v1/orders', { headers: { ...headers, ...key }, body })),
+        body,
+      );
       leaveFor(placed, placed.token ?? '', shown, false);
     } catch (error) {
       refusal = problemOf(error);
-      if (isFinal(refusal)) {
-        unanswered = { body: '', key: '' };
-        await refresh();
-      }
+      if (isFinal(refusal)) await refresh();
       isOrdering = false;
     }
   }

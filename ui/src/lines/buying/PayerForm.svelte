@@ -6,8 +6,9 @@
 <script lang="ts">
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { withCampaign } from '../../api/campaign';
-  import { drawn, type Schemas } from '../../api/client';
+  import type { Schemas } from '../../api/client';
   import { knownAs, rememberedBuyer } from '../../api/kept';
+  import { Once } from '../../api/once';
   import { type Problem, problemOf, told } from '../../api/problem';
   import { leaveFor } from '../../basket/leave';
   import { localZone as zone, money } from '../../i18n/format';
@@ -69,8 +70,7 @@
   let wrong: Partial<Record<Field, string>> = $state({});
   let refusal: Problem | undefined = $state.raw();
   let isOrdering = $state(false);
-  /** A request that got no answer is repeated with its key, so that it stays one order. */
-  let unanswered = { body: '', key: '' };
+  const once = new Once();
 
   const paidBy = $derived(transfer && (wantsTransfer || !provider.name) ? 'transfer' : provider.name);
   const method = $derived(isFree ? 'free' : paidBy);
@@ -89,17 +89,19 @@
     await correct(mistakesOf(payer), missing);
     if (isOrdering || missing || Object.keys(wrong).length) return;
     [isOrdering, refusal] = [true, undefined];
-    const [text, shown] = [JSON.stringify([wanted, buyer, method]), total];
-    if (unanswered.body !== text) unanswered = { body: text, key: drawn() };
-    // The whole key would let whoever sees the URL repeat the request, and get the order's token.
-    const key = unanswered.key.slice(0, 8);
-    const return_url = withCampaign(
-      `${location.origin}/${page}?of=${organization}&placed=${key}&payment={PAYMENT_STATUS_TOKEN}`,
-    );
-    try {
-      const headers = { 'Idempotency-Key': unanswered.key };
+    const shown = total;
+    const request = async (headers: Record<string, string>) => {
+      // The whole key would let whoever sees the URL repeat the request, and get the order's token.
+      const key = headers['Idempotency-Key']?.slice(0, 8) ?? '';
+      const return_url = withCampaign(
+        `${location.origin}/${page}?of=${organization}&placed=${key}&payment={PAYMENT_STATUS_TOKEN}`,
+      );
       const placed = await place({ headers, buyer, payment: { method, return_url } });
       keepPlaced({ key, link: `/o/${placed.id}#${placed.token}` });
+      return placed;
+    };
+    try {
+      const placed = await once.send(request, [wanted, buyer, method]);
       leaveFor(placed, placed.token ?? '', shown, false);
     } catch (error) {
       await explain(problemOf(error));
@@ -108,7 +110,6 @@
   }
 
   async function explain(problem: Problem): Promise<void> {
-    if (problem.status >= 400 && problem.status < 500) unanswered = { body: '', key: '' };
     if (who.takes(problem)) return;
     const field = /^\/buyer\/(name|email)$/.exec(problem.pointer ?? '')?.[1];
     if (field) await correct({ [field]: told(problem) });

@@ -73,10 +73,10 @@
       gift_vouchers: shares.map(({ code }) => code),
     };
     const wanted = { ...body, expected_difference: difference, payment: difference > 0 ? payment : undefined };
-    const order = await draft.once(wanted, (key) => {
+    const order = await draft.once.send((key) => {
       const headers = { ...draft.headers, ...key };
       return given(client.POST('/api/v1/orders/{order}/exchanges', { params, headers, body: wanted }));
-    });
+    }, wanted);
     draft.confirmed();
     const pending = order.exchange_payment?.state === 'pending' ? order.exchange_payment.payment : undefined;
     // A gift voucher may have been spent meanwhile. The order then shows the amount before it is paid.

@@ -1,7 +1,8 @@
 // An exchange that is not confirmed yet: which tickets go, and the hold of the new places. It survives a reload.
-import { client, drawn, given, type Schemas } from '../../api/client';
+import { client, given, type Schemas } from '../../api/client';
 import { cluster } from '../../api/clock';
 import { holdToken, queueTicket } from '../../api/kept';
+import { Once } from '../../api/once';
 import { problemOf } from '../../api/problem';
 import { store, stored, visit } from '../../api/storage';
 
@@ -15,7 +16,7 @@ export class Draft {
   unticked: string[] = $state.raw([]);
   hold: Schemas['Hold'] | undefined = $state.raw();
   private access: Access | undefined;
-  private unanswered: { body: string; key: string } | undefined;
+  readonly once = new Once();
   /** Resolves once the seats that were last given up can be proposed again. */
   released: Promise<unknown> = Promise.resolve();
   isClosed = false;
@@ -47,21 +48,6 @@ export class Draft {
     this.save();
   }
 
-  /** A request that got no answer may have worked, so its repeat has the same idempotency key. */
-  async once<T>(content: unknown, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
-    const body = JSON.stringify(content);
-    if (this.unanswered?.body !== body) this.unanswered = { body, key: drawn() };
-    try {
-      const answer = await send({ 'Idempotency-Key': this.unanswered.key });
-      this.unanswered = undefined;
-      return answer;
-    } catch (error) {
-      const { status } = problemOf(error);
-      if (status >= 400 && status < 500) this.unanswered = undefined;
-      throw error;
-    }
-  }
-
   /** Changes the hold if there is one, so that a refusal does not cost the seats that it has. */
   async holdPlaces(showtime: string, places: Schemas['HoldBody'], old: { id: string }[]): Promise<void> {
     const body = { ...places, replaces: { order: this.order, tickets: old.map(({ id }) => id) } };
@@ -73,7 +59,7 @@ export class Draft {
       return;
     }
     await this.released;
-    const placed = await this.once([showtime, body], (key) => placeHold(showtime, body, key));
+    const placed = await this.once.send((key) => placeHold(showtime, body, key), [showtime, body]);
     this.release();
     [this.hold, this.access] = [placed, { hold: placed.id, token: placed.token ?? '' }];
     this.save();

@@ -4,7 +4,7 @@ import { read } from './read-for-tests';
 import { Run } from './run.svelte';
 
 const requests = vi.hoisted(() => [] as Schemas['ImportedCustomer'][][]);
-vi.mock('../../kit/once', () => ({
+vi.mock('../../../api/once', () => ({
   Once: class {
     send = (request: (headers: object) => unknown) => request({});
   },

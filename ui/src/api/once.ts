@@ -1,6 +1,6 @@
 // One idempotency key for one request, so that pressing the button again after a lost answer does nothing twice.
-import { drawn } from '../../api/client';
-import { problemOf } from '../../api/problem';
+import { drawn } from './client';
+import { problemOf } from './problem';
 
 export class Once {
   #key = drawn();
