@@ -24,7 +24,7 @@ export const gifts = (demo) => ({
     await giver.getByRole('button', { name: 'Other amount' }).click();
     await giver.getByLabel('Amount in EUR').fill('5');
     await giver.getByLabel('Message').fill('Happy birthday, <b>Grace</b>!\nLove, Ada');
-    await giver.getByLabel('Your e-mail').fill('ada.gift@example.org');
+    await giver.getByLabel('E-mail', { exact: true }).fill('ada.gift@example.org');
     await giver.getByLabel('Your name').fill('Ada Lovelace');
     await giver.getByRole('button', { name: 'Buy gift voucher' }).click();
     await giver.getByText('Enter an amount from €10 to €200').waitFor();

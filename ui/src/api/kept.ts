@@ -3,9 +3,9 @@
 import type { Money } from '../i18n/format';
 import { device, store, stored } from './storage';
 
-/** For a subscription, `showtime` is its id. An order for a gift voucher has no showtime: its title is the house's name, and its time is when it was placed. The payment page
-    leads back to it by its `key`. `expiresAt` (of the hold) and `paysUntil` (of an unpaid order) are cluster times in ms. */
-export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; key?: string; reference?: string }; organization?: string; currency?: string; tickets?: number; people?: string[]; expiresAt?: number; paysUntil?: number; hasCredit?: boolean; extensionsLeft?: number; holdTimeMs?: number; hasSeats?: boolean; renewal?: KeptRenewal; joining?: string | undefined; customer?: string | undefined };
+/** For a subscription, `showtime` is its id. An order for a gift voucher has no showtime: its title is the house's name, and its time is when it was placed.
+    `expiresAt` (of the hold) and `paysUntil` (of an unpaid order) are cluster times in ms. */
+export type Kept = { hold: string; token: string; showtime: string; title: string; startsAt: string; zone: string; order?: string; gift?: { value: Money; reference?: string }; organization?: string; currency?: string; tickets?: number; people?: string[]; expiresAt?: number; paysUntil?: number; hasCredit?: boolean; extensionsLeft?: number; holdTimeMs?: number; hasSeats?: boolean; renewal?: KeptRenewal; joining?: string | undefined; customer?: string | undefined };
 /** The seats that are kept for a subscriber, and the code that opens them. */
 export type KeptRenewal = { right: string; code: string };
 export type Buyer = { name: string; email: string; phone: string };

@@ -1,6 +1,8 @@
-<!-- An order without tickets, such as a donation or a membership: who pays, and how. What is ordered is the child. -->
+<!-- An order without tickets, such as a donation, a membership or a gift voucher: who pays, and how. What is ordered is the child. -->
 <script lang="ts" module>
   export type Placing = { headers: Record<string, string>; buyer: Schemas['Buyer']; payment: Schemas['PaymentBody'] };
+  /** Where the payment page leads back to. */
+  const PAGES = { donation: '/donate?of=', membership: '/join?of=', gift: '/gift/' };
 </script>
 
 <script lang="ts">
@@ -19,13 +21,11 @@
   import Method from '../../paying/Method.svelte';
   import '../../paying/words';
   import { PaymentMethod } from '../../show/payment-method.svelte';
-  import { mistakesOf } from './payer';
   import { keepPlaced } from './placed';
 
   type Props = {
     organization: string;
-    /** Where the payment page leads back to. */
-    page: 'donate' | 'join';
+    buying: keyof typeof PAGES;
     /** What is ordered. A change makes it another order. */
     wanted: unknown;
     total: Schemas['Money'];
@@ -40,11 +40,12 @@
     labelFor: (method: string) => string;
     place: (placing: Placing) => Promise<Schemas['Order']>;
     children: Snippet;
-    terms: Snippet;
+    /** Is given the button, to place among the terms. */
+    terms: Snippet<[button: Snippet, method: string]>;
   };
   let {
     organization,
-    page,
+    buying,
     wanted,
     total,
     isFree,
@@ -75,6 +76,11 @@
   const paidBy = $derived(transfer && (wantsTransfer || !provider.name) ? 'transfer' : provider.name);
   const method = $derived(isFree ? 'free' : paidBy);
 
+  const mistakes = (): typeof wrong => ({
+    ...(/^[^@\s]+@[^@\s]+\.[^@\s]+$/.test(payer.email.trim()) ? {} : { email: say('form.email.wrong') }),
+    ...(payer.name.trim() ? {} : { name: say('form.name.missing') }),
+  });
+
   async function correct(found: typeof wrong, first = '[aria-invalid=true]'): Promise<void> {
     wrong = found;
     await tick();
@@ -86,16 +92,16 @@
     if (isOrdering || !method || needsCorrection?.()) return;
     const missing = findMissing?.();
     const buyer = { name: payer.name.trim(), email: payer.email.trim(), language: language(), ...who.fields };
-    await correct(mistakesOf(payer), missing);
+    await correct(mistakes(), missing);
     if (isOrdering || missing || Object.keys(wrong).length) return;
     [isOrdering, refusal] = [true, undefined];
     const shown = total;
     const request = async (headers: Record<string, string>) => {
       // The whole key would let whoever sees the URL repeat the request, and get the order's token.
       const key = headers['Idempotency-Key']?.slice(0, 8) ?? '';
-      const return_url = withCampaign(
-        `${location.origin}/${page}?of=${organization}&placed=${key}&payment={PAYMENT_STATUS_TOKEN}`,
-      );
+      const back = new URL(PAGES[buying] + organization, location.origin);
+      back.searchParams.set('placed', key);
+      const return_url = withCampaign(`${back}&payment={PAYMENT_STATUS_TOKEN}`);
       const placed = await place({ headers, buyer, payment: { method, return_url } });
       keepPlaced({ key, link: `/o/${placed.id}#${placed.token}` });
       return placed;
@@ -141,13 +147,7 @@
   {@render input('name', texts.name)}
   <div class="panel stack">
     {#if transfer && !isFree}
-      <Method
-        bind:byTransfer={wantsTransfer}
-        takesCards={!!provider.name}
-        payBy={transfer.pay_by}
-        {zone}
-        buying={page === 'join' ? 'membership' : 'donation'}
-      />
+      <Method bind:byTransfer={wantsTransfer} takesCards={!!provider.name} payBy={transfer.pay_by} {zone} {buying} />
     {/if}
     {#if refusal}<ProblemBox problem={refusal} />{/if}
     {#if who.question}
@@ -156,10 +156,12 @@
     {/if}
     {#if provider.test && method === provider.name}<p class="note warn"><strong>{say('pay.test')}</strong></p>{/if}
     {#if method}
-      <button class="button main wide" disabled={isOrdering}>
-        <span><Filled text={isOrdering ? say('paying') : labelFor(method)} price={money(total)} /></span>
-      </button>
-      {@render terms()}
+      {#snippet button()}
+        <button class="button main wide" disabled={isOrdering}>
+          <span><Filled text={isOrdering ? say('paying') : labelFor(method)} price={money(total)} /></span>
+        </button>
+      {/snippet}
+      {@render terms(button, method)}
     {:else}<p>{texts.none}</p>{/if}
   </div>
 </form>

@@ -28,7 +28,7 @@
 
 <PayerForm
   {organization}
-  page="donate"
+  buying="donation"
   wanted={donations}
   {total}
   transfer={options.transfer}
@@ -46,7 +46,8 @@
     onchange={(changed) => ([donations, isMissing] = [changed, false])}
   />
   {#if isMissing}<p class="note bad" role="alert">{tell('donate.amount.missing')}</p>{/if}
-  {#snippet terms()}
+  {#snippet terms(button)}
+    {@render button()}
     <p class="small dim">
       {tell('donate.to', { house: brand()?.seller?.name ?? houseName() })}
       <a href="/privacy{ofHouse()}" target="_blank">{say('nav.privacy')}</a>

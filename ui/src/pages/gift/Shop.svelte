@@ -3,9 +3,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
-  import { allKept } from '../../api/kept';
   import { type Problem, problemOf } from '../../api/problem';
   import { say } from '../../i18n/words.svelte';
+  import { linkToPlaced } from '../../lines/buying/placed';
   import { home, wear } from '../../parts/brand.svelte';
   import ProblemBox from '../../parts/ProblemBox.svelte';
   import Title from '../../parts/Title.svelte';
@@ -18,7 +18,7 @@
   let offer: Schemas['GiftShopOffer'] | undefined = $state.raw();
   let problem: Problem | undefined = $state.raw();
   const placed = $derived(new URLSearchParams(here.query).get('placed'));
-  const kept = $derived(placed ? allKept().find((one) => one.gift?.key === placed) : undefined);
+  const link = $derived(placed && linkToPlaced(placed));
 
   async function load(): Promise<void> {
     problem = undefined;
@@ -28,10 +28,10 @@
       problem = problemOf(error);
     }
   }
-  onMount(() => (kept ? go(`/o/${kept.order}#${kept.token}`, true) : void load()));
+  onMount(() => (link ? go(link, true) : void load()));
 </script>
 
-{#if placed && !kept}
+{#if placed && !link}
   {#await import('../../basket/PaymentOutcome.svelte') then { default: PaymentOutcome }}<PaymentOutcome token={new URLSearchParams(here.query).get('payment') ?? ''} buying="gift" />{/await}
 {:else if offer || problem}
   <Title text={say('gifts')} />

@@ -53,7 +53,7 @@
 
 <PayerForm
   {organization}
-  page="join"
+  buying="membership"
   wanted={memberships}
   total={scheme.price}
   isFree={!scheme.price.amount}
@@ -110,7 +110,8 @@
     </div>
   {/if}
   <StartNow bind:this={start} {organization} {isGift} />
-  {#snippet terms()}
+  {#snippet terms(button)}
+    {@render button()}
     <p class="small dim">{tell('scheme.once')}</p>
     <SaleTerms {organization} hasGift={false} />
   {/snippet}
