@@ -15,7 +15,8 @@
   import { leftText, readQuotas } from '../seats/quotas';
   import { byNumber, inWords, rowsOf, seatNotes } from '../show/rows';
   import type { BasketContents, Line } from './contents.svelte';
-  import { type HeldTicket, hasOwnPrices, priceOf, ticketsTotal } from './tickets';
+  import { type HeldTicket, priceOf, ticketsTotal } from './tickets';
+  import { typePrice } from './type-price';
   import { tell } from 'texts:basket';
 
   let { line, contents }: { line: Line; contents: BasketContents } = $props();
@@ -160,9 +161,8 @@
                     >
                       {#each ticket.ticket_types as type (type.id)}
                         {@const left = type.id === ticket.ticket_type ? undefined : quotas?.get(type.id)}
-                        {@const cost = type.id === ticket.ticket_type ? price : !hasOwnPrices(hold) && type.price}
                         <option value={type.id} disabled={left === 0}>
-                          {cost ? `${money(cost, true)} · ` : ''}{left === undefined
+                          {typePrice(hold, ticket, type)} · {left === undefined
                             ? inLanguage(type.name)
                             : `${inLanguage(type.name)} (${leftText(left)})`}
                         </option>

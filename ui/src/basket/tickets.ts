@@ -38,15 +38,6 @@ export const priceOf = ({ price, discount, fees, tax }: Schemas['PricedTicket'])
   amount: price.amount - (discount?.amount ?? 0) + fees.amount + (tax?.amount ?? 0),
 });
 
-/** A code or a membership may change what another type costs, which is only known once that type is chosen. */
-export const hasOwnPrices = (hold: Schemas['Hold']): boolean =>
-  !!hold.voucher ||
-  ticketsOf(hold).some(
-    (one) =>
-      one.member_benefit ||
-      one.ticket_types?.some(({ id, price }) => id === one.ticket_type && price.amount !== priceOf(one).amount),
-  );
-
 /** The name of each ticket's type, which is empty where there is no choice. */
 export const peopleIn = (hold: Schemas['Hold']): string[] =>
   hold.package?.seats.map(({ ticket_type_name }) => ticket_type_name) ??

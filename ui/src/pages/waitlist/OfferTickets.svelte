@@ -2,8 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Schemas } from '../../api/client';
-  import { hasOwnPrices, priceOf } from '../../basket/tickets';
-  import { money } from '../../i18n/format';
+  import { typePrice } from '../../basket/type-price';
   import { say } from '../../i18n/words.svelte';
   import { inLanguage } from '../../parts/brand.svelte';
   import Exact from '../../parts/Exact.svelte';
@@ -70,8 +69,7 @@
             onchange={(event) => setType(at, event.currentTarget)}
           >
             {#each ticket.ticket_types as type (type.id)}
-              {@const cost = type.id === ticket.ticket_type ? priceOf(ticket) : !hasOwnPrices(hold) && type.price}
-              <option value={type.id}>{inLanguage(type.name)}{cost ? ` · ${money(cost)}` : ''}</option>
+              <option value={type.id}>{inLanguage(type.name)} · {typePrice(hold, ticket, type)}</option>
             {/each}
           </select>
         {/if}
