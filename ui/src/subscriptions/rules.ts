@@ -5,8 +5,11 @@ import { mostReturns, type Offer } from './offer';
 import { tell } from 'texts:subscriptions';
 
 /** A subscriber gets nothing back for a cheaper seat, whatever the rule says for single tickets. */
-export const exchangeRule = (rule: Schemas['ExchangeRule'], { prices }: Offer): string =>
-  exchangeTerms({ title: '', exchanges: { ...rule, lower_price: 'keep' } }, prices[0]?.price.currency ?? 'EUR');
+export function exchangeRule(rule: Schemas['ExchangeRule'], { prices }: Pick<Offer, 'prices'>): string {
+  const currency = prices[0]?.price.currency ?? 'EUR';
+  const terms = exchangeTerms({ title: '', exchanges: { ...rule, lower_price: 'keep' } }, currency);
+  return rule.fee ? `${terms} ${tell('season.exchanges.each')}` : terms;
+}
 
 export const returnRule = (offer: Offer): string =>
   mostReturns(offer) ? tell('season.perk.give.more', { n: mostReturns(offer) }) : '';
