@@ -61,6 +61,19 @@ export const unpaidOrder = (demo) => ({
     assert.deepEqual(page.complaints, []);
   },
 
+  'unpaid order: the warning suggests no change that the waitlist would prevent': async () => {
+    const { call, showtime, hold } = await theatre(demo);
+    await call('PATCH', `/showtimes/${showtime}`, { payment_time_seconds: 30 });
+    const [own] = await Promise.all([hold(8), hold(8), hold(8), hold(8)]);
+    const buyer = { name: 'Nora', email: `nora-${showtime}@example.org` };
+    await call('POST', `/showtimes/${showtime}/waitlist`, { quantity: 2, buyer });
+    const dialog = (await leaveUnpaid(demo, own)).getByRole('dialog');
+    await hasFocus(dialog.getByRole('heading'));
+    await dialog.getByText('Change your order').waitFor({ state: 'detached' });
+    assert.deepEqual(await dialog.getByRole('button').allInnerTexts(), ['Close']);
+    await look(dialog.page(), 'unpaid-warning-waitlist');
+  },
+
   'unpaid order: the warning leads to fresh time, and the end and its way back come into view': async () => {
     const { call, showtime, hold } = await theatre(demo);
     await call('PATCH', `/showtimes/${showtime}`, { payment_time_seconds: 18 });

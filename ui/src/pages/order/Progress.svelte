@@ -82,6 +82,14 @@
   }
   const change = () => backToBasket();
 
+  let mayChange = $state(true);
+  /** The timer calls this before its warning, which must not suggest a change that would be refused. */
+  async function readBeforeWarning(): Promise<void> {
+    const checking = loadChecks().then(({ obstaclesTo }) => obstaclesTo(order));
+    const [found] = await Promise.all([checking.catch(() => []), open.load()]);
+    mayChange = !found.length;
+  }
+
   let wasPending = false;
   $effect(() => {
     wasPending ||= isPending;
@@ -110,7 +118,7 @@
   {/if}
 {/snippet}
 {#snippet warning(textId: string, close: () => void)}
-  {@const canChange = basketLink && !isBlocked}
+  {@const canChange = basketLink && mayChange}
   <p id={textId}>{say('order.soon')} {canChange ? say('order.soon.change') : ''}</p>
   <div class="row">
     {@render payLink()}
@@ -125,7 +133,7 @@
 
 {#if isPending && order.items.length && !order.transfer && !isConfirming && !open.keptAt && payment?.pays_until}
   {#await import('./PayTimer.svelte') then { default: PayTimer }}
-    <PayTimer {order} until={payment.pays_until} load={open.load} {warning} />
+    <PayTimer {order} until={payment.pays_until} load={readBeforeWarning} {warning} />
   {:catch}{/await}
 {/if}
 {#if work.problem}<ProblemBox problem={work.problem} />{/if}
