@@ -32,11 +32,12 @@
 
   const deadline = ({ expiresAt }: TimedHold) => Date.parse(expiresAt);
   const [first] = $derived([...basket.timed].sort((a, b) => deadline(a) - deadline(b)));
-  const canExtend = $derived(!!first?.canExtend);
   const kind = $derived(basket.timed.some(({ hasSeats }) => hasSeats) ? '' : '.tickets');
   let left = $state(0);
   let announcement = $state('');
   let refusal: Problem | undefined = $state.raw();
+  /** A hold that has lasted as long as it may can still have extensions left. */
+  const canExtend = $derived(!!first?.canExtend && refusal?.reason !== 'no-extension-left');
   let bar: HTMLElement | undefined = $state();
   let dialog: HTMLDialogElement | undefined = $state();
   let title: HTMLElement | undefined = $state();
