@@ -135,6 +135,8 @@ export const slowBuyer = (demo) => ({
     await page.getByRole('contentinfo').getByRole('link').last().focus();
     await hasFocus(page.getByRole('region', { name: 'Your basket' }));
     await checkOnScreen(page.getByRole('link', { name: 'Try for them again' }));
+    await page.getByRole('link', { name: 'Try for them again' }).click();
+    await button(page, 'Pay €40.00').waitFor();
     assert.deepEqual(page.complaints, []);
   },
 

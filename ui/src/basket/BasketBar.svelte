@@ -65,7 +65,9 @@
         <span role="alert">
           {word('lapsed.elsewhere', { shows: stillLapsed.map(({ title }) => title).join(', ') })}
         </span>
-        <a href="/c/{stillLapsed[0]?.hold}">{word('lapsed.elsewhere.go')}</a>
+        <a href="/c/{stillLapsed[0]?.hold}?retry={stillLapsed.map(({ hold }) => hold)}">
+          {word('lapsed.elsewhere.go')}
+        </a>
       </div>
     </section>
   {/if}

@@ -92,6 +92,7 @@
     try {
       const wanted = cancelled && (await (await import('../basket/refill')).refill(contents, cancelled));
       await contents.load();
+      for (const line of contents.lines) if (query.get('retry')?.includes(line.hold.id)) tryAgain(line);
       if (wanted) {
         more?.wanted.change(wanted);
         void more?.load(lines);
