@@ -23,6 +23,10 @@ const KNOWN: Record<Exclude<keyof Query, 'limit' | 'cursor' | 'consistency'>, 1>
   sort: 1,
 };
 
+/** Newsletters also use `from` to name themselves. */
+const isOurs = ([name, value]: [string, string]) =>
+  Object.keys(KNOWN).includes(name) && (name !== 'from' || /^\d{4}-/.test(value));
+
 /** The filters and the sort order in an address's query, in the order that they have there. */
 export const searchIn = (query: string): URLSearchParams =>
-  new URLSearchParams([...new URLSearchParams(query)].filter(([name]) => Object.keys(KNOWN).includes(name)));
+  new URLSearchParams([...new URLSearchParams(query)].filter(isOurs));
