@@ -1,8 +1,9 @@
 // Reads the groups that a presale can be for.
 import { client, given, type Schemas } from '../../api/client';
 import { problemOf } from '../../api/problem';
+import { readOffer } from '../../subscriptions/offer';
 import { readSchemes } from '../memberships/read';
-import { readSubscription, readSubscriptions } from '../subscriptions/subscription';
+import { readSubscriptions } from '../subscriptions/subscription';
 import { type Kind, type Presale, whoOf } from './rows';
 
 const [PAGE, PAGES_MAX] = [100, 10];
@@ -57,7 +58,7 @@ export async function withoutDeleted(presales: Presale[]): Promise<Presale[]> {
   const exists = await Promise.all(
     presales.map(
       async ({ scheme, voucher, package: id }) =>
-        scheme ?? (voucher ? readVoucher(voucher) : readSubscription(id ?? '').catch(unlessGone)),
+        scheme ?? (voucher ? readVoucher(voucher) : readOffer(id ?? '').catch(unlessGone)),
     ),
   );
   return presales.filter((_, nth) => exists[nth]);

@@ -4,11 +4,12 @@
   import { client, given } from '../../api/client';
   import { cluster } from '../../api/clock';
   import { Work } from '../../parts/work.svelte';
+  import { includedDates } from '../../subscriptions/offer';
   import Confirm from '../Confirm.svelte';
   import { Query } from '../kit/query.svelte';
   import { logGapOf, readSearch } from '../lost-sales/sales';
   import Refusal from '../Refusal.svelte';
-  import { changeSubscription, includedDates, type Subscription } from '../subscriptions/subscription';
+  import { changeSubscription, type Subscription } from '../subscriptions/subscription';
   import { momentOf, wallOf } from '../wall';
   import { bodyOf, type Fault, faultOf, formOf, OFFER_DAYS } from './deadlines';
   import { countOf } from './figures';

@@ -5,6 +5,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
+  import { includedDates } from '../../subscriptions/offer';
   import { type Form, newForm } from '../changes/form';
   import Change from '../changes/Change.svelte';
   import Confirm from '../Confirm.svelte';
@@ -13,7 +14,7 @@
   import ExportList from '../lists/ExportList.svelte';
   import Refusal from '../Refusal.svelte';
   import { may } from '../session.svelte';
-  import { includedDates, type Subscription } from '../subscriptions/subscription';
+  import type { Subscription } from '../subscriptions/subscription';
   import Tabs from '../subscriptions/Tabs.svelte';
   import { word as subscriptions } from 'texts:admin-subscriptions';
   import { addDays, wallOf } from '../wall';

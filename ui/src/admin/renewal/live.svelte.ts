@@ -3,12 +3,13 @@ import { onMount } from 'svelte';
 import { follow } from '../../api/follow';
 import { type Problem, problemOf } from '../../api/problem';
 import type { House } from '../../seats/house';
+import { readOffer } from '../../subscriptions/offer';
 import { atRenewalPrices } from '../../subscriptions/renewal/prices';
 import { Latest } from '../kit/latest';
 import { houseOf } from '../live-house.svelte';
 import { shown } from '../programme';
 import { asShowtime } from '../subscriptions/as-performance';
-import { readSubscription, type Subscription } from '../subscriptions/subscription';
+import type { Subscription } from '../subscriptions/subscription';
 import { readRenewal, readRights, type Renewal, type Right } from './renewal';
 
 const EVERY_MS = { busy: 1_000, idle: 8_000 };
@@ -40,7 +41,7 @@ export class LiveRenewal {
   /** Call it after every change, because new wishes or deadlines change none of the counts. */
   readonly reload = async (): Promise<void> => {
     try {
-      const subscription = atRenewalPrices(await readSubscription(this.id));
+      const subscription = atRenewalPrices(await readOffer(this.id));
       if (subscription.home && !this.house) {
         const { showtime } = await shown(subscription.home.showtime);
         this.house = await houseOf({ showtime: asShowtime(subscription, showtime) });

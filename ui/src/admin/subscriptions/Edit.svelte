@@ -4,12 +4,13 @@
   import { now } from '../../api/now.svelte';
   import { Work } from '../../parts/work.svelte';
   import { here } from '../../router.svelte';
+  import { readOffer } from '../../subscriptions/offer';
   import Head from '../frame/Head.svelte';
   import { every, type Listed } from '../programme';
   import Refusal from '../Refusal.svelte';
   import { tell } from 'texts:admin';
   import Editor from './Editor.svelte';
-  import { readSubscription, type Subscription } from './subscription';
+  import type { Subscription } from './subscription';
 
   let { id }: { id: string | undefined } = $props();
   const work = new Work();
@@ -18,9 +19,9 @@
 
   const load = () =>
     work.do(async () => {
-      const saved = id ? await readSubscription(id) : undefined;
+      const saved = id ? await readOffer(id) : undefined;
       const after = !id && new URLSearchParams(here.query).get('after');
-      const last = after ? await readSubscription(after) : undefined;
+      const last = after ? await readOffer(after) : undefined;
       const first = Math.min(now(), ...(saved?.dates ?? []).map(({ starts_at }) => Date.parse(starts_at)));
       const isOffered = ({ id, starts_at, state, timed_entry }: Listed) =>
         !last?.showtimes.includes(id) &&

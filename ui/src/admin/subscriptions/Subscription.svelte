@@ -6,6 +6,7 @@
   import Exact from '../../parts/Exact.svelte';
   import { Work } from '../../parts/work.svelte';
   import { go, here } from '../../router.svelte';
+  import { includedDates } from '../../subscriptions/offer';
   import ArchiveGap from '../archive/ArchiveGap.svelte';
   import Confirm from '../Confirm.svelte';
   import { dateTime } from '../days';
@@ -23,7 +24,6 @@
   import Subscribers from './Subscribers.svelte';
   import {
     changeSubscription,
-    includedDates,
     isSoldAtDesk,
     pathOf,
     priceName,

@@ -3,21 +3,22 @@ import { client, given } from '../../api/client';
 import { follow } from '../../api/follow';
 import { Refused } from '../../api/problem';
 import type { House } from '../../seats/house';
+import { readOffer } from '../../subscriptions/offer';
 import { atRenewalPrices } from '../../subscriptions/renewal/prices';
 import { LiveHouse } from '../live-house.svelte';
 import { type Shown, shown } from '../programme';
 import { asShowtime } from './as-performance';
-import { pathOf, readSubscription, type Subscription } from './subscription';
+import { pathOf, type Subscription } from './subscription';
 import { word } from 'texts:admin-subscriptions';
 
 const EVERY_MS = 1_500;
 
 export class LiveSubscription extends LiveHouse {
   subscription: Subscription | undefined = $state.raw();
-  protected readSubscription = readSubscription;
+  protected readOffer = readOffer;
 
   protected override async read(id: string): Promise<Shown> {
-    const subscription = (this.subscription = await this.readSubscription(id));
+    const subscription = (this.subscription = await this.readOffer(id));
     if (!subscription.home) throw new Refused({ code: 'conflict', status: 409, detail: word('subs.no_dates') });
     const { showtime, event, zone } = await shown(subscription.home.showtime);
     return { showtime: asShowtime(subscription, showtime), event: { ...event, title: subscription.name }, zone };
@@ -41,5 +42,5 @@ export class LiveSubscription extends LiveHouse {
 
 /** The same plan with the prices that a subscriber pays to renew. */
 export class LiveRenewalSeats extends LiveSubscription {
-  protected override readSubscription = (id: string) => readSubscription(id).then(atRenewalPrices);
+  protected override readOffer = (id: string) => readOffer(id).then(atRenewalPrices);
 }

@@ -9,8 +9,6 @@ export type SeasonTicket = Schemas['SeasonTicket'];
 type Dated = { starts_at: string; zone?: string | null };
 
 export const pathOf = (id: string) => ({ params: { path: { package: id } } });
-export const readSubscription = (id: string): Promise<Subscription> =>
-  given(client.GET('/api/v1/packages/{package}', pathOf(id)));
 export const readSubscriptions = async (): Promise<Subscription[]> =>
   (await given(client.GET('/api/v1/packages'))).items;
 
@@ -25,8 +23,6 @@ export const readSeasonTickets = (of: { order?: string; customer?: string; packa
 export const changeSubscription = (id: string, patch: Record<string, unknown>): Promise<Subscription> =>
   given(client.PATCH('/api/v1/packages/{package}', { ...pathOf(id), body: patch as Schemas['NewPackage'] }));
 
-export const includedDates = ({ dates }: Subscription): Subscription['dates'] =>
-  dates.filter(({ status }) => status === 'included');
 /** The desk may sell before sales open. */
 export const isSoldAtDesk = ({ sale }: Subscription): boolean => sale === 'open' || sale === 'not_yet';
 

@@ -6,6 +6,7 @@
   import { now } from '../../../api/now.svelte';
   import { dayKey, money } from '../../../i18n/format';
   import Filled from '../../../parts/Filled.svelte';
+  import { includedDates } from '../../../subscriptions/offer';
   import Loaded from '../../kit/Loaded.svelte';
   import { Query } from '../../kit/query.svelte';
   import type { Link } from '../../lists/kind';
@@ -14,7 +15,7 @@
   import { shown } from '../../programme';
   import { organization } from '../../session.svelte';
   import { asShowtime } from '../../subscriptions/as-performance';
-  import { includedDates, type Subscription } from '../../subscriptions/subscription';
+  import type { Subscription } from '../../subscriptions/subscription';
   import { readRenewal } from '../renewal';
   import Unusual from '../Unusual.svelte';
   import { type Row, type Settings, subscribers } from './kind';
