@@ -3,7 +3,6 @@
   import { tick } from 'svelte';
   import { date, list, money, time } from '../i18n/format';
   import { say, sayIf } from '../i18n/words.svelte';
-  import Ask from '../pages/waitlist/Ask.svelte';
   import { inLanguage } from '../parts/brand.svelte';
   import Exact from '../parts/Exact.svelte';
   import Filled from '../parts/Filled.svelte';
@@ -257,15 +256,19 @@
     </div>
   {/if}
 </article>
-{#if asking && line.isActive}
-  <Ask
-    title={asking.ticket ? tell('offered.remove', { seat: fullName(asking.ticket) }) : tell('offered.remove.all')}
-    more={tell('offered.more')}
-    does={say('remove')}
-    not={tell('offered.keep')}
-    onyes={() => remove(asking?.ticket)}
-    onno={() => (asking = undefined)}
-  />
+{#if line.isOffer && line.isActive}
+  {#await import('../pages/waitlist/Ask.svelte') then { default: Ask }}
+    {#if asking}
+      <Ask
+        title={asking.ticket ? tell('offered.remove', { seat: fullName(asking.ticket) }) : tell('offered.remove.all')}
+        more={tell('offered.more')}
+        does={say('remove')}
+        not={tell('offered.keep')}
+        onyes={() => remove(asking?.ticket)}
+        onno={() => (asking = undefined)}
+      />
+    {/if}
+  {/await}
 {/if}
 
 <style>
