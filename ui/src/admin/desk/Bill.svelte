@@ -1,7 +1,7 @@
 <!-- What a sale costs: an estimate while tickets are being chosen, and the server's figures once they are held. -->
 <script lang="ts">
   import type { Schemas } from '../../api/client';
-  import { adjustments, type Quoted, repeatedCodes } from '../../basket/adjustments';
+  import { adjustments, repeatedCodes } from '../../basket/adjustments';
   import { feeName, list, money } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import { lineName } from '../../lines/lines';
@@ -36,10 +36,6 @@
     const saving = estimate(sale.member.charged(sale.offers.map((offer) => ({ offer, counts: sale.counts(offer) })))) - estimate(tickets);
     return [...lines, ...[{ text: say('fee.once'), amount: once }, { text: say('reduction.membership'), amount: saving }].filter(({ amount }) => amount)];
   }
-  function withoutLines({ receipt, discount, lines = [] }: Schemas['PaymentOptions']): Quoted {
-    const amount = receipt.total.amount - sumOf(lines.map((line) => line.total.amount));
-    return { discount, receipt: { ...receipt, total: { ...receipt.total, amount } } };
-  }
   const lines = $derived(sale.hold ? held(sale.hold) : wanted());
   const sum = $derived(sumOf(sale.others.map(({ hold }) => hold.total.amount)) + (sale.hold?.total.amount ?? sumOf(lines.map((line) => line.amount))));
   const total = $derived(sale.ready ? sale.total?.amount : sum + totalOf(sale.lines));
@@ -48,7 +44,7 @@
   const receipt = $derived(sale.quote?.receipt ?? (sale.ready && sale.items.length === 1 ? sale.items[0]?.hold.receipt : undefined));
   /** Several performances are listed with their own totals, unless a waiver covers them together. A subscription's price includes its saving and fees. */
   const isItemised = $derived(sale.ready && !sale.hasSubscription && (!sale.others.length || !!sale.waived || !!sale.waiver));
-  const adjusted = $derived(sale.quote && !isItemised ? adjustments(sale.items, withoutLines(sale.quote)) : undefined);
+  const adjusted = $derived(sale.quote && !isItemised ? adjustments(sale.items, sale.quote) : undefined);
 </script>
 
 <div>
