@@ -12335,6 +12335,8 @@ export interface components {
             customer?: string | null;
             /** @description Staff only. */
             disputes?: components["schemas"]["Dispute"][];
+            /** @description Present for the buyer while the order's e-mail is held up. */
+            email_delayed?: boolean | null;
             exchange_payment?: components["schemas"]["ExchangePayment"] | null;
             exchanges?: components["schemas"]["Exchange"][];
             gift?: components["schemas"]["OrderedGift"] | null;
@@ -13570,12 +13572,17 @@ export interface components {
             admitted: number;
             /**
              * Format: int32
+             * @description How long the last buyers will wait for their e-mail because of the mail server's limits, if all seats are sold.
+             */
+            email_delay_minutes?: number | null;
+            /**
+             * Format: int32
              * @description How many more people are likely to get seats.
              */
             enough_for: number;
             /**
              * Format: int32
-             * @description The percentage of `pace` that the cluster's load currently allows.
+             * @description The percentage of `pace` that the nodes and the payment provider currently allow.
              */
             health: number;
             /**
@@ -13589,6 +13596,11 @@ export interface components {
             partners_places: number;
             /** Format: int32 */
             per_minute: number;
+            /**
+             * Format: int32
+             * @description The orders a minute that the payment provider takes, if that is less than `pace`.
+             */
+            provider_pace?: number | null;
             queue?: components["schemas"]["Queue"] | null;
             settings: components["schemas"]["QueueSettings"];
             under_attack: boolean;

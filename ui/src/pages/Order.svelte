@@ -7,6 +7,7 @@
   import { ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
   import { lostReason } from '../api/problem';
   import { localZone } from '../i18n/format';
+  import { hasMailServer } from '../i18n/words.svelte';
   import { say } from 'texts:order';
   import { printableGift } from '../lines/lines';
   import { home, wear } from '../parts/brand.svelte';
@@ -173,7 +174,10 @@
         {#if headline?.more}<p class="say">{headline.more}</p>
         {:else if order.state === 'paid' && !headline}
           <p class="say">
-            {#if isJustPaid(order)}{say('order.paid.more', { email: order.buyer.email ?? '' })}{/if}
+            {#if isJustPaid(order)}
+              {@const isLate = order.email_delayed && hasMailServer()}
+              {say(isLate ? 'order.paid.late' : 'order.paid.more', { email: order.buyer.email ?? '' })}
+            {/if}
             {say(forgetsSites() ? 'order.save' : 'order.offline')}
           </p>
         {:else if !open.tickets.length}

@@ -35,6 +35,11 @@
     return [['done', control.admitted - control.inside], ['inside', control.inside], ['likely', likely], ['unlikely', queue.waiting - likely]] as const;
   });
 
+  function roughly(minutes: number): string {
+    const [unit, length] = minutes >= 2_880 ? ['day', 1_440] : minutes >= 120 ? ['hour', 60] : ['minute', 1];
+    return Math.round(minutes / length).toLocaleString(language(), { style: 'unit', unit, unitDisplay: 'long' });
+  }
+
   async function read(): Promise<Schemas['QueueControl']> {
     const found = await given(client.GET('/api/v1/showtimes/{showtime}/queue/settings', path));
     about ??= await readAbout(id);
@@ -65,7 +70,9 @@
   {#if work.problem ?? problem}<Refusal problem={(work.problem ?? problem) as Problem} />{/if}
   <p class="lead" role="status">{word(`queue.is.${queue?.state ?? 'off'}`, { when: moment(queue?.state === 'early' ? queue.gathers_at : queue?.opens_at) })}</p>
   {#if queue}
-    {#if control.health < 100 && queue.waiting && queue.state === 'moving'}<p class="note warn">{word('queue.slowed', { n: control.health })}</p>{/if}
+    {#if control.provider_pace}<p class="note">{word('queue.provider', { n: control.provider_pace })}</p>{/if}
+    {#if control.health < 100 && queue.waiting && queue.state === 'moving'}<p class="note">{word('queue.slowed', { n: control.health })}</p>{/if}
+    {#if control.email_delay_minutes}<p class="note warn">{word('queue.mail', { time: roughly(control.email_delay_minutes) })}</p>{/if}
     {#if control.under_attack}<p class="note warn">{word('queue.attack')}</p>{/if}
     <dl class="figures">
       <div><dt>{word('queue.waiting')}</dt><dd data-figure="waiting">{n(queue.waiting)}</dd>{#if queue.takes_code}<dd>{word('queue.members', { n: control.members_waiting })}</dd>{/if}</div>
