@@ -109,6 +109,12 @@ test.each([
   expect((await list.judge(text, 'in')).word).toBe('already_inside');
   expect((await list.judge(await code({ key: 5 }), 'in')).word).toBe('forged');
 });
+test('a door with imported tickets does not call another Usher’s code for another performance forged', async () => {
+  const text = await code({ key: 4, showtime: 7 });
+  const list = await doorWithImported(await code({ key: 4, showtime: 6 }));
+  expect((await list.judge(text, 'in')).word).toBe('not_listed');
+  expect((await door().judge(text, 'in')).word).toBe('forged');
+});
 test('a browser that cannot check signatures also finds such a ticket', async () => {
   const text = await code({ spoil: true, showtime: 6 });
   vi.spyOn(crypto.subtle, 'importKey').mockRejectedValueOnce(new Error('Unrecognized name'));

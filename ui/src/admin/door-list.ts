@@ -108,10 +108,12 @@ export class DoorList {
     const imported = signature === 'valid' ? undefined : await this.byOldCode(text);
     if (imported) return this.admit(imported, Infinity, way, now);
     if (!claim) return { word: 'no.code' };
-    if (signature === 'invalid') return { word: 'forged' };
+    const isForOther = 'showtime' in claim && claim.showtime !== this.showtime && !this.slots.has(claim.showtime);
+    // Such a ticket may also have been imported for another performance, whose list this door does not have.
+    if (signature === 'invalid') return { word: isForOther && this.hasOld ? 'not_listed' : 'forged' };
     if ('seasonTicket' in claim) return this.admitCard(claim.seasonTicket, claim.generation, way, now);
-    const { ticket, showtime, generation } = claim;
-    if (showtime !== this.showtime && !this.slots.has(showtime)) return { word: 'wrong_showtime', ticket };
+    const { ticket, generation } = claim;
+    if (isForOther) return { word: 'wrong_showtime', ticket };
     return this.admit(ticket, generation, way, now);
   }
 
