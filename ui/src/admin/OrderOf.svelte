@@ -303,7 +303,7 @@
           {#if order.history.length > STEPS_SHOWN && !showsAllSteps}<button class="button quiet" type="button" onclick={() => (showsAllSteps = true)}>{word('order.history.all', { n: order.history.length })}</button>{/if}
           <ol class="plain history">
             {#each order.history.slice(showsAllSteps ? 0 : -STEPS_SHOWN) as step, n (n)}
-              <li><span class="small dim">{dateTime(step.at)} · {by(step)}</span><span><strong>{tell(`step.${stepName(order, step)}` as StaffKey)}</strong>{#if !step.from && labelOf(step.ticket)}<br /><Exact text={labelOf(step.ticket) ?? ''} />{/if}{#if step.step === 'exchanged' && step.exchange}<ExchangeStep {order} id={step.exchange} bands={tiers} />{/if}{#if step.from}<br />{step.from} → {step.to}{/if}{#if step.why}<br />{step.step === 'refund_failed' ? failureText(step.why) : step.why}{/if}</span></li>
+              <li><span class="small dim">{dateTime(step.at)} · {by(step)}</span><span><strong>{tell(`step.${stepName(order, step)}` as StaffKey)}</strong>{#if !step.from && labelOf(step.ticket)}<br /><Exact text={labelOf(step.ticket) ?? ''} />{/if}{#if step.step === 'exchanged' && step.exchange}<ExchangeStep {order} id={step.exchange} bands={withSeasonTypes(tiers, order)} />{/if}{#if step.from}<br />{step.from} → {step.to}{/if}{#if step.why}<br />{step.step === 'refund_failed' ? failureText(step.why) : step.why}{/if}</span></li>
             {/each}
           </ol>
         </section>
