@@ -222,11 +222,14 @@ export const lists = (demo) => ({
     await look(page, 'renewal-settled');
     await button(page, 'Discard renewal…').click();
     await page.getByText('Those who have paid keep their season tickets and seats.').waitFor();
-    for (const address of ['', '/sales']) {
-      await page.goto(`${demo.url}/admin${address}`);
-      await page.getByText(/€72(\.00)? of it paid in another system/).waitFor();
-      await look(page, `paid-elsewhere${address.slice(1)}`);
-    }
+    const imported = /€72(\.00)? of it paid in another system/;
+    await page.goto(`${demo.url}/admin`);
+    await page.getByText(imported).waitFor();
+    await look(page, 'paid-elsewhere');
+    await page.goto(`${demo.url}/admin/sales`);
+    for (const hasText of ['Takings today', 'Takings this week'])
+      await page.locator('.figures > div', { hasText }).getByText(imported).waitFor();
+    await look(page, 'paid-elsewhere-sales');
   },
 
   'lists: season tickets that are late or could not be issued are named': async () => {

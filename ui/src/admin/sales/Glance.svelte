@@ -14,7 +14,7 @@
   let { event, showtime }: { event: string; showtime: string } = $props();
   const REFRESH_MS = 5_000;
 
-  let read = $state.raw<{ until: string; channels: Sections; days: Sections }>();
+  let read = $state.raw<{ until: string; channels: Sections; weekChannels: Sections; days: Sections }>();
   let failed = $state(false);
 
   repeat(REFRESH_MS, async () => {
@@ -22,22 +22,25 @@
     const query = { until, time_zone: houseZone, ...(showtime ? { showtime } : event ? { event } : {}) };
     const report = (by: 'channel' | 'day', from: string) => readReport({ ...query, by, from });
     try {
-      const [channels, days] = await Promise.all([report('channel', until), report('day', addDays(mondayOf(until), -7))]);
-      [read, failed] = [{ until, channels: channels.sections, days: days.sections }, false];
+      const [channels, week, days] = await Promise.all([report('channel', until), report('channel', mondayOf(until)), report('day', addDays(mondayOf(until), -7))]);
+      [read, failed] = [{ until, channels: channels.sections, weekChannels: week.sections, days: days.sections }, false];
     } catch {
       failed = true;
     }
   });
 
-  const { until, channels, days } = $derived(read ?? { until: '', channels: [], days: [] });
-  const monday = $derived(until && mondayOf(until));
+  const { until, channels, weekChannels, days } = $derived(read ?? { until: '', channels: [], weekChannels: [], days: [] });
   const day = $derived(sumOf(channels));
   const online = $derived(sumOf(channels, (key) => key === 'online'));
-  const elsewhere = $derived(sumOf(channels, (key) => key === 'elsewhere'));
-  const week = $derived(sumOf(days, (key) => key >= monday));
+  const week = $derived(sumOf(weekChannels));
   const lastWeek = $derived(sumOf(days, (key) => key <= addDays(until, -7)));
   const suffix = (currency: string) => (days.length > 1 ? ` (${currency})` : '');
 </script>
+
+{#snippet imported(sections: Sections, currency: string)}
+  {@const amount = sumOf(sections, (key) => key === 'elsewhere').takings(currency)}
+  {#if amount}<dd><Filled text={word('sales.glance.elsewhere')} amount={amountIn(currency)(amount)} /></dd>{/if}
+{/snippet}
 
 <section aria-labelledby="glance">
   <div class="row"><h2 id="glance">{word('sales.glance')}</h2><span class="small push {failed ? 'bad' : 'dim'}" role="status">{word(failed ? 'sales.glance.stale' : 'sales.glance.live')}</span></div>
@@ -52,9 +55,7 @@
         <dt>{word('sales.glance.today.takings')}{suffix(currency)}</dt>
         <dd data-glance><Exact text={amountIn(currency)(day.takings(currency))} /></dd>
         <dd><Filled text={word('sales.glance.online')} amount={amountIn(currency)(online.takings(currency))} /></dd>
-        {#if elsewhere.takings(currency)}
-          <dd><Filled text={word('sales.glance.elsewhere')} amount={amountIn(currency)(elsewhere.takings(currency))} /></dd>
-        {/if}
+        {@render imported(channels, currency)}
       </div>
     {/each}
     <div>
@@ -66,6 +67,7 @@
       <div>
         <dt>{word('sales.glance.week.takings')}{suffix(currency)}</dt>
         <dd data-glance><Exact text={amountIn(currency)(week.takings(currency))} /></dd>
+        {@render imported(weekChannels, currency)}
         <dd><Filled text={word('sales.glance.before')} value={amountIn(currency)(lastWeek.takings(currency))} /></dd>
       </div>
     {/each}
