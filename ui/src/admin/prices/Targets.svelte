@@ -4,7 +4,7 @@
   import Filled from '../../parts/Filled.svelte';
   import Exact from '../../parts/Exact.svelte';
   import { grouped } from '../../parts/grouped';
-  import { entryKey, ticks, timesOf, toggled } from '../dates/days';
+  import { byEntry, ticks, timesOf, toggled } from '../dates/days';
   import type { Showtime } from '../dates/series';
   import { keyOf } from './sheet';
   import { word } from 'texts:admin-prices';
@@ -15,7 +15,7 @@
   const alike = $derived(dates.filter(isAlike).length);
   const shown = $derived(keyOf(of));
 
-  const rows = $derived([...grouped(dates, (one) => entryKey(one) + keyOf(one) + isAlike(one)).values()]);
+  const rows = $derived(byEntry(dates).flatMap((slots) => [...grouped(slots, (one) => keyOf(one) + isAlike(one)).values()]));
   const named = ([one, ...more]: [Showtime, ...Showtime[]]) => `${date(one.starts_at, one.zone ?? 'UTC', { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, ${timesOf([one, ...more])}`;
   const lowest = (one: Showtime) => one.prices.filter((price) => one.price_tiers.some((tier) => tier.id === price.tier && tier.categories.length)).flatMap((price) => price.from ?? []).sort((a, b) => a.amount - b.amount)[0];
 </script>
