@@ -13,7 +13,13 @@ export const reductionName = ({ reason, code }: Omit<Schemas['Reduction'], 'amou
 export function reductionLines({ reductions, fees_waived, discount }: Reduced): ReductionLine[] {
   // An order that was stored for offline use, or that an older node sends, has only the sum.
   const all = reductions ?? (discount?.amount ? [{ reason: 'other', amount: discount }] : []);
-  const lines = all.map((one) => ({ name: reductionName(one), amount: `−${money(one.amount)}` }));
+  // The savings of two membership schemes have the same name.
+  const sums = new Map<string, Schemas['Money']>();
+  for (const { amount, ...why } of all) {
+    const name = reductionName(why);
+    sums.set(name, { ...amount, amount: amount.amount + (sums.get(name)?.amount ?? 0) });
+  }
+  const lines = [...sums].map(([name, sum]) => ({ name, amount: `−${money(sum)}` }));
   return fees_waived ? [...lines, { name: say('reduction.no_fees'), amount: '' }] : lines;
 }
 
