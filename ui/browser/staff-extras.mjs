@@ -78,6 +78,10 @@ export const staffExtras = (demo) => ({
     await look(page, 'usual-extras');
     await page.getByLabel('Wine').uncheck();
     await until('the new event has no wine', async () => (await eventsWithWine()) === 1);
+    await open('event/new');
+    await page.getByLabel(/^Title/).fill('Left at once');
+    await page.getByRole('link', { name: 'Orders', exact: true }).click();
+    await until('an event whose page was left has wine too', async () => (await eventsWithWine()) === 2);
 
     await open(`desk/${showtime}`);
     await hold(page, 2);

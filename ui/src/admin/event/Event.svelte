@@ -113,7 +113,7 @@
       <Sale {editing} />
       <Exchanges {editing} />
       <Questions {editing} />
-      {#if editing.id}<ExtrasOfEvent event={editing.id} isNew={!of} />{/if}
+      {#if editing.id}<ExtrasOfEvent event={editing.id} gotUsual={editing.gotUsualExtras} />{/if}
       <Venues {dates} />
       {#if editing.id}<PromoterLink event={editing.id} />{/if}
     </div>

@@ -5,6 +5,7 @@ import { client, drawn, given, type Schemas } from '../../api/client';
 import { type Problem, problemOf } from '../../api/problem';
 import { rename } from '../../router.svelte';
 import { type Copy, copyOf, keepCopy } from '../../show/unpublished';
+import { addUsualExtras } from '../extras/usual';
 import { changed, clean, EMPTY, type Field, FIELDS, type Fields, fieldsOf, lacks, merge, MIDDLE, part, sent } from './fields';
 
 type Event = Schemas['Event'];
@@ -29,6 +30,8 @@ export class Editing {
   problem: Problem | undefined = $state.raw();
   /** What the cluster has; changes with each answer, for whoever looks at more than the fields. */
   version = $state('');
+  /** Whether a new event has got the usual extras. If that fails, its page shows which it has. */
+  gotUsualExtras = Promise.resolve(false);
   private timer: ReturnType<typeof setTimeout> | undefined;
   private queue: Promise<unknown> = Promise.resolve();
   /** The event that is being made: asked again under the same key, so that there is never a second one. */
@@ -166,6 +169,7 @@ export class Editing {
     [this.savedAt, this.making] = [new Date().toISOString(), undefined];
     if (isNew) {
       keepCopy('');
+      this.gotUsualExtras = addUsualExtras(now.event.id).catch(() => false);
       this.id = now.event.id;
       if (!this.left) rename(`/admin/event/${now.event.id}`);
     }

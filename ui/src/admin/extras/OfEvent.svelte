@@ -5,10 +5,10 @@
   import { Work } from '../../parts/work.svelte';
   import Refusal from '../Refusal.svelte';
   import { readExtras } from './read';
-  import { addUsualExtras, offerWith } from './usual';
+  import { offerWith } from './usual';
   import { word } from 'texts:admin-extras';
 
-  let { event, isNew }: { event: string; isNew: boolean } = $props();
+  let { event, gotUsual }: { event: string; gotUsual: Promise<boolean> } = $props();
   const work = new Work();
   let extras: Schemas['Extra'][] = $state.raw([]);
   let hasUsual = $state(false);
@@ -18,7 +18,7 @@
   function change(request: () => Promise<unknown>): void {
     queue = queue.then(() => work.do(() => request().finally(async () => (extras = await readExtras()))));
   }
-  onMount(() => change(async () => (hasUsual = isNew && (await addUsualExtras(event)))));
+  onMount(() => change(async () => (hasUsual = await gotUsual)));
 </script>
 
 {#if extras.length}
