@@ -20,6 +20,7 @@
   const impossible = $derived(found(rights, 'impossible', ''));
   const overdue = $derived(found(rights, 'overdue', ''));
   const uninvoiced = $derived(found(rights, 'uninvoiced', ''));
+  const cancelling = $derived(found(rights, 'cancelling', ''));
   const unsold = $derived(found(rights, 'unsold', ''));
   // An e-mail may only be on its way, so those who have none come before the others.
   const urgencyOf = (right: Right) => 2 * Number(isPastDeadline(right)) + Number(!right.email);
@@ -32,7 +33,7 @@
       (!singlesFrom || Date.parse(singlesFrom) < Date.parse(renewal.new_subscribers_from ?? '')),
   );
   const count = $derived(
-    [impossible, overdue, uninvoiced, unsold].flat().length +
+    [impossible, overdue, uninvoiced, cancelling, unsold].flat().length +
       Math.max(untold.length, renewal.untold) +
       Number(needsLettersLater) +
       Number(areSinglesEarly),
@@ -88,6 +89,15 @@
       </li>
     {/each}
     {@render rest(uninvoiced, 'uninvoiced')}
+    {#each cancelling.slice(0, SHOWN) as right (right.id)}
+      <li>
+        {@render what(right.id, 'warn', `${right.name}, ${seatsOf(right)}`, word('renew.cancelling'))}
+        {#if may('sell')}<a class="button" href="/admin/withdrawals" aria-describedby="exception-{right.id}">
+            {word('renew.resolve')}
+          </a>{/if}
+      </li>
+    {/each}
+    {@render rest(cancelling, 'cancelling')}
     {#each unsold.slice(0, SHOWN) as right (right.id)}
       {#each right.unsold ?? [] as date (date.showtime)}
         {@const id = `${right.id}-${date.showtime}`}

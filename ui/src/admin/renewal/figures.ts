@@ -18,6 +18,7 @@ export const FILTERS = [
   'untold',
   'overdue',
   'uninvoiced',
+  'cancelling',
   'unsold',
   'letter',
   'substituted',
@@ -49,7 +50,8 @@ export function rateOf(rights: Right[]): { renewing: number; all: number; share:
 }
 
 function isIn(right: Right, filter: Filter): boolean {
-  if (filter === 'untold' || filter === 'overdue' || filter === 'uninvoiced') return !!right[filter];
+  if (filter === 'untold' || filter === 'overdue' || filter === 'uninvoiced' || filter === 'cancelling')
+    return !!right[filter];
   if (filter === 'unsold') return !!right.unsold?.length;
   if (filter === 'letter') return !right.email && isIn(right, 'undecided');
   if (filter === 'substituted') return right.substitutes.length > 0;

@@ -39,7 +39,7 @@ test.each([
 test('the list finds subscribers by name, seat and what is to be done', () => {
   const rights = [
     { name: 'Zoë', state: 'open', seats: [{ label: 'Stalls A-7' }] },
-    { name: 'Ben', state: 'open', email: 'ben@example.org', seats: [{ label: 'Circle B-1' }] },
+    { name: 'Ben', state: 'open', email: 'ben@example.org', cancelling: true, seats: [{ label: 'Circle B-1' }] },
     { name: 'Cy', state: 'lapsed', seats: [{ label: 'Circle B-2' }] },
     { name: 'Di', state: 'waiting', seats: [] },
   ] as Right[];
@@ -53,6 +53,7 @@ test('the list finds subscribers by name, seat and what is to be done', () => {
     'Ben',
     'Zoë',
   ]);
+  expect(names('cancelling', '')).toBe('Ben');
 });
 
 test('the suggested deadlines are on the venue’s clocks, across the change to summer time', () => {
