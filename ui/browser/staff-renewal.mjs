@@ -33,6 +33,38 @@ async function lastSeason(house) {
 }
 
 export const staffRenewal = (demo) => ({
+  'staff: a continuing renewal warns of a missing bank account and of a waiting cancellation': async () => {
+    const { owner, call, addPerformance } = await smallHouse(demo, 'No Account');
+    const seller = { name: 'No Account GmbH', address: 'Ufer 2\n10115 Berlin', country: 'DE', tax_id: 'DE123456789' };
+    const settings = { prefix: 'N-', footer: '', exemption_reason: 'Exempt', due_days: 14, tax_rounding: 'per_ticket' };
+    await call('PUT', '/invoice-settings', { seller, ...settings });
+    const { id, organization } = await call('POST', '/packages', {
+      name: 'Fridays',
+      continuing: true,
+      showtimes: [await addPerformance({ starts_at: inDays(380) }), await addPerformance({ starts_at: inDays(387) })],
+      prices: [{ tier: 'all', ticket_type: 'adult', price: { amount: 7_200, currency: 'EUR' } }],
+    });
+    const [name, email] = ['Robin Ash', 'robin@example.org'];
+    const subscribers = [{ details: { name, emails: [email] }, place: 'r0s0' }];
+    await call('POST', `/packages/${id}/subscriber-imports`, { subscribers });
+    const page = await clerk(demo, `/admin/subscription/${id}?view=renewal`, owner);
+    await button(page, 'Open the renewal…').click();
+    await page.getByRole('dialog').getByText('you have no bank account in EUR').waitFor();
+    await button(page, 'Open and invite subscribers').click();
+    await page.locator('h1[data-state=renewal]').waitFor();
+
+    const notice = { organization, kind: 'cancellation', contract: 'subscription', name, email };
+    await fetch(`${demo.url}/api/v1/terminations`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(notice),
+    });
+    await page.reload();
+    await nav(page.locator('[data-exceptions] li', { hasText: 'They have sent a cancellation' }), 'Resolve…');
+    await page.getByText(email).first().waitFor();
+    assert.deepEqual(page.complaints, []);
+  },
+
   'staff: subscribers are carried over and imported, renew at the desk, and swap seats': async () => {
     const house = await smallHouse(demo, 'Renewal');
     const page = await clerk(demo, `/admin/subscription/${await lastSeason(house)}`, house.owner);
