@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { keep } from '../api/kept';
 import { device, store, visit } from '../api/storage';
-import { forgetStaff, WHO } from './forget';
+import { followSignOut, forgetStaff, WHO } from './forget';
 
 const address = (name: string | { url: string }) => (typeof name === 'string' ? location.origin + name : name.url);
 
@@ -43,4 +43,15 @@ test('signing out removes the account and unsaved forms, but not scans that have
   await forgetStaff();
   expect([device.get(WHO), ...visit.named('usher.')]).toEqual([undefined]);
   expect(device.get('usher.scans.sht_1')).toBeDefined();
+});
+
+test('another tab loses its unsaved forms on signing out, but not when the session runs out', () => {
+  const leave = vi.fn();
+  followSignOut(leave);
+  store('usher.voucher.new', { draft: { code: 'SPRING' } }, visit);
+  dispatchEvent(new StorageEvent('storage', { key: WHO, newValue: 'null' }));
+  expect(visit.named('usher.')).toEqual(['usher.voucher.new']);
+  dispatchEvent(new StorageEvent('storage', { key: WHO, newValue: null }));
+  expect(visit.named('usher.')).toEqual([]);
+  expect(leave).toHaveBeenCalledOnce();
 });

@@ -4,7 +4,7 @@ import { client, given, type Schemas } from '../api/client';
 import { problemOf } from '../api/problem';
 import { store, stored } from '../api/storage';
 import { setHouseZone } from './days';
-import { forgetStaff, WHO } from './forget';
+import { followSignOut, forgetStaff, WHO } from './forget';
 import type { Viewer } from './frame/places';
 import { hasRight, type Right } from './rights';
 
@@ -80,6 +80,8 @@ export async function signOut(): Promise<void> {
     isSigningOut = false;
   }
 }
+
+followSignOut(() => enter(undefined));
 
 client.use({
   onRequest({ request }) {
