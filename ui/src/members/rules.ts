@@ -22,10 +22,14 @@ export const presalesOf = ({ presales = [], on_sale_from: from }: Sale, now: num
 export const currentMemberships = (member: Member | undefined): Membership[] =>
   member?.memberships.filter(({ state }) => state === 'active') ?? [];
 
+/** When the first presale opens for any of these schemes and subscriptions. */
+export const presaleForAny = (presales: Presale[], groups: string[]): string | undefined =>
+  earliest(presales.filter((one) => groups.includes(one.scheme ?? one.package ?? '-')).map(({ from }) => from));
+
 /** When the first presale opens for a member or a subscriber, or for somebody who is joining. */
 export function presaleFor({ presales = [] }: Sale, member: Member | undefined, joining = ''): string | undefined {
   const groups = [joining, ...currentMemberships(member).map(({ scheme }) => scheme), ...(member?.packages ?? [])];
-  return earliest(presales.filter((one) => groups.includes(one.scheme ?? one.package ?? '-')).map(({ from }) => from));
+  return presaleForAny(presales, groups);
 }
 
 /** One for each scheme: the period that lasts longest, since each renewal is a membership of its own. */

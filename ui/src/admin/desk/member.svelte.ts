@@ -3,6 +3,7 @@ import { untrack } from 'svelte';
 import { client, given, type Schemas } from '../../api/client';
 import { now } from '../../api/now.svelte';
 import { MemberPrices, type Tickets, withoutHold } from '../../members/prices';
+import { presaleForAny } from '../../members/rules';
 import type { TicketType } from '../../seats/tiers';
 import { readCustomer } from '../customers/customer';
 import { joinedIn } from '../lines/wanted';
@@ -124,9 +125,7 @@ export class SaleMember {
       ...badges.map(({ scheme }) => scheme),
       ...tickets.flatMap((one) => (one.state === 'active' ? one.package : [])),
     ];
-    const times = presales.flatMap((one) =>
-      own.includes(one.scheme ?? one.package ?? '-') ? Date.parse(one.from) : [],
-    );
-    return { badges, benefits: [], presaleFrom: Math.min(...times) };
+    const from = presaleForAny(presales, own);
+    return { badges, benefits: [], presaleFrom: from ? Date.parse(from) : Infinity };
   }
 }
