@@ -26,6 +26,15 @@ function personOf(cells: Cells): string {
   return isWhole ? name : (last ? `${first || name} ${last}` : `${first} ${name}`).trim();
 }
 
+const GREETING = /^(dear|sehr geehrter?|lieber?|guten tag|hallo) /i;
+
+/** Letters add their own greeting, title and name, so "Dear Mrs Ash," becomes "Mrs". */
+function salutationOf(text: string, titledName: string): string {
+  if (!GREETING.test(text)) return text;
+  const words = text.replace(GREETING, '').replace(/[,!]$/, '').split(' ');
+  return words.filter((word) => !titledName.split(' ').includes(word)).join(' ');
+}
+
 function emailsIn(text: string): string[] {
   // A name before the address may contain a comma, as in "Ash, Jo <jo@example.org>".
   const bare = text.includes('<') ? text.replace(/(^|[,;\n])[^<>@;\n]{0,200}<([^<>]+)>/g, '$1$2') : text;
@@ -50,6 +59,7 @@ export function detailsOf(cells: Cells, addresses: { main: string; others: strin
   const person = personOf(cells);
   const [company = '', ...otherCompanies] = distinct(cells('company').flatMap(valuesIn).map(tidy));
   const name = person || company;
+  const title = tidy(distinct(cells('title')).join(' '));
   const [stated] = cells('institution');
   const phones = phonesOf(cells);
   const phone = phones.find(({ length }) => length <= PHONE_CHARS_MAX) ?? '';
@@ -64,8 +74,8 @@ export function detailsOf(cells: Cells, addresses: { main: string; others: strin
   ];
   return {
     number: whole(cells('number')[0] ?? ''),
-    salutation: tidy(cells('salutation')[0] ?? ''),
-    title: tidy(distinct(cells('title')).join(' ')),
+    salutation: salutationOf(tidy(cells('salutation')[0] ?? ''), `${title} ${name}`),
+    title,
     name,
     institution: stated ? answerOf(stated) === 'yes' || /^organi/i.test(stated) : !!company && company === name,
     emails: distinct(emails.filter((text) => !DIRECTORY_NAME.test(text)).flatMap(emailsIn)),

@@ -35,6 +35,15 @@ test.each([
   ]);
 });
 
+test.each([
+  ['Sehr geehrte Frau Dr. Ash,', 'Frau'],
+  ['Dear Mrs Ash', 'Mrs'],
+  ['Dear Jo', ''],
+  ['Sayın', 'Sayın'],
+])('a salutation of “%s” leaves the greeting and the name to the letter', (text, salutation) => {
+  expect(read('Salutation;Title;Name', `${text};Dr.;Jo Ash`)).toMatchObject([{ details: { salutation } }]);
+});
+
 test('our own IDs, line numbers and job titles are not taken for a number or a title', () => {
   expect(read('Customer ID,No.,Job title,Name,Customer number', 'cus_1,1,Director,Jo,417')).toMatchObject([
     { details: { number: '417', title: '' } },
