@@ -34,6 +34,9 @@ export const deskExchanges = (demo) => ({
     await firstTicket.check();
     await button(page, 'Change ticket type…').click();
     await dialog.getByLabel(order.tickets[0].label).selectOption('child');
+    await button(dialog, 'Card').click();
+    await dialog.getByText('isn’t going back the way it was paid').waitFor();
+    await button(dialog, 'Cash').click();
     await button(dialog, 'Exchange and return €25.00').click();
     await page.getByLabel('Show 3 exchanged tickets').waitFor();
     await shows(page.locator('[data-balance] strong, [data-total]'), '€0.00', '€67.00');

@@ -4,7 +4,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { Once } from '../../api/once';
 import { type Problem, problemOf } from '../../api/problem';
 import { Latest } from '../kit/latest';
-import { usualPayout } from '../orders/owed';
+import { isOtherMethod, usualPayout } from '../orders/owed';
 import { Payment } from '../paying/payment.svelte';
 import { restOf } from '../paying/tenders';
 import { OwnTill } from '../paying/till.svelte';
@@ -29,6 +29,8 @@ export class Settlement {
   readonly till = new OwnTill();
   readonly justification = new Justification({
     choices: () => this.payment?.terms.out && this.payment.tenders.map(({ method, amount }) => [method, amount]),
+    previewed: () =>
+      this.payment?.terms.out && isOtherMethod(this.order, this.payment.tenders) ? ['other_method'] : [],
   });
 
   readonly #body: Body | undefined;
