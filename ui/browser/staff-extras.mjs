@@ -199,7 +199,7 @@ export const staffExtras = (demo) => ({
     await page.locator('[data-extra=Programme]').getByText('VAT rate needed').waitFor();
     await open('');
     await page.locator('[data-need=extras_vat]', { hasText: '“Programme”' }).getByRole('link').click();
-    await page.getByLabel('VAT rate').fill('0');
+    await page.getByLabel('VAT rate').and(page.locator('[aria-invalid=true]')).fill('0');
     await button(page, 'Save').click();
     await page.locator('[data-extra=Programme]').waitFor();
     assert.equal(await page.getByText('VAT rate needed').count(), 0);

@@ -17,6 +17,7 @@
   import { houseCurrency } from './currency';
   import EventChoice from './EventChoice.svelte';
   import { type Draft, draftOf, emptyDraft, type Fault, readDraft } from './extra';
+  import { isUnratedExtra } from './unrated';
   import { word } from 'texts:admin-extras';
 
   let { id }: { id: string } = $props();
@@ -36,6 +37,7 @@
     const asked = client.GET('/api/v1/extras/{extra}', { params });
     const extra = await given(asked);
     [savedName, version] = [extra.name, (await asked).response.headers.get('etag') ?? ''];
+    showsFaults = isUnratedExtra(extra);
     return draftOf(extra);
   }
   const load = () => work.do(async () => ([draft] = await Promise.all([read(), catalogue.load()])));

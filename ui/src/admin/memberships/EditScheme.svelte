@@ -10,6 +10,7 @@
   import { houseCurrency } from '../extras/currency';
   import EventChoice from '../extras/EventChoice.svelte';
   import { word as setup } from 'texts:admin-extras';
+  import { isUnratedScheme } from '../extras/unrated';
   import Head from '../frame/Head.svelte';
   import Field from '../kit/Field.svelte';
   import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '../limits';
@@ -39,6 +40,7 @@
     const asked = client.GET('/api/v1/membership-schemes/{scheme}', { params });
     const scheme = await given(asked);
     [savedName, version] = [scheme.name, (await asked).response.headers.get('etag') ?? ''];
+    showsFaults = isUnratedScheme(scheme);
     return draftOf(scheme, currency);
   }
   const load = () => work.do(async () => ([draft] = await Promise.all([read(), catalogue.load()])));
