@@ -120,6 +120,9 @@
       quote.problem = problemOf(error);
     }
   }
+  $effect(() => {
+    contents.isUnpayable = !method && !!options && !options.transfer && !quote.gifts.length;
+  });
   let quoting: Promise<void> | undefined;
   $effect(() => {
     if (basis) quoting = untrack(refresh);
@@ -243,8 +246,10 @@
 
 <div class="checkout">
   <h2 bind:this={heading} id="checkout" tabindex="-1">{tell('checkout.title')}</h2>
-  <BuyerForm bind:this={form} bind:details {questions} namesEvents={lines.length > 1} onsubmit={order} />
-  {#if consentWording}
+  {#if !contents.isUnpayable}
+    <BuyerForm bind:this={form} bind:details {questions} namesEvents={lines.length > 1} onsubmit={order} />
+  {/if}
+  {#if consentWording && !contents.isUnpayable}
     <label class="check small">
       <input
         type="checkbox"
@@ -339,14 +344,12 @@
       {#if due.amount}<p class="small dim">
           {byCard ? tell('order.card.more') : paying?.tell('pay.transfer.more')}
         </p>{/if}
-    {:else if options && !options.transfer}
-      <div class="note warn">
-        <p>{paying && quote.gifts.length ? paying.tell('pay.rest.none') : tell('order.none')}</p>
-      </div>
+    {:else if paying && quote.gifts.length && options && !options.transfer}
+      <p class="note warn">{paying.tell('pay.rest.none')}</p>
     {/if}
   </div>
   <p class="vh" role="status" data-new-total>{newTotal}</p>
-  {#if isBelowScreen && receipt}
+  {#if isBelowScreen && receipt && method}
     <div class="summary-bar">
       <div class="small">
         {say('places.n', { n: count })}<strong class="timer"><Exact text={money(receipt.total)} /></strong>

@@ -110,6 +110,8 @@ export const describe = ({ showtime, event }: Show, season?: HeldSeason) => ({
 
 export class BasketContents {
   lines: Line[] = $state.raw([]);
+  /** Whether the checkout has found no way to pay online. */
+  isUnpayable = $state(false);
   isLoaded = $state(false);
   problem: Problem | undefined = $state.raw();
   /** Whether the URL names a hold that the cluster does not know, or has a wrong token for it. */
