@@ -1,7 +1,7 @@
 //! The desk: selling, paying out, invoices, gift vouchers and printing. Each scenario has a date or an organization of its own.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { button, clean, clerk, focused, hold, look, printed } from './clerk.mjs';
+import { button, clean, clerk, focused, hold, look, nav, printed } from './clerk.mjs';
 import { api, houseOf, showtimeLike, until } from './demo.mjs';
 import { layoutFlaws } from './flaws.mjs';
 import { eventWithDates } from './programme.mjs';
@@ -144,7 +144,26 @@ export const desk = (demo) => ({
     }
   },
 
-  'desk: a reload keeps the tickets, a donation and the customer, of whom only the id is stored': async () => {
+  'desk: after a sale with a donation, a laptop still shows the whole payment': async () => {
+    const { house, owner, date } = await studio(demo);
+    await api(house, 'POST', '/api/v1/funds', { name: 'Seats for the schools of the town and the villages around it' });
+    const page = await clerk(demo, `/admin/desk/${date}`, owner, { ...DESK, viewport: { width: 1366, height: 768 } });
+    await hold(page, 2);
+    await page.locator('[data-add-lines]').click();
+    await page.getByRole('dialog').getByLabel(/^Donation/).fill('5');
+    await page.keyboard.press('Enter');
+    await page.locator('[data-total]').getByText('€25.00').waitFor();
+    await button(page, /^Sell/).click();
+    await page.locator('[data-sold]').waitFor();
+    await focused(page, '[data-cell]');
+    await hold(page, 2);
+    if (process.env.USHER_UI_SHOTS) await page.screenshot({ path: `${process.env.USHER_UI_SHOTS}/desk-after-sale.png` });
+    const [warning, next, bar] = await Promise.all(['[data-no-till]', '.pay .next', '.desk > .last'].map((part) => page.locator(part).boundingBox()));
+    assert.ok(bar.height < 100, `the bar is ${bar.height} pixels high`);
+    assert.ok(warning.y + warning.height <= next.y);
+  },
+
+  'desk: a reload keeps the tickets, a donation, the customer and the payment, and nothing stays stored': async () => {
     const { house, owner, date } = await studio(demo);
     await api(house, 'POST', '/api/v1/funds', { name: 'New roof' });
     const customer = await api(house, 'POST', '/api/v1/customers', { name: 'Helga Stein', emails: ['helga@example.org'] });
@@ -155,12 +174,18 @@ export const desk = (demo) => ({
     await page.getByRole('dialog').getByLabel('Donation: New roof').fill('5');
     await page.keyboard.press('Enter');
     await page.locator('[data-total]').getByText('€25.00').waitFor();
-    await page.addInitScript(() => (window.keptAtLoad = JSON.stringify(sessionStorage)));
+    await page.getByLabel(/^Telephone|^Phone/).fill('0664 123456');
+    await button(page, 'Card').click();
     await page.reload();
     await page.locator('[data-total]').getByText('€25.00').waitFor();
-    const kept = await page.evaluate(() => window.keptAtLoad);
-    assert.ok(kept.includes(customer.id));
-    assert.doesNotMatch(kept, /helga/i);
+    assert.equal(await page.getByLabel(/^Telephone|^Phone/).inputValue(), '0664 123456');
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /helga|123456/i);
+
+    await nav(page, 'Orders');
+    await nav(page, 'Desk');
+    await page.getByRole('listitem').filter({ hasText: 'New roof' }).getByText('€5.00').waitFor();
+    await page.locator('[data-item] a').click();
+    await page.locator('[data-total]').getByText('€25.00').waitFor();
 
     // A sale that went through just before a reload is not offered again.
     const placed = {};
@@ -170,6 +195,7 @@ export const desk = (demo) => ({
     await page.reload();
     await page.locator(`[data-sold=${placed.order.id}]`).waitFor();
     assert.deepEqual([placed.order.customer, placed.order.total.amount], [customer.id, 2500]);
+    assert.equal(placed.order.payments[0].kind, 'card');
     assert.equal(await page.locator('[data-held]').count(), 0);
   },
 

@@ -23,7 +23,7 @@
   import { forCustomer } from './customer';
   import { nextDates } from './dates';
   import Items from './Items.svelte';
-  import { saleItems, timeLeft } from './items.svelte';
+  import { linesWith, saleItems, timeLeft } from './items.svelte';
   import { may } from '../session.svelte';
   import { word } from 'texts:admin-desk';
 
@@ -60,7 +60,7 @@
 {#if saleItems().length}
   <section class="note sale">
     <h2>{word('desk.items')}</h2>
-    <Items items={saleItems()} />
+    <Items items={saleItems()} lines={linesWith(saleItems())} />
     <p class="small">{word('desk.items.next')} {#if left !== undefined}<strong><Filled text={word('desk.held')} time={minutes(left)} /></strong>{/if}</p>
   </section>
 {/if}

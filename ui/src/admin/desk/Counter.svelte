@@ -140,7 +140,7 @@
   const types = $derived(columnsOf(sale.offers).length);
 </script>
 
-<svelte:window {onkeydown} onpagehide={() => storeSale(sale.items, sale.buyer)} />
+<svelte:window {onkeydown} onpagehide={() => storeSale(sale.items, sale.buyer, sale.payment.entered)} />
 <Head title={tell('nav.desk')} window="{tell('nav.desk')}: {shown.event.title}">
   {#snippet sub()}{#if subscription}<a href="/admin/subscription/{subscription.id}"><strong>{subscription.name}</strong></a> · {subscriptions('subs.performances', { n: dates.length })}{#if subscription.renewal_phase}{' · '}<a href="/admin/subscription/{subscription.id}?view=renewal&list">{subscriptions('subs.renewal')}</a>{/if}{:else}<NextDates {shown} free={known ? sumOf(sale.offers.map((offer) => offer.free)) : undefined} />{/if}{/snippet}
   <a class="button" href={otherDates}>{word('desk.other')}<kbd aria-hidden="true">D</kbd></a>
@@ -208,6 +208,8 @@
   .promo { display: grid; grid-template-columns: auto minmax(0, 1fr); align-items: center; gap: var(--s3); color: var(--ink-2); }
   .promo input { color: var(--ink); }
   .desk > .last { grid-area: last; position: sticky; inset-block-end: 0; z-index: 3; display: flex; flex-wrap: wrap; align-items: center; gap: var(--s2) var(--s3); min-block-size: 3.25rem; padding-block: var(--s2); border-block-start: 1px solid var(--hair); background: var(--card); }
+  /* The last sale's buttons share a line with the till, so that the bar leaves room for the next payment. */
+  .last > .row { display: contents; }
   [data-reserved] { display: flex; align-items: center; gap: var(--s2); flex-basis: 100%; max-inline-size: none; margin: 0; }
   @media (min-width: 50.01em) and (max-width: 78em) {
     .many-types { grid-template: 'tickets pay' auto 'seats pay' auto 'collect pay' 1fr 'last last' auto / minmax(0, 1fr) 20rem; }

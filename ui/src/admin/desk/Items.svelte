@@ -3,13 +3,14 @@
   import { dayShort, money, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
+  import type { WantedLine } from '../lines/wanted';
   import type { SaleItem } from './items.svelte';
   import { placesIn, ticketsIn } from './places';
   import { word } from 'texts:admin-desk';
 
   /** `isItemised` shows the prices alone, for a bill that goes on with reductions and fees. */
-  type Props = { items: SaleItem[]; isItemised?: boolean; onremove?: (item: SaleItem) => void };
-  let { items, isItemised = false, onremove }: Props = $props();
+  type Props = { items: SaleItem[]; lines?: WantedLine[]; isItemised?: boolean; onremove?: (item: SaleItem) => void };
+  let { items, lines = [], isItemised = false, onremove }: Props = $props();
   const sorted = $derived(items.toSorted((a, b) => a.showtime.starts_at.localeCompare(b.showtime.starts_at)));
 </script>
 
@@ -38,6 +39,13 @@
           ×
         </button>
       {/if}
+    </li>
+  {/each}
+  {#each lines as { name, quantity, price }, n (n)}
+    {@const currency = items[0]?.hold.total.currency ?? ''}
+    <li>
+      <div>{quantity > 1 ? `${quantity} × ` : ''}{name}</div>
+      <span class="num"><Exact text={money({ amount: price * quantity, currency })} /></span>
     </li>
   {/each}
 </ul>

@@ -103,6 +103,8 @@
 <style>
   .got { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s1) var(--s3); min-block-size: 2rem; }
   .got :global(strong) { font-size: var(--t-2xl); line-height: 1.25; }
+  /* The plan is small, so its label only covers seats while something is wrong. */
+  .plan :global([data-status='live']) { opacity: 0; pointer-events: none; }
   .plan :global(.map) { block-size: clamp(18rem, 100vh - 29rem, 44rem); border: 1px solid var(--hair); border-radius: var(--r-panel); }
   .other { display: flex; align-items: center; gap: var(--s2); line-height: 1.2; inline-size: 100%; min-block-size: var(--line-height); padding: 2px 0; border: 0; border-block-end: 1px solid var(--hair); background: none; text-align: start; cursor: pointer; }
   .other > :is(kbd, .num) { flex: none; }

@@ -7,7 +7,7 @@
   import type { Shown } from '../programme';
   import { tell } from 'texts:admin';
   import Items from './Items.svelte';
-  import { discardSale, resumeSale, saleItem, saleItems } from './items.svelte';
+  import { discardSale, linesWith, resumeSale, saleItem, saleItems } from './items.svelte';
   import { word } from 'texts:admin-desk';
 
   let { shown }: { shown: Shown } = $props();
@@ -27,7 +27,7 @@
 <Head title={tell('nav.desk')} />
 <section class="slip stack" data-unfinished>
   <h2>{name ? word('desk.unfinished.for', { name }) : word('desk.unfinished')}</h2>
-  <Items items={saleItems()} />
+  <Items items={saleItems()} lines={linesWith(saleItems())} />
   <p id="unfinished-question">
     {#if isInSale}{word('desk.unfinished.same')}
     {:else}<Filled text={word('desk.unfinished.ask')} title={shown.event.title} when={whenOf(shown.showtime)} />{/if}

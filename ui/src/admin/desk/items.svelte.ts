@@ -4,6 +4,7 @@ import { client, given, type Schemas } from '../../api/client';
 import { Skew } from '../../api/clock';
 import type { Caller } from '../customers/caller';
 import type { WantedLine } from '../lines/wanted';
+import type { Entered } from '../paying/payment.svelte';
 import { organization } from '../session.svelte';
 import type { Override } from './overrides';
 
@@ -31,6 +32,8 @@ export const wholeSale: {
   /** Whether the sale began by opening a reservation, and the clerk has not asked to add to it. */
   isOnlyOpened: boolean;
   lines: WantedLine[];
+  /** The payment as it was when the desk was left or reloaded. */
+  payment?: Entered;
 } = $state({ terms: undefined, isOnlyOpened: false, lines: [] });
 
 let items: SaleItem[] = $state.raw([]);
@@ -42,6 +45,10 @@ export const skew = new Skew();
 export const saleItems = (): SaleItem[] => items.filter(({ showtime }) => showtime.organization === organization());
 export const saleItem = (showtime: string): SaleItem | undefined =>
   saleItems().find((item) => item.showtime.id === showtime);
+
+/** Extras count only while their performance is in the sale. */
+export const linesWith = (all: SaleItem[]): WantedLine[] =>
+  wholeSale.lines.filter((line) => line.kind !== 'extra' || all.some(({ showtime }) => showtime.id === line.showtime));
 
 /** Adds an item, or replaces the one for its performance. */
 export function keepItem(item: SaleItem): void {

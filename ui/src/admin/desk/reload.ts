@@ -1,10 +1,10 @@
-// Carries the desk's sale over a reload. Staff share computers, so the customer and reservations are stored as ids only.
+// Carries the desk's sale over a reload. Staff share computers, so it is stored for this tab only, and removed
+// as soon as the desk has read it or the clerk signs out.
 import { client, given } from '../../api/client';
 import { now } from '../../api/now.svelte';
 import { store, stored, visit } from '../../api/storage';
 import { language } from '../../i18n/words.svelte';
-import { type Caller, callerFor, callerOf } from '../customers/caller';
-import { readCustomer } from '../customers/customer';
+import { type Caller, unknownCaller } from '../customers/caller';
 import { organization, who } from '../session.svelte';
 import { keepItem, leaveSale, leftItems, type SaleItem, saleItems, skew, wholeSale } from './items.svelte';
 import { rememberSale } from './last-sale';
@@ -14,7 +14,7 @@ type Item = Omit<SaleItem, 'buyer'>;
 type Kept = {
   held: Item[];
   reserved: string[];
-  customer: string | undefined;
+  buyer?: Caller;
   whole: typeof wholeSale;
   /** The page that showed the sale. On any other, the clerk is asked whether to carry on with it. */
   path: string | undefined;
@@ -22,13 +22,13 @@ type Kept = {
 
 const key = () => `usher.desk-sale.${organization()}.${who()}`;
 
-export function storeSale(items: SaleItem[], buyer: Caller | undefined): void {
-  if (!who() || !items.length) return;
+export function storeSale(items: SaleItem[], buyer: Caller | undefined, payment = wholeSale.payment): void {
+  if (!who() || !items.length || !buyer) return;
   const kept: Kept = {
     held: items.filter(({ reservation }) => !reservation).map((item) => ({ ...item, buyer: undefined })),
     reserved: items.flatMap(({ reservation }) => reservation?.hold.id ?? []),
-    customer: buyer?.customer,
-    whole: wholeSale,
+    buyer,
+    whole: { ...wholeSale, payment },
     path: leftItems().length ? undefined : location.pathname,
   };
   store(key(), kept, visit);
@@ -57,11 +57,8 @@ export async function restoreSale(): Promise<void> {
   try {
     const items = (await Promise.all([...kept.held.map(readHeld), ...kept.reserved.map(readReserved)])).flat();
     if (!items.length) return;
-    const reservation = items.find((item) => item.reservation)?.reservation;
-    const buyer =
-      kept.customer && kept.customer !== reservation?.customer
-        ? callerFor(await readCustomer(kept.customer), language())
-        : callerOf(reservation ?? {}, reservation?.language || language());
+    // A page of an earlier version stored no details.
+    const buyer = kept.buyer ?? unknownCaller(language());
     for (const item of items) keepItem({ ...item, buyer });
     Object.assign(wholeSale, kept.whole);
     if (kept.path !== location.pathname) leaveSale();

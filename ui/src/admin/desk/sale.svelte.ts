@@ -18,7 +18,7 @@ import { Choice, type Desk } from './choice.svelte';
 import { spacesFor } from './companions';
 import { type Alternative, chosenAt } from './finding';
 import { orderOf, samePlaces } from './holds';
-import { dropItem, extendItems, keepBuyer, keepItem, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
+import { dropItem, extendItems, keepBuyer, keepItem, linesWith, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
 import type { Sold } from './last-sale';
 import { SaleMember } from './member.svelte';
 import { lifting, needed } from './overrides';
@@ -70,6 +70,7 @@ export class Sale extends Choice {
         if (kept.isRenewal) this.renewal = kept.hold.id;
         this.#load(kept.hold, kept.reservation);
       }
+      if (saleItems().length) Object.assign(this.payment, wholeSale.payment);
       const clock = setInterval(() => this.#tick(), TICK_MS);
       return () => {
         clearInterval(clock);
@@ -108,10 +109,8 @@ export class Sale extends Choice {
   get quote(): Schemas['PaymentOptions'] | undefined {
     return this.ready && this.#quoted?.contents === this.#contents ? this.#quoted.options : undefined;
   }
-  /** Extras count only while their performance is in the sale. */
   get lines(): WantedLine[] {
-    const { items } = this;
-    return wholeSale.lines.filter((line) => line.kind !== 'extra' || items.some(({ showtime }) => showtime.id === line.showtime));
+    return linesWith(this.items);
   }
   setLines(lines: WantedLine[]): void {
     [wholeSale.lines, this.refused] = [lines, undefined];
@@ -394,6 +393,7 @@ export class Sale extends Choice {
     if (wholeSale.isOnlyOpened && this.isAllReserved && !staysInSale) for (const { showtime } of this.items) dropItem(showtime.id);
     else if (this.held && (!this.reservation || saleItems().length)) keepItem(this.#item(this.held));
     keepBuyer({ ...this.buyer });
+    wholeSale.payment = this.payment.entered;
   }
 
   #item(hold: Hold): SaleItem {

@@ -9,6 +9,8 @@ import type { OwnTill } from './till.svelte';
 export type Missing = 'gift' | 'given' | 'part' | 'receipt';
 type Terms = { due: () => Money; ways: () => readonly Way[]; till: OwnTill; out?: boolean };
 
+export type Entered = Pick<Payment, 'parts' | 'way' | 'reference' | 'given' | 'gift'>;
+
 /** The accountant has no till and no terminal. */
 export const recordsOnlyTransfers = (): boolean => may('bank') && !may('sell');
 
@@ -29,6 +31,10 @@ export class Payment {
   get ways(): readonly Way[] {
     if (recordsOnlyTransfers()) return ['transfer'];
     return usesOtherRegister() ? withOtherRegister(this.terms.ways(), !!this.terms.out) : this.terms.ways();
+  }
+  get entered(): Entered {
+    const { parts, way, reference, given, gift } = this;
+    return { parts, way, reference, given, gift };
   }
   get currency(): string {
     return this.terms.due().currency;
