@@ -21,6 +21,7 @@ const GUARDED = {
   'src/account/passkeys.ts': /^PublicKeyCredential\./,
   'src/admin/plan/Sheet.svelte': /getCoalescedEvents/,
   'src/admin/signal.ts': /vibrate/,
+  'src/admin/venues/venue.ts': /getTimeZones/,
   'src/main.ts': /adoptedStyleSheets/,
   'src/messages/browser.ts': /^Notification\.|applicationServerKey|getSubscription/,
   'src/pages/Event.svelte': /navigator\.share/,

@@ -12,7 +12,7 @@
   import Refusal from '../Refusal.svelte';
   import { rereadZone } from '../session.svelte';
   import { plansOf } from './trial.svelte';
-  import { bodyOf, countries, FIELDS, merged, placeOf, type Written, written, zones } from './venue';
+  import { bodyOf, countries, FIELDS, merged, placeOf, type Written, written, zoneFor, zones } from './venue';
   import { word } from './words';
 
   let { id }: { id: string } = $props();
@@ -106,7 +106,7 @@
         <label class="field"><span>{word('venues.address')}</span><input bind:value={form.address} maxlength="200" autocomplete="off" />{@render beside('address')}</label>
         <label class="field"><span>{word('venues.city')}</span><input bind:value={form.city} maxlength="200" autocomplete="off" />{@render beside('city')}</label>
         <label class="field"><span>{word('venues.postcode')}</span><input bind:value={form.postcode} maxlength="64" autocomplete="off" />{@render beside('postcode')}</label>
-        <label class="field"><span>{word('venues.country')}</span><select bind:value={form.country}><option value="">–</option>{#each countries(language()) as { code, name } (code)}<option value={code}>{name}</option>{/each}</select>{@render beside('country')}</label>
+        <label class="field"><span>{word('venues.country')}</span><select bind:value={form.country} onchange={(e) => { if (isNew) form.zone = zoneFor(e.currentTarget.value, form.zone); }}><option value="">–</option>{#each countries(language()) as { code, name } (code)}<option value={code}>{name}</option>{/each}</select>{@render beside('country')}</label>
         <label class="field"><span>{word('venues.zone')}</span><select bind:value={form.zone} required>{#each zones(form.zone) as zone (zone)}<option>{zone}</option>{/each}</select><span class="hint">{word('venues.zone.hint')}</span>{@render beside('zone')}</label>
       </div>
       <label class="field"><span>{word('venues.place')}</span><input bind:value={form.place} autocomplete="off" placeholder="48.2107, 16.3822" aria-invalid={lost} />

@@ -88,7 +88,7 @@
       <section class="card" aria-labelledby={venue.id} data-venue={venue.id}>
         <header>
           <h2 id={venue.id}>{venue.name}</h2><Mark id={venue.id} />
-          <span class="dim">{addressLine(venue)}</span>
+          <span class="dim">{[addressLine(venue), venue.zone].filter(Boolean).join(' · ')}</span>
           <span class="acts push"><a href="/admin/venues/{venue.id}" aria-label={about('venues.change', venue.name)}>{word('venues.change')}</a><a href="/admin/venue/{venue.id}" aria-label={about('venues.notes', venue.name)}>{word('venues.notes')}</a></span>
         </header>
         {#if !plans[venue.id]}

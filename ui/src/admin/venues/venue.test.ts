@@ -1,6 +1,6 @@
 //! A place is found however it was copied, and two people who change a venue do not overwrite each other.
 import { expect, test } from 'vitest';
-import { bodyOf, countries, merged, placeOf, written, zones } from './venue';
+import { bodyOf, countries, merged, placeOf, written, zoneFor, zones } from './venue';
 
 test('places as maps and people write them', () => {
   const vienna = { latitude: 48.2107, longitude: 16.3822 };
@@ -21,3 +21,11 @@ test('countries have names, and a zone that nobody knows stays', () => {
   expect([all.find(({ code }) => code === 'AT')?.name, all.some(({ code }) => code === 'EU'), all.length > 200]).toEqual(['Österreich', false, true]);
   expect(zones('Mars/Olympus')).toContain('Mars/Olympus');
 });
+
+test.each([
+  ['AT', 'Pacific/Auckland', 'Europe/Vienna'],
+  ['DE', 'UTC', 'Europe/Berlin'],
+  ['US', 'America/Chicago', 'America/Chicago'],
+  ['US', 'Europe/Vienna', ''],
+  ['', 'Europe/Vienna', 'Europe/Vienna'],
+])('choosing the country “%s” turns the zone %s into “%s”', (country, before, after) => expect(zoneFor(country, before)).toBe(after));

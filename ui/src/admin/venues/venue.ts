@@ -50,3 +50,16 @@ export function countries(language: string): { code: string; name: string }[] {
 }
 /** All time zones, with one that the browser may not know. */
 export const zones = (own: string): string[] => [...new Set([...Intl.supportedValuesOf('timeZone'), own].filter(Boolean))].sort();
+
+/** The zones of a country; none if the browser does not know them. */
+function zonesIn(country: string): string[] {
+  const locale: Intl.Locale & { getTimeZones?: () => string[] | undefined; timeZones?: string[] } = new Intl.Locale('und', country ? { region: country } : {});
+  return locale.getTimeZones?.() ?? locale.timeZones ?? [];
+}
+/** The zone for a venue in that country: `zone` if it fits, and none if the country's clocks differ, so that staff must choose. */
+export function zoneFor(country: string, zone: string): string {
+  const all = zonesIn(country);
+  if (!all.length || all.includes(zone)) return zone;
+  const clocks = (timeZone: string) => [0, 6].map((month) => new Date(Date.UTC(2030, month)).toLocaleString('en', { timeZone })).join();
+  return new Set(all.map(clocks)).size === 1 ? (all[0] ?? '') : '';
+}
