@@ -51,3 +51,11 @@ test('an extra is usual if it is on sale with most events', () => {
   expect(usualAmong([wine, ...others], ['a', 'b', 'c'])).toEqual([wine]);
   expect(usualAmong([wine], [])).toEqual([]);
 });
+
+test('events without extras do not count, but what only one of several has is not usual', () => {
+  const wine = { events: ['a', 'b'], offered: true };
+  const programme = { events: ['a'], offered: true };
+  expect(usualAmong([wine, programme], ['a', 'b', 'c', 'd', 'e'])).toEqual([wine]);
+  expect(usualAmong([programme], ['a', 'b'])).toEqual([]);
+  expect(usualAmong([programme], ['a'])).toEqual([programme]);
+});

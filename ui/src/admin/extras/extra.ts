@@ -88,6 +88,12 @@ export function readDraft(draft: Draft): { body: Schemas['NewExtra']; faults: Fa
   return { body, faults };
 }
 
-/** The extras on sale that more than half of these events have, which leaves out one production's own programme. */
-export const usualAmong = <T extends Pick<Schemas['Extra'], 'events' | 'offered'>>(extras: T[], ids: string[]): T[] =>
-  extras.filter(({ events, offered }) => offered && ids.filter((id) => events.includes(id)).length * 2 > ids.length);
+/** The extras on sale with more than half of those events that have any. One production's own programme is left out. */
+export function usualAmong<T extends Pick<Schemas['Extra'], 'events' | 'offered'>>(extras: T[], ids: string[]): T[] {
+  const onSale = extras.filter(({ offered }) => offered);
+  const withExtras = ids.filter((id) => onSale.some(({ events }) => events.includes(id)));
+  return onSale.filter(({ events }) => {
+    const count = withExtras.filter((id) => events.includes(id)).length;
+    return count * 2 > withExtras.length && (count > 1 || ids.length === 1);
+  });
+}
