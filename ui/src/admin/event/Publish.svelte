@@ -10,11 +10,11 @@
   import { costsMoney } from '../../show/sale';
   import Confirm from '../Confirm.svelte';
   import { draftsToSell } from '../dates/status';
-  import { method } from '../payments/method';
   import Refusal from '../Refusal.svelte';
   import type { Editing } from './editing.svelte';
   import { missing } from './gaps';
   import Publishing from './Publishing.svelte';
+  import Unpayable from './Unpayable.svelte';
   import { countUntaxed } from './untaxed';
   import { type Key as EventKey, word } from 'texts:admin-event';
 
@@ -109,7 +109,7 @@
   <div class="in stack">
     {#if first}<a class="button main wide" href={first.href}>{word(first.code === 'prices' ? 'event.next.prices' : plans ? 'event.next.dates' : 'event.next.venue')}</a>{/if}
     {#if done}<p class="note good" role="status">{done}</p>{/if}
-    {#if method.isMissing && dates.some(costsMoney)}<p class="note warn" data-no-payment>{word('event.publish.no_payment')}</p>{/if}
+    <Unpayable dates={dates.filter(costsMoney)} />
     {#if untaxed}<p class="note warn">{word('event.publish.no_tax', { n: untaxed })}</p>{/if}
     {#if seen && !first}<a class="button main wide" href="/e/{editing.id}" target="_blank">{word('event.see')}</a>{/if}
     {#if editing.live && editing.changes.length}<p class="small">{word('event.update.more')} <strong>{names}</strong></p>{/if}
@@ -134,6 +134,6 @@
 <style>
   .wide { inline-size: 100%; }
   .todo a { font-weight: 650; }
-  .note { margin: 0; }
+  .in > :global(.note) { margin: 0; }
   #event-why:empty { display: none; }
 </style>

@@ -2,13 +2,16 @@
 <script lang="ts">
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
+  import { costsMoney } from '../../show/sale';
   import { when } from '../changes/rows';
   import { statusOf } from '../dates/status';
+  import { method } from '../payments/method';
   import { word } from 'texts:admin-event';
 
   let { event, dates }: { event: string; dates: Schemas['Showtime'][] } = $props();
   const withStatus = (status: string) => dates.filter((one) => statusOf(one, true, now()) === status);
   const n = $derived(withStatus('on_sale').length);
+  const isUnpayable = $derived(method.isMissing && withStatus('on_sale').some(costsMoney));
   const next = $derived(
     withStatus('later').sort((a, b) => String(a.on_sale_from).localeCompare(String(b.on_sale_from)))[0],
   );
@@ -17,7 +20,7 @@
 <div class="note good row" role="status" data-opened={n}>
   <p>
     <strong>{word('event.published')}</strong>
-    {#if n}{word('event.published.on_sale', { n })}
+    {#if n}{word(isUnpayable ? 'event.published.desk' : 'event.published.on_sale', { n })}
     {:else if next?.on_sale_from}{word('event.published.later', { when: when(next.on_sale_from, next.zone ?? 'UTC') })}
     {:else}{word('event.publish.none')}{/if}
   </p>

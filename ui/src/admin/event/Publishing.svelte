@@ -9,8 +9,10 @@
   import Preview from '../changes/Preview.svelte';
   import type { Edit, Row } from '../changes/rows';
   import Confirm from '../Confirm.svelte';
-  import { method } from '../payments/method';
+  import { readExtras } from '../extras/read';
+  import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
+  import Unpayable from './Unpayable.svelte';
   import { countUntaxed } from './untaxed';
   import { word } from 'texts:admin-event';
 
@@ -39,6 +41,13 @@
       : ['prices', 'unpriced'].includes(code) && edits.some(({ id, patch }) => id === of && patch.price_tiers);
   const open = $derived(gaps.filter((gap) => !isFilled(gap)));
   const untaxed = $derived(countUntaxed(dates, edits, Date.now()));
+  const repriced = $derived(new Set(edits.filter(({ patch }) => patch.price_tiers).map(({ id }) => id)));
+  const allExtras = new Query(
+    () => true,
+    () => readExtras(),
+  );
+  const extras = $derived(allExtras.value?.filter(({ offered }) => offered) ?? []);
+  const ownExtras = $derived(extras.filter(({ events }) => events.includes(event.id)).map(({ name }) => name));
   const blocking = $derived(open.filter((gap) => gap.blocks));
   const names = (some: Schemas['Gap'][]) =>
     list([...new Set(some.map((gap) => sayIf(`event.gap.${gap.code}`) ?? gap.detail))]);
@@ -87,11 +96,12 @@
     </p>
     {#if blocking.length}<p class="note bad">{word('event.publish.needs', { names: names(blocking) })}</p>
     {:else if open.length}<p class="dim">{word('event.publish.advice', { names: names(open) })}</p>{/if}
-    {#if method.isMissing && (dates.some(costsMoney) || edits.some(({ patch }) => patch.price_tiers))}<p
-        class="note warn"
-      >
-        {word('event.publish.no_payment')}
-      </p>{/if}
+    {#if extras.length}
+      <p data-extras>
+        {ownExtras.length ? word('event.publish.extras', { names: list(ownExtras) }) : word('event.publish.no_extras')}
+      </p>
+    {/if}
+    <Unpayable dates={dates.filter((one) => costsMoney(one) || repriced.has(one.id))} />
     {#if untaxed}<p class="note warn">{word('event.publish.no_tax', { n: untaxed })}</p>{/if}
     {@render children?.()}
   </Preview>

@@ -18,10 +18,13 @@
   import Steps from '../dates/Steps.svelte';
   import Published from '../event/Published.svelte';
   import Publishing from '../event/Publishing.svelte';
+  import Unpayable from '../event/Unpayable.svelte';
   import Tabs from '../event/Tabs.svelte';
   import Head from '../frame/Head.svelte';
   import { isLetter } from '../frame/shortcuts.svelte';
   import { each } from '../plan/dates';
+  import { costsMoney } from '../../show/sale';
+  import { method } from '../payments/method';
   import Refusal from '../Refusal.svelte';
   import { type Defaults, hasExtras, readDefaults, saveDefaults, withDefaults } from './defaults';
   import Extras from './Extras.svelte';
@@ -235,6 +238,7 @@
 {#if event && sheet}<Steps event={id} {dates} at="prices" />{/if}
 {#if problem}<Refusal {problem} retry={sheet ? undefined : load} />{/if}
 {#if published}<Published event={id} {dates} />{:else}<Done rows={changed} />{/if}
+{#if !method.isMissing && (published || changed.length)}<Unpayable dates={dates.filter((one) => one.state === 'on_sale' && costsMoney(one))} />{/if}
 {#snippet copyNote()}{#if painted.size}<p class="note warn">{word('prices.paint.copy', { name: ownPlan })}</p>{/if}{/snippet}
 {#if review && event}
   {@const { edits, sells, publishes } = review}

@@ -44,6 +44,11 @@ async function selling(): Promise<Chore[]> {
   return chores;
 }
 
+async function tooSoon(): Promise<Chore[]> {
+  const n = await (await import('../payments/cut-off')).readTooSoon();
+  return n ? [{ kind: 'too_soon', href: '/admin/bank/settings', values: { n } }] : [];
+}
+
 async function sending(): Promise<Chore[]> {
   const { has_mail_server, pauses } = await loadSending();
   if (has_mail_server) return pauses.length ? [{ kind: 'paused', href: '/admin/outbox' }] : [];
@@ -185,6 +190,7 @@ export const SOURCES: Source[] = [
   { right: 'finance', read: disputes, isUrgent: true },
   { right: 'finance', read: tasks, isUrgent: true },
   { right: 'orders', read: selling },
+  { right: 'manage', read: tooSoon, everyMs: 300_000 },
   { right: 'orders', read: sending },
   { right: 'sell', read: notices },
   { right: 'sell', read: renewals },

@@ -1,0 +1,29 @@
+// A house that takes only bank transfers sells nothing online in the last days before a performance.
+import { client, given, type Schemas } from '../../api/client';
+import { cluster } from '../../api/clock';
+import { costsMoney } from '../../show/sale';
+import { every } from '../programme';
+import { paymentsOf, readPaymentMethod } from './standing';
+
+const DAY_MS = 86_400_000;
+
+/** How many days before a performance online sales end for want of a way to pay; 0 if they do not. */
+export async function readCutOff(): Promise<number> {
+  if (paymentsOf(await readPaymentMethod()) !== 'transfer') return 0;
+  const { days, grace_days } = await given(client.GET('/api/v1/bank-account'));
+  return days + grace_days;
+}
+
+export function countTooSoon(dates: Pick<Schemas['Showtime'], 'starts_at' | 'state'>[], days: number, now: number) {
+  const isSoon = (start: number) => start > now && start < now + days * DAY_MS;
+  return dates.filter(
+    ({ state, starts_at }) => (state === 'draft' || state === 'on_sale') && isSoon(Date.parse(starts_at)),
+  ).length;
+}
+
+export async function readTooSoon(): Promise<number> {
+  const [days, now] = [await readCutOff(), cluster.now()];
+  if (!days) return 0;
+  const [from, until] = [new Date(now).toISOString(), new Date(now + days * DAY_MS).toISOString()];
+  return countTooSoon((await every({ from, until, state: 'on_sale' })).filter(costsMoney), days, now);
+}
