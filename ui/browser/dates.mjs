@@ -48,6 +48,12 @@ export const dates = (demo) => ({
     const starts = (await datesOf(house, { id: event })).map((of) => of.local_starts_at.slice(5, 16));
     assert.deepEqual(starts, ['03-02T19:30', '04-28T19:30', '05-05T19:30', '06-01T19:30']);
 
+    await page.getByRole('button', { name: 'By weekday' }).click();
+    await page.getByLabel('From', { exact: true }).fill('2020-03-02');
+    await page.getByLabel('Until', { exact: true }).fill('2020-03-08');
+    await page.getByRole('button', { name: 'Mon', exact: true }).click();
+    await page.locator('[data-coming]').filter({ hasText: 'In the past' }).getByRole('checkbox', { checked: false }).first().waitFor();
+
     await api(house, 'PATCH', `/api/v1/showtimes/${first}`, { state: 'postponed' });
     await page.goto(`${demo.url}/admin/dates/${event}?postponed=${first}`);
     await page.getByRole('dialog').locator('[type=date]').waitFor();

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
+  import { now } from '../../api/now.svelte';
   import { store, stored, visit } from '../../api/storage';
   import { date, dayShort, list, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
@@ -13,7 +14,7 @@
   import { Query } from '../kit/query.svelte';
   import { pricesOf, type Priced, takenOver } from '../prices/sheet';
   import Refusal from '../Refusal.svelte';
-  import { clashesWith, type Slot, takesPlace } from './clashes';
+  import { type Clash, clashesWith, type Slot, takesPlace } from './clashes';
   import { commonest } from './commonest';
   import { BlockCopies, sendSeries, type Start } from './creating';
   import { ticks, timesOf } from './days';
@@ -120,7 +121,7 @@
   let wantsBlocks: boolean | undefined = $state();
   /** Blocks that few dates have are probably not meant for the whole run. */
   const carriesBlocks = $derived(wantsBlocks ?? blocked.length * 2 >= peers.length);
-  type Coming = Start & { key: string; in?: Slot | undefined };
+  type Coming = Start & { key: string; in?: Clash | undefined; isPast: boolean };
   const work = new Work();
   const blocks = new BlockCopies();
   let lacksBlocks = $state(false);
@@ -132,13 +133,13 @@
       const where = venueOf(one);
       for await (const part of sendSeries(event.id, one, true)) {
         if (signal.aborted) return [];
-        found.push(...part.map((of) => ({ ...of, id: `${group} ${of.wall}`, key: `${group} ${of.wall}`, title: event.title, venue: where, timed: isTimed ? event.id : undefined })));
+        found.push(...part.map((of) => ({ ...of, id: `${group} ${of.wall}`, key: `${group} ${of.wall}`, title: event.title, venue: where, plan: one.showtime.plan as string | undefined, timed: isTimed ? event.id : undefined })));
       }
     }
     // The event's earlier dates become time slots together with the new ones.
     const own = new Set(isTimed ? dates.map(({ id }) => id) : []);
     const clash = clashesWith([...known.map((of) => (own.has(of.id) ? { ...of, timed: event.id } : of)), ...found]);
-    return found.map((of) => ({ ...of, in: clash(of) })).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
+    return found.map((of) => ({ ...of, in: clash(of), isPast: Date.parse(of.starts_at) < now() })).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
   }, { waitMs: WAIT_MS });
   const coming = $derived((!preview.problem && preview.value) || []);
   const failed = $derived([offered, copyable, foreign, preview].find(({ problem }) => problem));
@@ -151,17 +152,19 @@
       return one.extra.filter((wall) => taken.has(`${where} ${wall}`)).map((wall) => `${group} ${wall}`);
     }));
   });
-  let wantedTwice: string[] = $state.raw([]);
-  const left = $derived(new Set([...form.without, ...[...existing].filter((key) => !wantedTwice.includes(key))]));
+  /** These are left out until they are ticked. */
+  const doubtful = $derived(new Set([...existing, ...coming.filter((of) => of.isPast).map((of) => of.key)]));
+  let wantedAnyway: string[] = $state.raw([]);
+  const left = $derived(new Set([...form.without, ...[...doubtful].filter((key) => !wantedAnyway.includes(key))]));
   function include(keys: string[], isWanted: boolean): void {
     form.without = isWanted ? form.without.filter((key) => !keys.includes(key)) : [...form.without, ...keys];
-    if (isWanted) wantedTwice = [...wantedTwice, ...keys.filter((key) => existing.has(key))];
+    if (isWanted) wantedAnyway = [...wantedAnyway, ...keys.filter((key) => doubtful.has(key))];
   }
   const going = $derived(coming.filter((of) => !left.has(of.key)));
   const ticked = $derived(new Set(going.map((of) => of.key)));
-  /** Time slots have a line for each day, and another for those of the day that clash. */
-  const lines = $derived([...grouped(coming, (of) => (isTimed ? `${form.how === 'slots' ? openingDay(of.wall, form.slots) : of.wall.slice(0, 10)} ${!of.in}` : of.key)).values()]);
-  const clashes = $derived(going.filter((of) => of.in).length);
+  /** Time slots have a line for each day, and another for those of the day that clash or are past. */
+  const lines = $derived([...grouped(coming, (of) => (isTimed ? `${form.how === 'slots' ? openingDay(of.wall, form.slots) : of.wall.slice(0, 10)} ${!of.in} ${of.isPast}` : of.key)).values()]);
+  const clashes = $derived(going.filter((of) => of.in?.isCertain).length);
   /** Whether what is made can be sold at once. */
   const priced = $derived(form.how === 'copy' ? all.every((of) => (of.showtime.price_tiers as Priced['price_tiers']).some((tier) => tier.categories.length)) : !prices.none);
   const add = () => work.do(async () => {
@@ -182,7 +185,7 @@
         }
       }
       form = { ...form, days: [], day: '', until: '', first: '', without: [] };
-      wantedTwice = [];
+      wantedAnyway = [];
       // The page about prices may come next: then nothing of this one goes on.
       store(kept, $state.snapshot(form), visit);
       opened = false;
@@ -242,7 +245,8 @@
               <label class="check"><input type="checkbox" {...ticks(ticked, keys)} onchange={(e) => include(keys, e.currentTarget.checked)} /><span class="num">{date(of.starts_at, of.zone, { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' })}, <Exact text={timesOf(line)} /></span></label>
               {#if line.length > 1}<span class="dim small">{word('dates.slots', { n: line.length })}</span>{/if}
               {#if existing.has(of.key)}<span class="tag bad">{word('dates.exists')}</span>
-              {:else if of.in}<span class="tag bad">{word('dates.clash', { title: of.in.title, time: `${dayShort(of.in.starts_at, of.in.zone)}, ${time(of.in.starts_at, of.in.zone)}` })}</span>{/if}
+              {:else if of.isPast}<span class="tag bad">{word('dates.is-past')}</span>
+              {:else if of.in}<span class="tag" class:bad={of.in.isCertain}>{word(of.in.isCertain ? 'dates.clash' : 'dates.beside', { title: of.in.title, time: `${dayShort(of.in.starts_at, of.in.zone)}, ${time(of.in.starts_at, of.in.zone)}` })}</span>{/if}
               {#if of.odd}<span class="tag warn">{word(`dates.odd.${of.odd as 'skipped' | 'repeated'}`, { time: of.wall.slice(11) })}</span>{:else if clocks}<span class="tag">{word(clocks > 0 ? 'dates.clocks.on' : 'dates.clocks.back')}</span>{/if}
             </li>
           {/each}

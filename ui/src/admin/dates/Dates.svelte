@@ -17,10 +17,13 @@
   import { today } from '../days';
   import Published from '../event/Published.svelte';
   import Publishing from '../event/Publishing.svelte';
+  import Unpayable from '../event/Unpayable.svelte';
   import Tabs from '../event/Tabs.svelte';
   import { isExample } from '../example/example.svelte';
   import Head from '../frame/Head.svelte';
   import { currencyOf, keyOf } from '../prices/sheet';
+  import { costsMoney } from '../../show/sale';
+  import { method } from '../payments/method';
   import Refusal from '../Refusal.svelte';
   import Add from './Add.svelte';
   import Delete from './Delete.svelte';
@@ -136,6 +139,7 @@
     {/if}
     {#if added}<div class="note good" role="status"><p>{word('dates.added', { n: added })}{#if !dates.every(isPriced)}{' '}<a href="/admin/prices/{id}">{word('dates.prices.set')}</a>{/if}</p></div>{/if}
     {#if published}<Published event={id} {dates} />{:else}<Done rows={changed} />{/if}
+    {#if !method.isMissing && (published || added || changed.length)}<Unpayable dates={dates.filter((one) => one.state === 'on_sale' && costsMoney(one))} />{/if}
 
     {#if dates.length}<section class="card" aria-labelledby="all">
       <header><h2 id="all">{word('dates')}</h2>
@@ -171,7 +175,7 @@
                   <td class="n" data-name={word('dates.sold')}>{sold}<span class="dim">&nbsp;{word('dates.sold.of', { n: sold + free + held + blocked })}</span></td>
                   <td data-name={word('dates.opens')}>{of.on_sale_from ? date(of.on_sale_from, zone, { weekday: 'short', day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' }) : word('dates.at-once')}{#if of.presales?.length}{#await import('../presales/Summary.svelte') then { default: Presales }}<Presales {of} {zone} />{/await}{/if}</td>
                   <td class="grow" data-name={word('dates.prices')}>{#if unpriced}<a class="tag bad" href="/admin/prices/{id}?dates={unpriced}">{word('dates.unpriced')}</a>{:else}{#if from}<Filled text={word('dates.price.from')} price={money(from, true)} />{/if}{#if repriced}&nbsp;<a class="tag" href="/admin/prices/{id}?dates={repriced}">{word('dates.price.other')}</a>{/if}{/if}</td>
-                  <td><span class="row">{#if hit}<span class="tag bad"><Filled text={word('dates.clash', { title: hit.title })} time={time(hit.starts_at, hit.zone)} /></span>{/if}{#if pending.showtimes[of.id]}<PendingTag id={of.id} />{:else}<span class="tag" class:ok={status === 'on_sale'} class:bad={of.state === 'cancelled'} class:warn={of.state === 'postponed'} data-state={of.state}>{word(`dates.state.${status}`)}</span>{/if}{#if differing}<span class="tag warn">{word('dates.slots.differ', { n: differing })}</span>{/if}</span></td>
+                  <td><span class="row">{#if hit}<span class="tag" class:bad={hit.isCertain}><Filled text={word(hit.isCertain ? 'dates.clash' : 'dates.beside', { title: hit.title })} time={time(hit.starts_at, hit.zone)} /></span>{/if}{#if pending.showtimes[of.id]}<PendingTag id={of.id} />{:else}<span class="tag" class:ok={status === 'on_sale'} class:bad={of.state === 'cancelled'} class:warn={of.state === 'postponed'} data-state={of.state}>{word(`dates.state.${status}`)}</span>{/if}{#if differing}<span class="tag warn">{word('dates.slots.differ', { n: differing })}</span>{/if}</span></td>
                 </tr>
               {/each}
             </tbody>

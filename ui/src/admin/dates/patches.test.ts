@@ -42,3 +42,10 @@ test('dates clash in one venue only, and only while both last', () => {
   expect(clashesWith(others)(slot('x', '2027-02-02T16:30:00Z'))?.id).toBe('a');
   expect(clashesWith(others)(slot('a', '2027-02-02T18:00:00Z'))).toBeUndefined();
 });
+
+test('a performance on the same seating plan is named before one in another hall', () => {
+  const slot = (id: string, plan: string): Slot => ({ id, title: id, venue: 'v', plan, zone: 'UTC', starts_at: '2027-02-02T18:00:00Z' });
+  const clash = clashesWith([slot('big', 'playhouse'), slot('small', 'studio')]);
+  expect(clash(slot('x', 'studio'))).toMatchObject({ id: 'small', isCertain: true });
+  expect(clash(slot('x', 'foyer'))).toMatchObject({ id: 'big', isCertain: false });
+});

@@ -28,7 +28,7 @@
     return Object.fromEntries(copies.map((copy) => [copy.id, clash({ ...slotOf(copy), id: '' })]));
   }, { waitMs: TYPING_PAUSE_MS });
   const clashes = $derived(check.current ?? {});
-  const count = $derived(Object.values(clashes).filter(Boolean).length);
+  const count = $derived(Object.values(clashes).filter((hit) => hit?.isCertain).length);
 </script>
 
 <Confirm title={word('programme.ask.copy')} does={word('programme.yes.copy', { n: dates.length })} ready={ready && !check.isLoading} onyes={() => onyes(dates, weeks * 7)} {onno}>
@@ -37,7 +37,7 @@
   {#if ready}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex: a long list must scroll by keyboard -->
     <ul class="plain small" role="list" tabindex="0" aria-label={word('programme.dates')}>
-      {#each entriesOf(dates, 0) as date (date.id)}{@const hit = (date.slots ?? [date]).map(({ id }) => clashes[id]).find(Boolean)}<li><strong translate="no">{newStart(date)}</strong> {date.title}{#if date.slots}, {word('programme.slots', { n: date.slots.length })}{/if} {#if hit}<span class="tag bad">{word('programme.copy.clash', { title: hit.title })}</span>{/if}</li>{/each}
+      {#each entriesOf(dates, 0) as date (date.id)}{@const hit = (date.slots ?? [date]).map(({ id }) => clashes[id]).find(Boolean)}<li><strong translate="no">{newStart(date)}</strong> {date.title}{#if date.slots}, {word('programme.slots', { n: date.slots.length })}{/if} {#if hit}<span class="tag" class:bad={hit.isCertain}>{word(hit.isCertain ? 'programme.copy.clash' : 'programme.copy.beside', { title: hit.title })}</span>{/if}</li>{/each}
     </ul>
     {#if count || check.problem}<p class="note warn" role="status">{count ? word('programme.copy.clashes', { n: count }) : word('programme.copy.unchecked')}</p>{/if}
   {/if}
