@@ -89,7 +89,7 @@
     </div>
     {#if isScanning}
       <div class="find no-print">
-        {#key id}<Scanner showtime={id} {zone} onchange={load} />{/key}
+        {#key id}<Scanner showtime={id} {zone} parties={extras.items} onchange={load} />{/key}
       </div>
     {/if}
     {@render lists(search.trim())}

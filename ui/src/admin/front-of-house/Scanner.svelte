@@ -1,4 +1,4 @@
-<!-- Hands out extras against a ticket: by camera, by a scanner that types, or by its number. -->
+<!-- Hands out extras against a ticket: by camera, by a scanner that types, or by its number or booking reference. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import '../door/verdict.css';
@@ -16,7 +16,8 @@
   import { collect, collectScanned, named, type Scan } from './collect';
   import { word } from 'texts:admin-front-of-house';
 
-  let { showtime, zone, onchange }: { showtime: string; zone: string; onchange: () => void } = $props();
+  type Props = { showtime: string; zone: string; parties: Schemas['PartyWithExtras'][]; onchange: () => void };
+  let { showtime, zone, parties, onchange }: Props = $props();
   const work = new Work();
   let last: Scan | undefined = $state.raw();
   let code = $state('');
@@ -50,7 +51,7 @@
     if (text === waiting) return;
     waiting = text;
     queue = queue.then(async () => {
-      await work.do(async () => (last = await collectScanned(showtime, text, pressed)));
+      await work.do(async () => (last = await collectScanned(showtime, text, pressed, parties)));
       if (text === waiting) waiting = '';
       signal(tone === 'ok');
       onchange();

@@ -23,9 +23,16 @@ export function ticketsFor(text: string, keys: string): Ticket[] {
   return [...own, ...oldReadings(text, keys).map((code) => ({ code }))];
 }
 
-export async function collectScanned(showtime: string, text: string, keys = ''): Promise<Scan> {
+type Party = Pick<Schemas['PartyWithExtras'], 'booking_reference' | 'ticket'>;
+const plain = (reference: string) => reference.toUpperCase().replace(/[\s-]/g, '');
+
+/** A ticket of the party whose booking reference was typed. */
+export const ticketsOfReference = (text: string, parties: Party[]): Ticket[] =>
+  parties.filter((party) => plain(party.booking_reference) === plain(text)).map(({ ticket }) => ({ ticket }));
+
+export async function collectScanned(showtime: string, text: string, keys: string, parties: Party[]): Promise<Scan> {
   let first: Scan | undefined;
-  for (const ticket of ticketsFor(text, keys)) {
+  for (const ticket of [...ticketsOfReference(text, parties), ...ticketsFor(text, keys)]) {
     const scan = { ...(await collect(showtime, ticket)), ticket };
     if (!MISREAD.includes(scan.verdict)) return scan;
     first ??= scan;
