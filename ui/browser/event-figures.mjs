@@ -26,6 +26,17 @@ export const eventFigures = (demo) => ({
     await api(house, 'POST', '/api/v1/reservations', { hold: hold.id, name: 'Hill School', minutes_before: 30 });
 
     const page = await clerk(demo, '/admin', owner);
+    await page.goto(`${demo.url}/admin/programme?month=2099-05`);
+    await page.locator(`[data-date=${slow}] [popovertarget], [data-date=${slow}][popovertarget]`).click();
+    await page.locator('#ways').getByText('0 of 50 sold, 3 reserved (6%)').waitFor();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').fill('front of house');
+    await page
+      .getByRole('option', { name: /^Front of house/ })
+      .first()
+      .click();
+    await page.waitForURL('**/admin/front-of-house/*');
     await nav(page, 'Reports');
     await page.getByText('Choose an event to compare it').waitFor();
     await page.locator(`[data-date=${slow}]`).getByText('3 reserved').waitFor();

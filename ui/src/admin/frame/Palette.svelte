@@ -2,9 +2,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { client, given } from '../../api/client';
-  import { dayShort, time } from '../../i18n/format';
+  import { dayKey, dayShort, time } from '../../i18n/format';
   import { go } from '../../router.svelte';
   import { contactLine, customerName, findCustomers } from '../customers/customer';
+  import { today } from '../days';
   import { has } from '../fold';
   import { nameOf } from '../owners';
   import { type Listed, programme } from '../programme';
@@ -39,15 +40,22 @@
   });
 
   const fits = (text: string) => has(text, words);
-  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (tabsOf(entry, viewer()) ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: address === 'programme' || address === 'subscriptions' || address === 'post' || address === 'memberships' || address === 'funds' ? tell(`palette.also.${address}`) : '' })));
+  const pages: Hit[] = entriesFor(viewer()).flatMap((entry) => (tabsOf(entry, viewer()) ?? [entry]).map(({ address, label }) => ({ href: hrefOf(address), name: tellStaff(label), more: label === entry.label ? '' : tellStaff(entry.label), also: address === 'programme' || address === 'subscriptions' || address === 'post' || address === 'memberships' || address === 'funds' ? tell(`palette.also.${address}`) : address ? '' : tell('palette.also.today') })));
   const settings: Hit[] = settingsFor(viewer()).flatMap((setting) =>
     setting.pages.map(({ href, title, also }) => ({ href, name: title, more: tellStaff('nav.settings'), also: `${also} ${setting.title}` })),
   );
+  /** The sheets of the next day on which anything plays. */
+  const sheets = $derived.by((): Hit[] => {
+    const playing = words.trim() && may('sell') ? dates.filter(({ state, timed_entry }) => !timed_entry && (state === 'on_sale' || state === 'closed')) : [];
+    const dayOf = ({ starts_at, zone }: Listed) => dayKey(starts_at, zone ?? 'UTC');
+    const day = playing[0] && dayOf(playing[0]);
+    return playing.filter((date) => dayOf(date) === day).map(({ id, title, starts_at: at, zone }) => ({ href: `/admin/front-of-house/${id}`, name: tellStaff('front_of_house'), more: `${title}, ${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}`, also: day === today() ? tell('palette.also.today') : '' }));
+  });
   const places = [...pages, ...settings];
   const groups = $derived.by(() => {
     const shows = words.trim() ? dates.map(({ id, title, starts_at: at, zone }) => ({ href: `/admin/${may('orders') ? 'house' : 'door'}/${id}`, name: title, more: `${dayShort(at, zone ?? 'UTC')}, ${time(at, zone ?? 'UTC')}` })) : [];
     const seasons = words.trim() ? subscriptions.filter((hit) => fits(`${hit.name} ${hit.more} ${tell('palette.subscriptions')}`)).slice(0, MOST) : [];
-    const found: [FrameKey, Hit[]][] = [['palette.pages', places.filter((hit) => fits(`${hit.name} ${hit.more} ${hit.also}`))], ['palette.dates', shows.filter((hit) => fits(`${hit.name} ${hit.more}`)).slice(0, MOST)], ['palette.subscriptions', seasons], ['palette.customers', customers], ['palette.orders', orders]];
+    const found: [FrameKey, Hit[]][] = [['palette.pages', [...places.filter((hit) => fits(`${hit.name} ${hit.more} ${hit.also}`)), ...sheets.filter((hit) => fits(`${hit.name} ${hit.also}`))]], ['palette.dates', shows.filter((hit) => fits(`${hit.name} ${hit.more}`)).slice(0, MOST)], ['palette.subscriptions', seasons], ['palette.customers', customers], ['palette.orders', orders]];
     return found.filter(([, hits]) => hits.length);
   });
   const hits = $derived(groups.flatMap(([, of]) => of));

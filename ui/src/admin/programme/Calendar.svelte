@@ -27,7 +27,7 @@
           {@const is = standing(date, at)}
           {@const part = filled(date)}
           {@const says = is === 'on_sale' || is === 'over' ? percent(part / 100) : is === 'later' ? '' : word(`programme.is.${is}`)}
-          <button type="button" class={is} popovertarget="ways" onclick={(e) => onmore(date, e)} data-date={date.id} title="{date.title}, {date.venue_name}: {date.places.sold} {word('programme.of', { n: seatsOf(date.places) })}">
+          <button type="button" class={is} popovertarget="ways" onclick={(e) => onmore(date, e)} data-date={date.id} title="{date.title}, {date.venue_name}: {date.places.sold} {word('programme.of', { n: seatsOf(date.places) })}{date.reserved ? `, ${word('programme.today.reserved', { n: date.reserved })}` : ''}">
             <span class="when"><Exact text={timesOf(date.slots ?? [date])} /><span>{says}</span></span>
             <b>{date.title}</b>
             {#if is !== 'over'}<i aria-hidden="true" style:--part="{part}%"></i>{/if}

@@ -42,7 +42,7 @@
     {@const zone = date.zone ?? 'UTC'}
     <p class="strong">{date.title}</p>
     <p class="dim">{dayShort(date.starts_at, zone)}, <Exact text={timesOf(date.slots ?? [date])} />, {date.venue_name}</p>
-    <p class="dim">{word('programme.today.of', { sold: date.places.sold, n: seatsOf(date.places) })} ({percent(filled(date) / 100)}){#if date.takings?.amount}, <Exact text={money(date.takings, true)} />{/if}</p>
+    <p class="dim">{word('programme.today.of', { sold: date.places.sold, n: seatsOf(date.places) })}{#if date.reserved}, {word('programme.today.reserved', { n: date.reserved })}{/if} ({percent(filled(date) / 100)}){#if date.takings?.amount}, <Exact text={money(date.takings, true)} />{/if}</p>
     <ul class="plain">
       {#each ways(date, at, plans[date.plan ?? '']) as way (way.name)}<li><a href={way.href}>{word(way.name, { n: way.n ?? 0 })}{#if way.key}<kbd aria-hidden="true">{way.key.toUpperCase()}</kbd>{/if}</a></li>{/each}
     </ul>
