@@ -29,7 +29,6 @@ export async function newOperator(cluster, houseName = 'Studio') {
 export async function setUpMail(page, emails, owner) {
   const mail = page.locator('#mail');
   const field = (label) => mail.getByLabel(label, { exact: true });
-  await button(mail, 'Set up e-mail').click();
   await mail.getByLabel('Provider').selectOption('Gmail, Google Workspace');
   await mail.getByText('account allows 2,000').waitFor();
   assert.equal(await field('E-mails a day').inputValue(), '500');

@@ -18,7 +18,8 @@
   const [testing, removing] = [new Work(), new Work()];
   const { source, server, pause, outbox } = $derived(status);
   let heading: HTMLElement | undefined = $state();
-  let isEditing = $state(false);
+  // svelte-ignore state_referenced_locally
+  let isEditing = $state(source === 'none' && location.hash === '#mail');
   let isAsking = $state(false);
   let isSent = $state(false);
 
@@ -72,8 +73,10 @@
           <dd translate="no">{server.host}:{server.port}</dd>
           <dt>{word('services.mail.sender')}</dt>
           <dd translate="no">{server.sender}</dd>
+        {/if}
+        {#if server && outbox.last_sent_at}
           <dt>{word('services.mail.last')}</dt>
-          <dd>{outbox.last_sent_at ? when(outbox.last_sent_at) : word('services.not_yet')}</dd>
+          <dd>{when(outbox.last_sent_at)}</dd>
         {/if}
         <dt>{word('services.mail.waiting')}</dt>
         <dd>{word('services.mail.count', { n: outbox.waiting })}</dd>

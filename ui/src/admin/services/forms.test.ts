@@ -39,3 +39,8 @@ test('the restore command names the target', () => {
     'restore s3://b --endpoint https://s3.example --access-key-id K',
   );
 });
+
+test('an untrusted certificate is told apart from a server that cannot be reached', () => {
+  expect(mail.causeOf('unreachable', 'Connection error: invalid peer certificate: UnknownIssuer')).toBe('certificate');
+  expect(mail.causeOf('unreachable', 'Connection refused')).toBe('unreachable');
+});

@@ -83,6 +83,10 @@ export const toRequest = (form: MailForm): Schemas['MailSettingsBody'] => ({
   secret: form.signIn === 'none' ? null : form.secret || null,
 });
 
+/** The server reports a refused certificate as a failed connection, whose remedies would not help. */
+export const causeOf = (cause: string, reply: string): string =>
+  cause === 'unreachable' && /certificate/i.test(reply) ? 'certificate' : cause;
+
 /** Whether the server would use the saved secret for these values. */
 export function keepsSecret(form: MailForm, saved?: Server | null): boolean {
   const connection = ({ host, port, security, user, oauth }: Server) =>
