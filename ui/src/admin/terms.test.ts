@@ -68,7 +68,7 @@ test.each([
 
 test('a manager’s pages leave the accountant’s names for money alone', () => {
   const ofManager = textsIn('en').filter(([key]) => /^(programme|sales|reports|till)\./.test(key));
-  const names = /Net receipts|Revenue earned|Paid in advance|Deferred revenue|Money received/;
+  const names = /Net receipts|Revenue earned|Paid in advance|Deferred revenue|Money received|Received|Gross/;
   expect(ofManager.filter(([, text]) => names.test(text))).toEqual([]);
 });
 

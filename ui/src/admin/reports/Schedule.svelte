@@ -11,6 +11,7 @@
   import { REPORT_RECIPIENTS_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
   import { addressesOf } from '../staff/addresses';
+  import { tell } from 'texts:admin';
   import { word } from 'texts:admin-reports';
   import Zones from './Zones.svelte';
 
@@ -42,7 +43,7 @@
   }
 </script>
 
-<Head title={word('reports.schedule')} back={{ href: '/admin/reports', name: word('reports') }} />
+<Head title={word('reports.schedule')} back={{ href: '/admin/reports', name: tell('nav.takings') }} />
 {#if work.problem}<Refusal problem={work.problem} retry={schedule ? undefined : load} />{/if}
 {#if schedule}
   <form class="slip stack" onsubmit={submit} oninput={() => (saved = false)}>

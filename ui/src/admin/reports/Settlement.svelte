@@ -21,6 +21,7 @@
   import Source from './Source.svelte';
   import Takings from './Takings.svelte';
   import { may } from '../session.svelte';
+  import { tell } from 'texts:admin';
   import { word } from 'texts:admin-reports';
 
   let exporting = $state(false);
@@ -34,7 +35,7 @@
   const loading = $derived(!reading.isCurrent && !problem);
 </script>
 
-<Head title={word('reports')} sub="{organizationName()} · {periodName(filter)}">
+<Head title={tell('nav.takings')} sub="{organizationName()} · {periodName(filter)}">
   {#if may('manage')}<a class="button quiet" href="/admin/reports/schedule">{word('reports.schedule')}</a>{/if}
   <button class="button" type="button" disabled={!shown || loading} onclick={() => print()}>{word('reports.print')}</button>
   <button class="button main" type="button" disabled={!shown || loading} onclick={() => (exporting = true)}>{word('reports.export')}</button>
