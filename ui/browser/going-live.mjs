@@ -22,13 +22,34 @@ async function reach(page, name) {
 async function buyByTransfer(cluster, event) {
   const page = await visitor(DESK);
   await page.goto(`${cluster.url}/e/${event}`);
-  await page.locator('a[href^="/s/"]').first().click();
+  await page.locator('a[href^="/s/"]').last().click();
   await findBest(page);
   await addToBasket(page);
   await fillIn(page);
   await page.getByRole('button', { name: /^(Pay|Order|Book|Buy).*€/ }).click();
   await page.waitForURL(/\/o\//);
   return /\/o\/(\w+)/.exec(page.url())[1];
+}
+
+/** With bank transfers alone, nobody can pay online for tomorrow. */
+async function missTheCutOff(staff, cluster, house, event) {
+  const path = `/api/v1/events/${event}/showtimes`;
+  const [{ plan, zone, price_tiers }] = (await api(house, 'GET', path)).items;
+  const starts_at = new Date(Date.now() + 86_400_000).toISOString();
+  const { id } = await api(house, 'POST', path, { plan, zone, price_tiers, starts_at, state: 'on_sale' });
+  await staff.reload();
+  await staff.locator('[data-need=too_soon]').getByText('1 performance').waitFor();
+  await staff.goto(`${cluster.url}/admin/event/${event}`);
+  await staff.locator('[data-too-soon]').getByText('10 days before').waitFor();
+
+  const page = await visitor(DESK);
+  await page.goto(`${cluster.url}/s/${id}`);
+  await findBest(page);
+  await addToBasket(page);
+  await page.locator('h1 + .note').getByText('can’t be paid for online').waitFor();
+  assert.equal(await page.locator('#order').count(), 0);
+  await look(page, 'basket-too-soon');
+  await api(house, 'PATCH', `/api/v1/showtimes/${id}`, { state: 'closed' });
 }
 
 async function goLive(cluster, folder, emails) {
@@ -47,7 +68,7 @@ async function goLive(cluster, folder, emails) {
   await reach(page, 'seller');
   await nav(page, 'Add the seller’s details');
   await page.getByLabel('Registered company or owner').fill('Lindenhof GmbH');
-  await page.getByLabel('Postal address').fill('Lindengasse 4\n1070 Wien');
+  assert.equal(await page.getByLabel('Postal address').inputValue(), 'Lindengasse 4\nVienna');
   await page.getByLabel('VAT number').fill('ATU12345678');
   await button(page, 'Save').click();
   await page.getByText(/^Saved\./).waitFor();
@@ -63,7 +84,7 @@ async function goLive(cluster, folder, emails) {
   await reach(page, 'payments');
   await nav(page, 'Take bank transfers');
   await page.getByLabel('IBAN').fill('DE89370400440532013000');
-  await page.getByLabel('Offer bank transfer').check();
+  assert.equal(await page.getByLabel('Account holder').inputValue(), 'Lindenhof GmbH');
   await button(page, 'Save').click();
   await confirmPassword(page, owner.password);
   await page.getByText('Customers can pay by transfer.').waitFor();
@@ -71,13 +92,21 @@ async function goLive(cluster, folder, emails) {
   await reach(page, 'backup');
   await nav(page, 'Set up the backup');
   await setUpBackup(page, `${folder}/backup`);
+  await reach(page, 'backup');
+  await step(page, 'backup').getByText('on the same disk').waitFor();
+  await button(step(page, 'backup'), 'Skip for now').click();
+  await missTheCutOff(page, cluster, house, event);
 
   const order = await buyByTransfer(cluster, event);
   // An order does not count until it is paid.
   await reach(page, 'purchase');
-  await page.getByText('6 of 7 done').waitFor();
+  await page.reload();
+  await step(page, 'purchase').getByText('Record the payment').waitFor();
   const { total } = await api(house, 'GET', `/api/v1/orders/${order}`);
   await api(house, 'POST', '/api/v1/bank-credits', { order, amount: total.amount });
+  await page.reload();
+  await step(page, 'purchase').getByText('then refund it').waitFor();
+  await api(house, 'POST', `/api/v1/orders/${order}/refunds`, {});
   const checked = page.waitForResponse(/\/orders\?sort=newest&limit=50/);
   await page.reload();
   await checked;
@@ -95,16 +124,25 @@ export const goingLive = (demo) => ({
     ),
   ),
 
-  'going live: Today is in the zone of the first venue at once': async () => {
-    const { owner } = await newHouse(demo, `Far Away ${Date.now()}`);
+  'going live: Today is in the zone of the first venue at once, and the house gets its name': async () => {
+    const { id, house, owner } = await newHouse(demo, 'My organization');
     const page = await clerk(demo, '/admin/venues/new', owner);
     await page.getByLabel(/^Name/).fill('Lindenhof');
-    await page.getByLabel('Time zone').selectOption('Europe/Vienna');
+    await page.getByLabel(/^Country/).selectOption('AT');
     await button(page, 'Add venue').click();
     await page.getByRole('link', { name: 'Generate a plan' }).waitFor();
     await reach(page, 'venue');
     const weekday = new Date().toLocaleDateString('en-GB', { weekday: 'long', timeZone: 'Europe/Vienna' });
     await page.locator('.head .sub').getByText(weekday).waitFor();
+
+    await nav(page, 'Add the seller’s details');
+    await page.getByLabel('Registered company or owner').fill('Lindenhof GmbH');
+    await page.getByLabel('Postal address').fill('Lindengasse 4');
+    await page.getByLabel('Name that customers see').fill('Lindenhof');
+    await button(page, 'Save').click();
+    await page.getByText(/^Saved\./).waitFor();
+    await page.getByText('My organization').waitFor({ state: 'detached' });
+    assert.equal((await api(house, 'GET', `/api/v1/organizations/${id}`)).name, 'Lindenhof');
   },
 
   'going live: test payments stay on the checklist, and a seller with two records keeps both': async () => {

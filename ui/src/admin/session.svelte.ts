@@ -57,6 +57,10 @@ function enter(account: Account | undefined): void {
   store(WHO, account ?? null);
 }
 
+export function renameHouse(name: string): void {
+  for (const house of houses()) if (house.organization === organization()) house.name = name;
+}
+
 /** A house has no zone until it has a venue, which a manager may add at any moment. */
 export const awaitsZone = (): boolean => may('manage') && !session.house?.time_zone;
 

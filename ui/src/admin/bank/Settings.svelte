@@ -3,12 +3,14 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { say } from '../../i18n/words.svelte';
+  import { loadProfile } from '../../legal/seller';
   import { Work } from '../../parts/work.svelte';
-  import { organizationName } from '../books/organization';
+  import { here } from '../../router.svelte';
   import { shared } from '../books/words';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
-  import { role } from '../session.svelte';
+  import { isUnnamed } from '../seller/draft';
+  import { organization, role } from '../session.svelte';
   import { currencies, usualCurrency } from '../till/currencies';
   import { tell } from 'texts:admin';
   import { inFours } from './credits';
@@ -21,9 +23,14 @@
   const fields: { iban?: HTMLElement; bic?: HTMLElement } = $state({});
   const wrong = $derived((['iban', 'bic'] as const).find((name) => work.problem?.pointer?.endsWith(`/${name}`)));
 
+  async function likelyHolder(): Promise<string> {
+    const { seller, name } = await loadProfile(organization() ?? '');
+    return seller?.name ?? (isUnnamed(name) ? '' : name);
+  }
   const load = () => work.do(async () => {
     const found = await given(client.GET('/api/v1/bank-account'));
-    account = found.iban ? { ...found, iban: inFours(found.iban) } : { ...found, holder: organizationName(), currency: (await usualCurrency()) ?? found.currency };
+    account = found.iban ? { ...found, iban: inFours(found.iban) } : { ...found, holder: await likelyHolder(), currency: (await usualCurrency()) ?? found.currency };
+    if (new URLSearchParams(here.query).has('offer')) account.offered = true;
   });
   onMount(load);
 

@@ -3,12 +3,13 @@
   import { onMount } from 'svelte';
   import { client, given } from '../../api/client';
   import { Work } from '../../parts/work.svelte';
+  import { isExample } from '../example/example.svelte';
   import Head from '../frame/Head.svelte';
   import CountryField from '../invoices/CountryField.svelte';
   import Field from '../kit/Field.svelte';
   import Refusal from '../Refusal.svelte';
-  import { organization } from '../session.svelte';
-  import { type Draft, isBlank, sharedOf, toDraft, toParty, toSeller } from './draft';
+  import { organization, renameHouse } from '../session.svelte';
+  import { type Draft, isBlank, isUnnamed, sharedOf, toDraft, toParty, toSeller } from './draft';
   import { tell } from 'texts:admin';
   import { word as invoices } from 'texts:admin-invoices';
   import { word } from 'texts:admin-seller';
@@ -24,14 +25,26 @@
   let draft: Draft | undefined = $state();
   let version = '';
   let isSaved = $state(false);
+  /** Only asked for while the house has no name of its own. */
+  let shopName: string | undefined = $state();
 
   const readInvoicing = () => given(client.GET('/api/v1/invoice-settings'));
+  /** Most houses are registered where they play. */
+  async function venueAddress(): Promise<string> {
+    const { items } = await given(client.GET('/api/v1/venues', { params: { query: params.path } }));
+    const venue = items.find(({ id }) => !isExample(id));
+    return venue?.address
+      ? `${venue.address}\n${venue.postcode ?? ''} ${venue.city ?? ''}`.replace('\n ', '\n').trim()
+      : '';
+  }
   const load = () =>
     work.do(async () => {
       const asked = client.GET('/api/v1/organizations/{organization}', { params });
       const [profile, invoicing] = await Promise.all([given(asked), readInvoicing()]);
       version = (await asked).response.headers.get('etag') ?? '';
-      draft = toDraft(profile.seller, invoicing.seller);
+      const found = toDraft(profile.seller, invoicing.seller);
+      if (isBlank(found.seller)) found.seller.address = await venueAddress().catch(() => '');
+      [draft, shopName] = [found, isUnnamed(profile.name) ? '' : undefined];
     });
   onMount(load);
 
@@ -39,10 +52,12 @@
     event.preventDefault();
     isSaved = false;
     void work.do(async () => {
-      const [headers, body] = [{ 'if-match': version }, { seller: toSeller(edited) }];
+      const name = shopName === undefined ? '' : shopName.trim() || edited.seller.name.trim();
+      const [headers, body] = [{ 'if-match': version }, { seller: toSeller(edited), ...(name ? { name } : {}) }];
       const asked = client.PATCH('/api/v1/organizations/{organization}', { params, headers, body });
       await given(asked);
       version = (await asked).response.headers.get('etag') ?? '';
+      if (name) renameHouse(name);
       // Read again, because the request replaces the numbering too, which a colleague may have changed.
       const invoicing = await readInvoicing();
       const seller = toParty(edited, invoicing.seller);
@@ -64,6 +79,16 @@
   <form id="seller" class="cols even" oninput={() => (isSaved = false)} onsubmit={(event) => save(event, edited)}>
     <div class="slip stack">
       <Field label={word('seller.name')} bind:value={draft.seller.name} {required} maxlength={200} />
+      {#if shopName !== undefined}
+        <Field
+          label={word('seller.shop')}
+          hint={word('seller.shop.hint')}
+          bind:value={shopName}
+          placeholder={draft.seller.name}
+          optional
+          maxlength={200}
+        />
+      {/if}
       <label class="field">
         <span>{word('seller.address')}</span>
         <textarea class="input" rows="3" bind:value={draft.seller.address} {required} maxlength="500"></textarea>

@@ -9,6 +9,9 @@ export type Draft = { seller: Public; country: Party['country']; apart?: Omit<Pa
 const BLANK: Public = { name: '', address: '', represented_by: '', register: '', vat_id: '', phone: '', text: '' };
 const SHARED = ['name', 'address', 'tax_id'] as const;
 
+/** Whether the house still has the name that `usher cluster init` gives it by default. */
+export const isUnnamed = (name: string): boolean => name === 'My organization';
+
 export const isBlank = (seller: Public): boolean => Object.values(seller).every((value) => !value.trim());
 
 export const sharedOf = ({ name, address, vat_id }: Public) => ({

@@ -48,7 +48,7 @@
     </header>
     <ol class="plain todo">
       {#each steps as { name, state, text, links = [], needsConfiguration, maySkip }, nth (name)}
-        <li class={state} data-step={name} data-state={state}>
+        <li class={state} class:later={isSelling && name !== next.name} data-step={name} data-state={state}>
           <span class="sign" class:ok={state === 'done'} aria-hidden="true">{state === 'done' ? '✓' : nth + 1}</span>
           <div class="what">
             <b>{word(`live.${name}`)}</b>
@@ -132,6 +132,11 @@
   @media (max-width: 40em) {
     .what {
       flex-basis: 80%;
+    }
+    /* Tonight's performances have to stay on a phone's first screen. */
+    li.later:not(.open),
+    .later :is(p, details) {
+      display: none;
     }
   }
 </style>

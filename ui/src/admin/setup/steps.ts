@@ -5,6 +5,7 @@ import { loadProfile } from '../../legal/seller';
 import { isExample } from '../example/example.svelte';
 import { loadSending } from '../outbox/sending';
 import { paymentsOf, readPaymentMethod } from '../payments/standing';
+import { isUnnamed } from '../seller/draft';
 import { may, operates, organization } from '../session.svelte';
 import type { Key } from 'texts:admin-setup';
 
@@ -57,7 +58,9 @@ async function event(): Promise<Finding> {
 }
 
 async function seller(): Promise<Finding> {
-  return (await loadProfile(house())).seller ? DONE : open('live.seller.open', '/admin/seller', 'live.seller.add');
+  const profile = await loadProfile(house());
+  if (!profile.seller) return open('live.seller.open', '/admin/seller', 'live.seller.add');
+  return isUnnamed(profile.name) ? open('live.seller.unnamed', '/admin/seller', 'live.seller.add') : DONE;
 }
 
 async function mail(): Promise<Finding> {
@@ -74,7 +77,7 @@ async function payments(): Promise<Finding> {
   const links: Step['links'] = [];
   if (stripe?.available) links.push({ href: '/admin/payments', label: 'live.payments.stripe' });
   // Transfers would not replace the test payments, which customers could still choose.
-  if (standing === 'none') links.push({ href: '/admin/bank/settings', label: 'live.payments.transfer' });
+  if (standing === 'none') links.push({ href: '/admin/bank/settings?offer', label: 'live.payments.transfer' });
   return {
     state: 'open',
     text: `live.payments.${standing}`,
@@ -86,9 +89,12 @@ async function payments(): Promise<Finding> {
 
 async function backup(): Promise<Finding> {
   if (!operates()) return { state: 'unknown', text: 'live.backup.operator' };
-  const { condition, behind_seconds: behind } = await given(client.GET('/api/v1/cluster/backup/status'));
+  const { condition, behind_seconds: behind, on_data_disk } = await given(client.GET('/api/v1/cluster/backup/status'));
   if (condition === 'off') return open('live.backup.open', '/admin/services#backup', 'live.backup.add');
-  return typeof behind === 'number' ? DONE : open('live.backup.unready', '/admin/services#backup', 'live.backup.see');
+  if (typeof behind !== 'number') return open('live.backup.unready', '/admin/services#backup', 'live.backup.see');
+  if (!on_data_disk) return DONE;
+  if (isSkipped('backup')) return { state: 'skipped', text: 'live.backup.data_disk' };
+  return { ...open('live.backup.data_disk', '/admin/services#backup', 'live.backup.see'), maySkip: true };
 }
 
 const isPaidOnline = (order: Schemas['Order']): boolean =>
@@ -96,13 +102,23 @@ const isPaidOnline = (order: Schemas['Order']): boolean =>
   !order.test &&
   order.payments.some(({ id, method }) => method === 'transfer' || (id && method !== 'mock'));
 
-async function hasPurchase(): Promise<boolean> {
+/** What the test purchase still needs. A house with a second paid order is selling, and has none to refund. */
+async function testOrder(): Promise<Finding> {
+  const orders = new Map<string, Schemas['Order']>();
   for (const sort of ['newest', 'oldest'] as const) {
     const page = await given(client.GET('/api/v1/orders', { params: { query: { sort, limit: ORDERS } } }));
-    if (page.items.some(isPaidOnline)) return true;
+    for (const order of page.items) orders.set(order.id, order);
     if (!page.next_cursor) break;
   }
-  return false;
+  const [paid, second] = [...orders.values()].filter(isPaidOnline);
+  if (paid?.state === 'paid' && !second)
+    return open('live.purchase.refund', `/admin/order/${paid.id}`, 'live.purchase.order');
+  if (paid) return DONE;
+  const awaited = [...orders.values()].find(
+    ({ state, payments }) => state === 'pending' && payments.some(({ method }) => method === 'transfer'),
+  );
+  if (awaited) return open('live.purchase.record', `/admin/order/${awaited.id}`, 'live.purchase.order');
+  return open('live.purchase.open', '/', 'live.purchase.shop');
 }
 
 async function purchase(isSelling: boolean, paying: Finding): Promise<Finding> {
@@ -110,12 +126,13 @@ async function purchase(isSelling: boolean, paying: Finding): Promise<Finding> {
   if (!isSelling || paying.state !== 'done') return { state: 'open', text: 'live.purchase.open' };
   // Remembered, so that a live house does not read its orders on every visit.
   const key = `usher.purchased.${house()}`;
-  if (stored<boolean>(key, false) || (await hasPurchase())) {
+  const found = stored<boolean>(key, false) ? DONE : await testOrder();
+  if (found === DONE) {
     store(key, true);
     return DONE;
   }
   if (isSkipped('purchase')) return { state: 'skipped' };
-  return { ...open('live.purchase.open', '/', 'live.purchase.shop'), maySkip: true };
+  return { ...found, maySkip: true };
 }
 
 async function check(name: StepName, finding: Finding | Promise<Finding>): Promise<Step> {
