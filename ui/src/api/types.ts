@@ -8510,7 +8510,7 @@ export interface components {
             outcomes: components["schemas"]["OutcomeCount"][];
         };
         /**
-         * @description `to_ring`: Usher cannot e-mail them. `no_contact`: nor is there a number or an address for staff. `by_email`: they have an address and there is a mail server. `has_chosen`: they have decided about all their tickets.
+         * @description `to_ring`: Usher cannot e-mail them. `no_contact`: nor is there a number or an address for staff. `by_email`: they have an address that the mail server has not refused. `has_chosen`: they have decided about all their tickets.
          * @enum {string}
          */
         CallStatus: "to_ring" | "no_contact" | "rung" | "by_email" | "has_chosen";
@@ -10647,7 +10647,7 @@ export interface components {
             expires_at: components["schemas"]["Time"];
             /**
              * Format: int32
-             * @description Those that can be had now. Read the hold again shortly before it expires: another may be possible by then.
+             * @description Those that can be had now, unless the hold has lasted as long as it can. Read the hold again shortly before it expires: another may be possible by then.
              */
             extensions_left: number;
             extras?: components["schemas"]["OrderLine"][];
@@ -12406,7 +12406,7 @@ export interface components {
             credited: components["schemas"]["Money"];
             /** @description In open disputes. */
             disputed: components["schemas"]["Money"];
-            /** @description The unpaid invoice, and chargebacks that no refund has been set off against. */
+            /** @description The unpaid invoice, and chargebacks that have been neither repaid nor set off against a refund. */
             owed_by_buyer: components["schemas"]["Money"];
             /** @description Refunds that have not reached the buyer yet. It also has a chargeback that the buyer repaid before it was won on appeal: reverse that payment to give it back. */
             owed_to_buyer: components["schemas"]["Money"];
@@ -13129,6 +13129,11 @@ export interface components {
             test: boolean;
             /** @description Whether the organization offers bank transfers. A hold may still be too close to its showtime for one. */
             transfer: boolean;
+            /**
+             * Format: int32
+             * @description With `transfer`: a showtime that begins in fewer days than this cannot be paid by transfer.
+             */
+            transfer_days?: number | null;
         };
         PaymentOptions: {
             /** @description Whether the checkout should offer a box for marketing e-mails. */
@@ -13962,7 +13967,7 @@ export interface components {
             /** @description `waiting` means that the swap round is over, and no sale is open yet. */
             phase: components["schemas"]["RenewalPhase"];
             progress?: components["schemas"]["RenewalProgress"] | null;
-            /** @description What the rights that are kept have cost. */
+            /** @description What the rights that are kept have cost, before any refunds. */
             renewed: components["schemas"]["Money"];
             single_tickets_from?: components["schemas"]["Time"] | null;
             swaps_until?: components["schemas"]["Time"] | null;
@@ -15629,12 +15634,12 @@ export interface components {
         };
         UndoMergeBody: {
             /**
-             * @description Whether bookings lose the name, e-mail address and phone number of the one whose they are not.
+             * @description Whether bookings lose the name, e-mail address and phone number of the other person.
              * @default false
              */
             correct_contacts: boolean;
             /**
-             * @description IDs of orders and reservations since the merge that go to the one of the two who would not get them otherwise.
+             * @description IDs of orders and reservations since the merge that are to go to the other of the two people.
              * @default []
              */
             move: string[];
@@ -16203,6 +16208,8 @@ export interface components {
              * @description In minor units.
              */
             amount: number;
+            /** @description Only for staff: the code, if it is already printed on a card. Random by default. */
+            code?: string | null;
             message?: string;
         };
         WantedMembership: {
