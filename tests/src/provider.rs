@@ -110,7 +110,20 @@ impl Provider {
             "fail_percent": if_enabled(20), "lose_percent": if_enabled(10), "webhook_delay_ms": if_enabled(50),
             "webhook_jitter_ms": if_enabled(800), "webhook_repeat_percent": if_enabled(20),
             "webhook_drop_percent": if_enabled(25), "webhook_shuffle": enabled, "refund_delay_ms": 1_000 });
-        let set = Call::post("/control", &settings).bearer(KEY);
+        self.control(&settings).await;
+    }
+
+    /// Pays with a good card on the page that an order names.
+    pub async fn pay(&self, page: &str) {
+        let path = &page[page.find("/pay/").unwrap()..];
+        let form = Call::new("POST", path).header("content-type", "application/x-www-form-urlencoded");
+        let form = form.bytes(b"number=4242424242424242".to_vec());
+        assert_eq!(call(self.address, &form).await.unwrap().status, 303);
+    }
+
+    /// Changes some of the provider's switches.
+    pub async fn control(&self, settings: &serde_json::Value) {
+        let set = Call::post("/control", settings).bearer(KEY);
         call(self.address, &set).await.unwrap().expect(200);
     }
 }

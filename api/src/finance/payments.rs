@@ -84,6 +84,8 @@ pub struct Payments {
     pub minimum_amounts: Vec<Money>,
     /// Whether the provider is Stripe in test mode.
     pub is_test: bool,
+    /// The most orders a second that the provider's rate limits allow.
+    pub orders_per_second: Option<u32>,
 }
 
 impl Payments {

@@ -93,11 +93,11 @@ pub struct RetryPolicy {
 }
 
 impl RetryPolicy {
-    /// For a payment provider that responds within a few seconds. If it takes 300 ms, one organization can make 850
+    /// For a payment provider that responds within a few seconds. If it takes 300 ms, one organization can make 1,700
     /// calls a second, and an order takes two.
     pub const DEFAULT: Self = Self {
         calls_max: 1_024,
-        calls_per_organization_max: 256,
+        calls_per_organization_max: 512,
         calls_per_destination_max: usize::MAX,
         interval: Duration::ZERO,
         organization_interval: Duration::ZERO,
@@ -115,11 +115,6 @@ impl RetryPolicy {
         orphan_scan_interval_max: Duration::from_mins(10),
         orphan_age_min: Duration::from_mins(10),
     };
-    /// For Stripe, whose client paces its calls. Each of the four kinds of task may have 64 calls waiting or running,
-    /// which keeps up with 24 a second while Stripe takes two seconds. Scans become rare, because Stripe allows an idle
-    /// account only 10,000 reads a month.
-    pub const STRIPE: Self =
-        Self { calls_per_destination_max: 64, orphan_scan_interval_max: Duration::from_hours(1), ..Self::DEFAULT };
     /// For a mail server, which may defer a message for some minutes.
     pub const MESSAGES: Self = Self {
         calls_max: 16,
@@ -149,6 +144,20 @@ impl RetryPolicy {
         backoff_max: Duration::from_mins(10),
         ..Self::DEFAULT
     };
+
+    /// For a provider whose client paces its calls. Each of the four kinds of task may have enough calls waiting or
+    /// running to keep up with the limit while the provider takes 2.5 s. Scans become rare, because Stripe allows an idle
+    /// account only 10,000 reads a month.
+    pub fn paced(rates: pacing::Rates) -> Self {
+        let calls = (rates.per_endpoint as usize * 5).div_ceil(2);
+        Self {
+            calls_max: Self::DEFAULT.calls_max.max(4 * calls),
+            calls_per_organization_max: 4 * calls,
+            calls_per_destination_max: calls,
+            orphan_scan_interval_max: Duration::from_hours(1),
+            ..Self::DEFAULT
+        }
+    }
 }
 
 /// Runs payment tasks at the cluster's provider whenever this node is the leader, until the future is dropped.
@@ -198,12 +207,13 @@ pub async fn send_messages<S, F>(
     loop {
         wait_to_lead(&cluster, &policy).await;
         // Each term starts from the state, because other leaders may have sent messages since this node's last one.
-        let sender = messages::MessageSender::new(&cluster, channel, &send, held_until, &policy);
+        let (sender, outcomes) = messages::MessageSender::new(&cluster, channel, &send, held_until, &policy);
         tokio::select! {
             biased;
             () = wait_to_stop(&cluster) => {}
             () = worker::run_jobs(&cluster, &sender, &policy) => {}
             () = sender.record_pauses() => {}
+            () = sender.record_outcomes(outcomes) => {}
         }
     }
 }

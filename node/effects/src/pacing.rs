@@ -30,7 +30,18 @@ pub enum Priority {
     Poll,
 }
 
-/// Calls per second.
+impl Priority {
+    /// The urgency of a `POST` to this path.
+    pub fn of_post(path: &str) -> Self {
+        match path {
+            "/v1/checkout/sessions" | "/v1/payment_intents" => Self::Checkout,
+            _ if path.ends_with("/capture") => Self::Capture,
+            _ => Self::Other,
+        }
+    }
+}
+
+/// The calls a second that a provider allows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Rates {
     pub total: u32,
@@ -38,10 +49,31 @@ pub struct Rates {
 }
 
 impl Rates {
-    /// Stripe allows 100 calls a second in live mode, and 25 to each endpoint.
-    pub const STRIPE_LIVE: Self = Self { total: 95, per_endpoint: 24 };
-    /// In test mode it allows 25 in all.
-    pub const STRIPE_TEST: Self = Self { total: 24, per_endpoint: 24 };
+    /// What Stripe allows in live mode, unless it has raised an account's limits.
+    pub const STRIPE_LIVE: Self = Self { total: 100, per_endpoint: 25 };
+    pub const STRIPE_TEST: Self = Self { total: 25, per_endpoint: 25 };
+
+    /// A twenty-fifth less, because calls do not arrive as evenly as they are sent.
+    fn with_margin(self) -> Self {
+        let lower = |rate: u32| (rate - rate.div_ceil(25)).max(1);
+        Self { total: lower(self.total), per_endpoint: lower(self.per_endpoint) }
+    }
+
+    /// The most orders a second, if each takes this many calls to as many endpoints.
+    pub fn orders_per_second(self, calls_per_order: u32) -> u32 {
+        let Self { total, per_endpoint } = self.with_margin();
+        per_endpoint.min(total / calls_per_order).max(1)
+    }
+}
+
+/// What a limit per endpoint counts: the method and the path, without the query and the object's id.
+pub fn endpoint(method: &str, path: &str) -> String {
+    let path = path.split_once('?').map_or(path, |(path, _)| path);
+    let mut segments: Vec<&str> = path.trim_start_matches("/v1/").trim_start_matches("checkout/").split('/').collect();
+    if let Some(id) = segments.get_mut(1) {
+        *id = "{id}";
+    }
+    format!("{method} {}", segments.join("/"))
 }
 
 /// Decides when each call to one account may start.
@@ -58,7 +90,8 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 impl Pacer {
-    pub fn new(rates: Rates) -> Self {
+    pub fn new(limits: Rates) -> Self {
+        let rates = limits.with_margin();
         Self { rates, total: Gate::new(rates.total), endpoints: Mutex::default(), poll_pause: Mutex::default() }
     }
 

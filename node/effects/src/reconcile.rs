@@ -63,8 +63,10 @@ pub(crate) async fn poll_payments<P: Provider>(cluster: &Cluster, payees: &Payee
         next_pass = Instant::now() + policy.poll_check_interval;
         let (now_ms, mut unpaid) = (cluster.now_ms(), unpaid_orders(cluster, payees));
         let passes = unpaid.iter().map(|(account, orders)| {
-            let is_due =
-                |(id, at_ms): &&(OrderId, u64)| schedule.is_due(policy.poll_delay_initial, *id, *at_ms, now_ms);
+            let is_due = |(id, at_ms): &&(OrderId, u64)| {
+                schedule.is_due(policy.poll_delay_initial, *id, *at_ms, now_ms)
+                    || lapses_before(cluster, *id, now_ms + 2 * policy.poll_check_interval.as_millis() as u64)
+            };
             let due = orders.iter().filter(is_due).map(|(id, _)| *id).collect();
             // While webhooks arrive, polls seldom find anything, so a rush gets no more of them than a quiet day.
             let gets_webhooks = unpaid_before.get(account).is_some_and(|before| was_any_paid(cluster, before));
@@ -96,6 +98,11 @@ async fn poll_account<P: Provider>(
         (id, if has_room { poll_payment(cluster, payees, id).await } else { PollResult::Postponed })
     });
     polls.buffer_unordered(policy.polls_max).collect().await
+}
+
+/// Somebody who has paid must not lose their seats to a late webhook, so an order is polled just before its deadline.
+fn lapses_before(cluster: &Cluster, id: OrderId, at_ms: u64) -> bool {
+    cluster.state().order(id).and_then(|order| order.lapses_at_ms()).is_some_and(|lapses_ms| lapses_ms < at_ms)
 }
 
 fn was_any_paid(cluster: &Cluster, orders: &[(OrderId, u64)]) -> bool {

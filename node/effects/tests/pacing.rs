@@ -105,3 +105,10 @@ async fn only_polls_pause_after_a_rate_limit_and_for_longer_each_time() {
         assert!(may_start(Priority::Poll));
     }
 }
+
+#[test]
+fn the_ceiling_of_orders_follows_the_tighter_limit() {
+    let raised = [Rates { total: 500, per_endpoint: 100 }, Rates { total: 150, per_endpoint: 100 }];
+    assert_eq!([Rates::STRIPE_LIVE, Rates::STRIPE_TEST].map(|rates| rates.orders_per_second(3)), [24, 8]);
+    assert_eq!(raised.map(|rates| rates.orders_per_second(3)), [96, 48]);
+}

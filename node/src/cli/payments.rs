@@ -218,7 +218,11 @@ async fn compare(rest: &mut RestClient, provider: Ledger, organization: Option<S
     }
     for (id, line) in theirs.into_iter().filter(|(_, line)| line.amounts != Amounts::default()) {
         // A payment that came too late for its exchange is in no list, but can be looked up.
-        let found = rest.get(&format!("/api/v1/orders/{}", percent_encode(&id))).await.ok();
+        let found = match rest.get(&format!("/api/v1/orders/{}", percent_encode(&id))).await {
+            Ok(order) => Some(order),
+            Err(client::RestError::Problem { status: 400 | 404 | 410, .. }) => None,
+            Err(error) => return Err(error.into()),
+        };
         let ours = found.filter(|order| order["id"] == *id).as_ref().map(order_amounts).unwrap_or_default();
         sums.add(ours);
         if line.amounts != ours {

@@ -208,6 +208,9 @@ pub(crate) struct Payments {
     pub(crate) webhook_secret_file: PathBuf,
     /// The provider's minimum amount in each currency, such as `0.50 EUR`.
     pub(crate) least_amount: Vec<String>,
+    /// The provider's rate limits for one account. 0: Stripe's usual one, or none for a generic provider.
+    pub(crate) calls_per_second: u32,
+    pub(crate) calls_per_second_to_one_endpoint: u32,
     /// Whether organizations can set up Stripe accounts of their own.
     pub(crate) own_accounts: bool,
     /// The base URL of Stripe's API. Used for organizations' own accounts, and for the cluster's account if
@@ -474,6 +477,8 @@ impl Default for Payments {
             provider_key_file: PathBuf::new(),
             webhook_secret_file: PathBuf::new(),
             least_amount: Vec::new(),
+            calls_per_second: 0,
+            calls_per_second_to_one_endpoint: 0,
             own_accounts: false,
             stripe_url: crate::payments::stripe::API_URL.to_owned(),
         }

@@ -238,6 +238,12 @@ fn check_payments(config: &Config, c: &mut Validator) {
         let is_amount = api::payments::Payments::parse_amount(least).is_some();
         c.require(is_amount, "payments.least_amount", format!("{least:?}"), "must be amounts such as \"0.50 EUR\"");
     }
+    for (key, rate) in [
+        ("payments.calls_per_second", payments.calls_per_second),
+        ("payments.calls_per_second_to_one_endpoint", payments.calls_per_second_to_one_endpoint),
+    ] {
+        c.require(rate <= 10_000, key, rate, "0 to 10000");
+    }
     let (url, is_stripe) = (&payments.provider_url, payments.provider == ProviderKind::Stripe);
     let is_loopback =
         |host: &str| host == "localhost" || host.parse::<std::net::IpAddr>().is_ok_and(|ip| ip.is_loopback());

@@ -19,10 +19,10 @@ pub(super) async fn examine(config: &Config) -> Vec<Finding> {
         Err(ConfigErrors(errors)) => {
             vec![Finding::error(CHECK, errors.join("; "), "see docs/operating/payment-providers.md")]
         }
-        Ok(Some((ConfiguredProvider::Generic(_), _))) => {
+        Ok(Some((ConfiguredProvider::Generic(..), _))) => {
             vec![Finding::ok(CHECK, format!("through {}", config.payments.provider_url))]
         }
-        Ok(Some((ConfiguredProvider::Stripe(stripe), _))) => {
+        Ok(Some((ConfiguredProvider::Stripe(stripe, _), _))) => {
             let findings = tokio::time::timeout(STRIPE_TIMEOUT, Box::pin(examine_stripe(&stripe))).await;
             findings.unwrap_or_else(|_| vec![unreachable("no answer in time")])
         }

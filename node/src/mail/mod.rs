@@ -73,6 +73,8 @@ pub(crate) fn retry_policy(config: &config::Mail) -> RetryPolicy {
     let interval = |per_second: u32| Duration::from_secs(1).checked_div(per_second).unwrap_or_default();
     RetryPolicy {
         calls_max: config.connections,
+        // One organization can use nearly all connections, and leaves some to the others.
+        calls_per_organization_max: config.connections - config.connections / 8,
         interval: interval(config.letters_per_second),
         organization_interval: interval(config.letters_per_second_of_one_organization),
         destination_interval: interval(config.letters_per_second_to_one_provider),

@@ -138,6 +138,11 @@ impl MailService for Service {
         self.0.has_server().then(|| from_config(&self.0))
     }
 
+    fn per_second(&self) -> u32 {
+        let (of_all, of_one) = (self.0.letters_per_second, self.0.letters_per_second_of_one_organization);
+        if of_one == 0 { of_all } else { of_all.min(of_one) }
+    }
+
     fn try_server(
         &self,
         account: Option<MailAccount>,

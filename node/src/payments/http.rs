@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use booking::ids::{PaymentId, RefundId};
 use client::{Address, HeaderMap, HttpError, InvalidHeader, Method, Response, append_header, header_map, items};
+use effects::pacing::{Pacer, Priority, Rates, endpoint};
 use effects::{Activity, CallError, Intent, NewIntent, NewRefund, Provider, ProviderRefund, RefundStatus};
 use serde_json::{Value, json};
 
@@ -14,18 +15,21 @@ use super::{metadata, wire_format};
 
 /// A call that times out may still have taken effect, so it is retried under the same idempotency key.
 const CALL_TIMEOUT: Duration = Duration::from_secs(10);
+/// An order creates an intent and captures it.
+pub(super) const CALLS_PER_ORDER: u32 = 2;
 
 /// A client for a provider with the generic API, which is the API of the mock payment provider.
 pub(crate) struct HttpProvider {
     connections: ConnectionPool,
     headers: HeaderMap,
+    pacer: Option<Pacer>,
 }
 
 impl HttpProvider {
     /// `key` is the provider's API key.
-    pub(crate) fn new(address: Address, key: &str) -> Result<Self, InvalidHeader> {
+    pub(crate) fn new(address: Address, key: &str, rates: Option<Rates>) -> Result<Self, InvalidHeader> {
         let headers = header_map([("authorization", format!("Bearer {key}").as_str())])?;
-        Ok(Self { connections: ConnectionPool::new(address), headers })
+        Ok(Self { connections: ConnectionPool::new(address), headers, pacer: rates.map(Pacer::new) })
     }
 
     /// Reads every page of a list. `list` is a path that ends in `?` or `&`.
@@ -63,6 +67,10 @@ impl HttpProvider {
     ) -> Result<T, CallError> {
         let headers = with_idempotency_key(&self.headers, idempotency_key)?;
         let body = body.map(|body| body.to_string().into_bytes()).unwrap_or_default();
+        if let Some(pacer) = &self.pacer {
+            let priority = if method == Method::POST { Priority::of_post(path) } else { Priority::Other };
+            pacer.wait(&endpoint(method.as_str(), path), priority).await?;
+        }
         let (mut connection, mut is_reused) = self.connections.take();
         let response = loop {
             match connection.call(method.clone(), path, &headers, &body, CALL_TIMEOUT).await {

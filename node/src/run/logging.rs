@@ -1,15 +1,20 @@
 //! Sets up a node's log: one line per event on standard error, as text or JSON. Request lines go to a file if one is
 //! configured. Rotation is left to journald, the container runtime or logrotate.
 
+use std::fmt;
 use std::fs::File;
 use std::io;
 use std::sync::OnceLock;
 
 use anyhow::Context;
-use tracing::Metadata;
+use tracing::field::{Field, Visit};
+use tracing::{Event, Metadata, Subscriber};
 use tracing_subscriber::EnvFilter;
-use tracing_subscriber::fmt::MakeWriter;
+use tracing_subscriber::fmt::format::{Compact, Format, Writer};
+use tracing_subscriber::fmt::time::{FormatTime, SystemTime};
 use tracing_subscriber::fmt::writer::EitherWriter;
+use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields, MakeWriter};
+use tracing_subscriber::registry::LookupSpan;
 
 use super::batched_writer::BatchedWriter;
 use crate::config::{Log, LogFormat};
@@ -43,7 +48,7 @@ pub(crate) fn start(log: &Log) -> anyhow::Result<()> {
     let subscriber =
         tracing_subscriber::fmt().with_env_filter(filter).with_writer(LogRouter { requests }).with_ansi(false);
     let set = match log.format {
-        LogFormat::Text => subscriber.compact().try_init(),
+        LogFormat::Text => subscriber.event_format(TextLines(Format::default().compact().with_ansi(false))).try_init(),
         LogFormat::Json => subscriber.json().try_init(),
     };
     set.map_err(anyhow::Error::from_boxed)
@@ -72,5 +77,41 @@ impl MakeWriter<'_> for LogRouter {
 
     fn make_writer_for(&self, line: &Metadata<'_>) -> Self::Writer {
         if line.target() == api::REQUEST_LOG_TARGET { EitherWriter::A(self.requests) } else { self.make_writer() }
+    }
+}
+
+/// Tracing's compact format, with a shorter way to the same text for request lines.
+struct TextLines(Format<Compact>);
+
+impl<S: Subscriber + for<'a> LookupSpan<'a>, N: for<'a> FormatFields<'a> + 'static> FormatEvent<S, N> for TextLines {
+    fn format_event(&self, context: &FmtContext<'_, S, N>, mut line: Writer<'_>, event: &Event<'_>) -> fmt::Result {
+        if event.metadata().target() != api::REQUEST_LOG_TARGET {
+            return self.0.format_event(context, line, event);
+        }
+        SystemTime.format_time(&mut line)?;
+        ["  INFO ", api::REQUEST_LOG_TARGET, ":"].into_iter().try_for_each(|text| line.write_str(text))?;
+        let mut fields = RequestFields(line, Ok(()));
+        event.record(&mut fields);
+        fields.1.and_then(|()| fields.0.write_char('\n'))
+    }
+}
+
+struct RequestFields<'a>(Writer<'a>, fmt::Result);
+
+impl RequestFields<'_> {
+    fn write(&mut self, texts: &[&str]) {
+        self.1 = self.1.and_then(|()| texts.iter().try_for_each(|text| self.0.write_str(text)));
+    }
+}
+
+impl Visit for RequestFields<'_> {
+    /// The texts of a request line are ids and routes, which need no escaping.
+    fn record_str(&mut self, field: &Field, value: &str) {
+        self.write(&[" ", field.name(), "=\"", value, "\""]);
+    }
+
+    fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
+        self.write(&[" ", field.name(), "="]);
+        self.1 = self.1.and_then(|()| write!(self.0, "{value:?}"));
     }
 }

@@ -92,3 +92,33 @@ async fn an_exchange_that_was_paid_by_card_is_compared_with_its_order() {
     let order = cluster.call_as_staff(Call::get(&path)).await.expect(200);
     assert_eq!(order["payments"][1]["refunded"]["amount"], 1_500, "{order}");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_payment_whose_webhook_is_lost_is_found_before_its_seats_are_released() {
+    let mut provider = Provider::prepare();
+    let mut cluster = Cluster::start(provider.configure(Setup::nodes(1))).await;
+    let nodes: Vec<SocketAddr> = cluster.nodes.iter().map(|node| node.http).collect();
+    provider.start(&nodes).await;
+    provider.control(&json!({ "webhook_drop_percent": 100 })).await;
+    let sale = OnlineSale::open(&mut cluster, 20).await;
+    // The deadline comes before the first regular poll.
+    let showtime = format!("/api/v1/showtimes/{}", sale.showtime);
+    cluster.call_as_staff(Call::patch(&showtime, &json!({ "payment_time_seconds": 14 }))).await.expect(200);
+    let hold = Call::post(&format!("{showtime}/holds"), &json!({ "places": [sale.places[0]] }));
+    let hold = cluster.call_as_staff(hold).await.expect(201);
+    let order = json!({ "holds": [hold["id"]], "buyer": { "name": "Ada", "email": "ada@example.org" },
+        "payment": { "method": "mock" } });
+    let order = cluster.call_as_staff(Call::post("/api/v1/orders", &order)).await.expect(201);
+    let path = format!("/api/v1/orders/{}", text(&order, "id"));
+    let page = until("the provider's page", FINAL_WITHIN, async || {
+        cluster.call_as_staff(Call::get(&path)).await.expect(200)["payments"][0]["page"].as_str().map(str::to_owned)
+    })
+    .await;
+    provider.pay(&page).await;
+    let history = until("the order is paid", FINAL_WITHIN, async || {
+        let order = cluster.call_as_staff(Call::get(&path)).await.expect(200);
+        (order["state"] == "paid").then(|| order["history"].to_string())
+    })
+    .await;
+    assert!(!history.contains("lapsed"), "{history}");
+}

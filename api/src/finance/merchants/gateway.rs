@@ -54,6 +54,8 @@ pub trait Gateway: fmt::Debug + Send + Sync {
     fn api_version(&self) -> &'static str;
     /// The minimum charge in each currency that has one.
     fn minimum_amounts(&self) -> &[Money];
+    /// The most orders a second that the rate limits of one account allow.
+    fn orders_per_second(&self, mode: Mode) -> u32;
 }
 
 pub(super) fn require(app: &App) -> Result<&dyn Gateway, Problem> {

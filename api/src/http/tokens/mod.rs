@@ -9,9 +9,10 @@ pub(crate) mod derived;
 pub(crate) mod right_code;
 pub(crate) mod vapid;
 
+use std::collections::BTreeSet;
 use std::ops::Deref;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, PoisonError, RwLock};
 
 use booking::ids::{EntryId, GrantId, HoldId, LinkId, OrderId, SessionId, TicketId, UserId};
 use booking::messages::consent::SubscriptionId;
@@ -32,6 +33,9 @@ pub struct Tokens {
     /// Whether every node has the newest secret.
     newest_is_shared: Arc<AtomicBool>,
     clock: WallClock,
+    /// The hashes of API keys and client secrets that were found to come from the newest secret, which never expires.
+    /// Finding that out again for each request would take three more rounds of SHA-256.
+    current_hashes: RwLock<BTreeSet<[u8; 32]>>,
 }
 
 struct FormerKeys {
@@ -80,7 +84,8 @@ impl Tokens {
     ) -> Self {
         let derive =
             |f: &FormerSecret| FormerKeys { derived: DerivedKeys::new(f.secret.bytes()), until_ms: f.until_ms };
-        Self { newest: DerivedKeys::new(secret), former: former.iter().map(derive).collect(), newest_is_shared, clock }
+        let former = former.iter().map(derive).collect();
+        Self { newest: DerivedKeys::new(secret), former, newest_is_shared, clock, current_hashes: RwLock::default() }
     }
 
     fn valid_former_keys(&self) -> impl Iterator<Item = &DerivedKeys> {
@@ -199,7 +204,14 @@ impl Tokens {
     /// Whether the API key or client secret with this `hash` comes from none of the valid cluster secrets. So it stays
     /// expired when its secret is removed from the configuration.
     pub fn has_expired(&self, hash: &[u8; 32], derive: impl Fn(&DerivedKeys) -> String) -> bool {
-        !self.valid_keys().any(|derived| secret_hash(&derive(derived)) == *hash)
+        if self.current_hashes.read().unwrap_or_else(PoisonError::into_inner).contains(hash) {
+            return false;
+        }
+        let age = self.valid_keys().position(|derived| secret_hash(&derive(derived)) == *hash);
+        if age == Some(0) {
+            self.current_hashes.write().unwrap_or_else(PoisonError::into_inner).insert(*hash);
+        }
+        age.is_none()
     }
 }
 

@@ -100,6 +100,10 @@ impl Gateway for MockStripe {
     fn minimum_amounts(&self) -> &[Money] {
         &[]
     }
+
+    fn orders_per_second(&self, _: Mode) -> u32 {
+        24
+    }
 }
 
 async fn start() -> Node {
@@ -110,6 +114,7 @@ async fn start() -> Node {
             parse_webhook: listen,
             minimum_amounts: Vec::new(),
             is_test: false,
+            orders_per_second: None,
         });
         config.stripe = Some(Arc::new(MockStripe));
     })

@@ -13,6 +13,7 @@ mod breaker;
 mod error;
 mod quota;
 
+use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -25,8 +26,9 @@ use booking::messages::pauses::PauseReason;
 use booking::messages::{DeliveryStatus, Message, MessageKind};
 use booking::selling::waitlist::WaitlistMessageKind;
 use booking::{Change, Command, Request, State, rules_version};
+use futures_util::StreamExt;
 use raft::Cluster;
-use tokio::sync::Notify;
+use tokio::sync::{Notify, mpsc};
 use tokio::time::Instant;
 
 use crate::scheduler::{NextStep, Turn};
@@ -40,6 +42,8 @@ use quota::Usage;
 
 /// How often to try again to record a pause, and to check whether it still holds up any message.
 const PAUSE_CHECK_INTERVAL: Duration = Duration::from_secs(5);
+/// Connections go on sending while this many outcomes are being recorded. A new leader sends those messages again.
+const UNRECORDED_MAX: usize = 32;
 
 /// Sends one channel's messages during one term as the leader.
 pub(crate) struct MessageSender<'a, S> {
@@ -52,6 +56,9 @@ pub(crate) struct MessageSender<'a, S> {
     breaker: Mutex<Breaker>,
     usage: Mutex<Usage>,
     pause_changed: Notify,
+    outcomes: mpsc::Sender<ReportMessage>,
+    /// These messages still wait according to the state, but must not be sent again.
+    unrecorded: Mutex<BTreeSet<MessageId>>,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -100,12 +107,29 @@ impl<'a, S> MessageSender<'a, S> {
         send: &'a S,
         held_until: HeldUntil,
         policy: &'a RetryPolicy,
-    ) -> Self {
+    ) -> (Self, mpsc::Receiver<ReportMessage>) {
         let inherited = cluster.state().pause(channel).map(|pause| pause.reason.clone());
         let breaker = Mutex::new(Breaker::new(policy.backoff(), inherited, Instant::now()));
         let earlier = policy.quota.longest_period().map(|period| sent_within(cluster, channel, period));
         let usage = Mutex::new(Usage::new(policy.quota, earlier.unwrap_or_default()));
-        Self { cluster, channel, send, held_until, policy, breaker, usage, pause_changed: Notify::new() }
+        let ((outcomes, to_record), (pause_changed, unrecorded)) = (mpsc::channel(1), Default::default());
+        (
+            Self { cluster, channel, send, held_until, policy, breaker, usage, pause_changed, outcomes, unrecorded },
+            to_record,
+        )
+    }
+
+    /// Records which messages were sent or have failed, until the future is dropped.
+    pub(crate) async fn record_outcomes(&self, mut outcomes: mpsc::Receiver<ReportMessage>) {
+        let record = async |outcome: ReportMessage| {
+            let (id, report) = (outcome.id, Command::ReportMessage(outcome));
+            while let Err(error) = self.propose(report.clone()).await {
+                tracing::warn!(mail = %id, %error, "the outcome of a message has not been recorded yet");
+                tokio::time::sleep(self.policy.backoff_initial).await;
+            }
+            lock(&self.unrecorded).remove(&id);
+        };
+        futures_util::stream::poll_fn(|cx| outcomes.poll_recv(cx)).for_each_concurrent(UNRECORDED_MAX, record).await;
     }
 
     /// Changes the breaker, and logs if that starts or ends a pause or changes its reason.
@@ -253,6 +277,9 @@ where
             lock(&self.breaker).attempt_ended(began, Instant::now());
             next_step
         };
+        if lock(&self.unrecorded).contains(&id) {
+            return skip(NextStep::Retry(self.policy.backoff_initial));
+        }
         let message = self.cluster.state().message(id).filter(|message| message.is_waiting()).cloned();
         let Some(message) = message else { return skip(NextStep::Done) };
         let is_late = self.cluster.now_ms().saturating_sub(message.queued_at_ms) >= MESSAGE_RETRY_MS;
@@ -282,10 +309,10 @@ where
                 Some(why.into())
             }
         };
-        let report = Command::ReportMessage(ReportMessage { id, error: failed });
-        while let Err(error) = self.propose(report.clone()).await {
-            tracing::warn!(mail = %id, %error, "the outcome of a message has not been recorded yet");
-            tokio::time::sleep(self.policy.backoff_initial).await;
+        // The receiver lives as long as this attempt.
+        if let Ok(room) = self.outcomes.reserve().await {
+            lock(&self.unrecorded).insert(id);
+            room.send(ReportMessage { id, error: failed });
         }
         NextStep::Done
     }

@@ -147,6 +147,9 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             let status = rest.get(STATUS).await?;
             output.result(&status, || describe(&status));
             let has_problem = status.pointer("/verification/problem").is_some_and(Value::is_string);
+            if !has_problem && text(&status, "condition") == "paused" {
+                return Err(NegativeResult("the backup goes on once sales are opened".to_owned()).into());
+            }
             if has_problem || status.pointer("/replaced/since").is_some() || text(&status, "condition") != "ok" {
                 return Err(NegativeResult("the backup is not in order".to_owned()).into());
             }

@@ -11,13 +11,14 @@ use api::payments::{
 use booking::finance::merchants::{self, AccountId};
 use booking::finance::money::Money;
 use client::Address;
+use effects::pacing::Rates;
 use effects::{CallError, OpenAccountError, Payees, RetryPolicy};
 use raft::Cluster;
 
 use super::checks::CheckError;
 use super::trial::Trial;
 use super::webhooks::{EVENTS, WebhookParser};
-use super::{LOOKUP_TIMEOUT, Mode, Stripe, calls};
+use super::{CALLS_PER_ORDER, LOOKUP_TIMEOUT, Mode, Stripe, calls};
 use crate::payments::error::InvalidStripeKey;
 
 /// When the cache holds this many clients, those without a call are dropped. The others must stay, because each paces
@@ -32,16 +33,17 @@ pub(crate) struct Accounts {
     pub(in crate::payments) address: Address,
     pub(in crate::payments) home: String,
     pub(in crate::payments) least_amount: Vec<Money>,
+    pub(in crate::payments) live_rates: Rates,
 }
 
 impl Accounts {
     fn open(&self, key: &str) -> Result<Stripe, InvalidStripeKey> {
-        Stripe::new(self.address.clone(), key, &self.home)
+        Stripe::with_rates(self.address.clone(), key, &self.home, self.live_rates)
     }
 
     /// Runs payment tasks at these accounts whenever this node is the leader.
     pub(crate) async fn run(self: Arc<Self>, cluster: Cluster, tokens: Arc<Tokens>) {
-        let cache = ClientCache::default();
+        let (cache, policy) = (ClientCache::default(), RetryPolicy::paced(self.live_rates));
         let replica = cluster.clone();
         let open = Arc::new(move |id| {
             let keys = api::stripe_keys(&replica.state(), &tokens, id);
@@ -51,7 +53,7 @@ impl Accounts {
         let open_for_tasks = open.clone();
         let payees = Payees::Own(Box::new(move |id| open_for_tasks(id)));
         tokio::join!(
-            Box::pin(effects::run_for(cluster.clone(), payees, RetryPolicy::STRIPE)),
+            Box::pin(effects::run_for(cluster.clone(), payees, policy)),
             Box::pin(super::balance::run(&cluster, &*open))
         );
     }
@@ -129,5 +131,10 @@ impl Gateway for Accounts {
 
     fn minimum_amounts(&self) -> &[Money] {
         &self.least_amount
+    }
+
+    fn orders_per_second(&self, mode: merchants::Mode) -> u32 {
+        let mode = if mode == merchants::Mode::Live { Mode::Live } else { Mode::Test };
+        mode.rates(self.live_rates).orders_per_second(CALLS_PER_ORDER)
     }
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use client::{Address, HeaderMap, HttpError, Method, header_map};
 use effects::CallError;
-use effects::pacing::{Pacer, Priority, Rates};
+use effects::pacing::{Pacer, Priority, Rates, endpoint};
 use serde_json::Value;
 
 use crate::payments::connections::ConnectionPool;
@@ -36,6 +36,11 @@ impl Mode {
             Some("sk_live_" | "rk_live_") => Ok(Self::Live),
             _ => Err(InvalidStripeKey),
         }
+    }
+
+    /// Stripe raises only the limits of live mode.
+    pub(crate) fn rates(self, live: Rates) -> Rates {
+        if self == Self::Live { live } else { Rates::STRIPE_TEST }
     }
 }
 
@@ -107,25 +112,15 @@ pub(super) struct StripeHttpClient {
     pacer: Pacer,
 }
 
-/// What Stripe's limit per endpoint counts: the method and the path, without the query and the object's id.
-fn endpoint(method: &Method, path: &str) -> String {
-    let path = path.split_once('?').map_or(path, |(path, _)| path);
-    let mut segments: Vec<&str> = path.trim_start_matches("/v1/").trim_start_matches("checkout/").split('/').collect();
-    if let Some(id) = segments.get_mut(1) {
-        *id = "{id}";
-    }
-    format!("{method} {}", segments.join("/"))
-}
-
 impl StripeHttpClient {
-    pub(super) fn new(address: Address, key: &str, mode: Mode) -> Result<Self, InvalidStripeKey> {
+    pub(super) fn new(address: Address, key: &str, rates: Rates) -> Result<Self, InvalidStripeKey> {
         let headers = header_map([
             ("authorization", format!("Bearer {key}").as_str()),
             ("stripe-version", API_VERSION),
             ("content-type", "application/x-www-form-urlencoded"),
             ("user-agent", "Usher"),
         ]);
-        let pacer = Pacer::new(if mode == Mode::Live { Rates::STRIPE_LIVE } else { Rates::STRIPE_TEST });
+        let pacer = Pacer::new(rates);
         Ok(Self { connections: ConnectionPool::new(address), headers: headers.map_err(|_| InvalidStripeKey)?, pacer })
     }
 
@@ -138,12 +133,7 @@ impl StripeHttpClient {
     }
 
     pub(super) async fn post(&self, path: &str, key: Option<&str>, body: &str) -> Result<StripeResponse, CallError> {
-        let priority = match path {
-            "/v1/checkout/sessions" | "/v1/payment_intents" => Priority::Checkout,
-            _ if path.ends_with("/capture") => Priority::Capture,
-            _ => Priority::Other,
-        };
-        self.send(priority, Method::POST, path, key, body).await
+        self.send(Priority::of_post(path), Method::POST, path, key, body).await
     }
 
     /// Sends a request when its turn comes, and repeats it once after a lost connection or a server error, since every
@@ -157,7 +147,7 @@ impl StripeHttpClient {
         body: &str,
     ) -> Result<StripeResponse, CallError> {
         let headers = with_idempotency_key(&self.headers, key)?;
-        let endpoint = endpoint(&method, path);
+        let endpoint = endpoint(method.as_str(), path);
         self.pacer.wait(&endpoint, priority).await?;
         let (mut connection, _) = self.connections.take();
         let mut is_first = true;
@@ -220,7 +210,7 @@ mod tests {
             ("/v1/payment_intents/pi_1/capture", "GET payment_intents/{id}/capture"),
             ("/v1/refunds?payment_intent=pi_1&limit=100", "GET refunds"),
         ] {
-            assert_eq!(endpoint(&Method::GET, path), expected);
+            assert_eq!(endpoint("GET", path), expected);
         }
     }
 

@@ -38,7 +38,7 @@ use std::time::Duration;
 
 use booking::ids::{OrderId, PaymentId, RefundId};
 use client::{Address, Method, items};
-use effects::pacing::Priority;
+use effects::pacing::{Priority, Rates};
 use effects::{Activity, CallError, Intent, IntentStatus, NewIntent, NewRefund, Provider, ProviderRefund};
 use serde_json::Value;
 
@@ -50,6 +50,8 @@ use calls::{StripeHttpClient, unreadable};
 use objects::{PaymentSnapshot, text};
 
 pub(crate) const API_URL: &str = "https://api.stripe.com";
+/// An order creates a session, reads it and captures its payment.
+pub(super) const CALLS_PER_ORDER: u32 = 3;
 /// A cancellation may take three rounds: try to expire the session, cancel a payment that was authorised in the
 /// meantime, and read the result.
 const CANCEL_ROUNDS: u32 = 3;
@@ -101,8 +103,12 @@ fn read_refund(object: &Value) -> Result<ProviderRefund, CallError> {
 
 impl Stripe {
     pub(crate) fn new(address: Address, key: &str, home: &str) -> Result<Self, InvalidStripeKey> {
+        Self::with_rates(address, key, home, Rates::STRIPE_LIVE)
+    }
+
+    pub(crate) fn with_rates(address: Address, key: &str, home: &str, live: Rates) -> Result<Self, InvalidStripeKey> {
         let mode = Mode::from_key(key)?;
-        Ok(Self { mode, calls: StripeHttpClient::new(address, key, mode)?, home: format!("{home}/") })
+        Ok(Self { mode, calls: StripeHttpClient::new(address, key, mode.rates(live))?, home: format!("{home}/") })
     }
 
     /// Fails with `Refused` if the API key is wrong, or has no permission to read the account.
