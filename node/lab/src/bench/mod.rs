@@ -115,6 +115,10 @@ pub struct BenchArgs {
     /// For --on-sale: the seats, in whole rows of 100.
     #[arg(long, default_value_t = 20_000, requires = "on_sale", value_parser = clap::value_parser!(u32).range(100..=50_000))]
     seats: u32,
+    /// For --on-sale: Stripe's rate limits, the default limits for e-mails, and people who take their time or leave. It
+    /// ends when nine tenths of the seats are sold.
+    #[arg(long, requires = "on_sale")]
+    lifelike: bool,
     /// For --years: the orders of each year. Performances and customers are in proportion.
     #[arg(long, default_value_t = 500_000, requires = "years", value_parser = clap::value_parser!(u64).range(1..=5_000_000))]
     orders_per_year: u64,
@@ -147,6 +151,10 @@ impl BenchArgs {
         self.years.map(|years| HistorySize { years, orders_per_year: self.orders_per_year })
     }
 
+    const fn sale(&self) -> on_sale::SaleSettings {
+        on_sale::SaleSettings { people: self.people, seats: self.seats, is_lifelike: self.lifelike }
+    }
+
     const fn timing(&self) -> load::Timing {
         load::Timing { warmup: Duration::from_secs(self.warmup), measured: Duration::from_secs(self.seconds) }
     }
@@ -165,7 +173,7 @@ struct Bench {
 pub async fn run(args: BenchArgs, key: Option<String>, output: Output) -> anyhow::Result<()> {
     client::raise_open_files();
     if args.on_sale {
-        on_sale::check_size(args.people, args.seats)?;
+        args.sale().check()?;
     }
     let mut bench = Bench::start(&args, key).await?;
     let mut signals = StopSignals::listen(false)?;
@@ -220,7 +228,7 @@ impl Bench {
         if let Some(mail_server) = &mail_server {
             // The whole crowd comes from one address.
             config.push_str("connections_per_address = 20000\nlive_sockets_per_address = 10000\n");
-            config.push_str(&mail_server.settings());
+            config.push_str(&mail_server.settings(args.lifelike));
         }
         if args.attack.is_some() {
             // The simulated buyers send their IP addresses in a proxy header.
@@ -239,6 +247,9 @@ impl Bench {
             let port = local::free_ports(1)?.first().context("a port")?.http;
             let prepared = Provider::prepare(&folder, port)?;
             config.push_str(&prepared.payment_settings().to_toml()?);
+            if args.lifelike {
+                config.push_str("calls_per_second = 100\ncalls_per_second_to_one_endpoint = 25\n");
+            }
             provider = Some(prepared);
         }
         let mut local_cluster = LocalCluster::prepare(&folder, &ports, &config)?;
@@ -278,7 +289,7 @@ impl Bench {
             (&mut self.local_cluster, &self.provider, &self.mail_server)
         {
             let house = on_sale::House { target: &self.target, cluster, provider, mail_server };
-            return Box::pin(on_sale::run(house, args.people, args.seats, output)).await;
+            return Box::pin(on_sale::run(house, args.sale(), output)).await;
         }
         if args.live {
             return live::run(&self.target, args.sockets, args.changes, args.seconds, output).await;

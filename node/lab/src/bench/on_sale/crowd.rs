@@ -1,4 +1,5 @@
-//! What each person does, with the requests that the pages make. People take no time to think.
+//! What each person does, with the requests that the pages make. They take no time to think, unless the
+//! sale is lifelike.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -15,7 +16,7 @@ use super::proxy::{Proxy, Response};
 use crate::bench::live_socket::{Frame, LiveSocket};
 use crate::bench::load::Sale;
 use crate::bench::orders::{CARD, number};
-use crate::bench::{Random, histogram, setup, us};
+use crate::bench::{Random, setup, us};
 
 pub(super) const SEATS_PER_PERSON: u32 = 2;
 /// People's addresses are spread over this many mail providers.
@@ -24,6 +25,13 @@ const MAIL_DOMAINS: usize = 8;
 const REFRESH_MS: u32 = 10_000;
 const ORDER_POLL_INTERVAL: Duration = Duration::from_millis(500);
 const RECONNECT_PAUSE: Duration = Duration::from_millis(500);
+/// A step counts as disturbed by the loss of the leader if it is under way within this time of it.
+const FAILOVER: Duration = Duration::from_secs(3);
+/// In a lifelike sale, this many in a hundred are gone when their turn comes, and this many leave their basket.
+const GONE_PERCENT: u32 = 15;
+const LEAVING_PERCENT: u32 = 5;
+/// In a lifelike sale, people take 5 to 30 s for each of these: choosing seats, their details, and their card.
+const THINKING_MS: (u32, u32) = (5_000, 30_000);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -51,6 +59,8 @@ pub(super) struct Purchase {
     pub(super) paid_at: Instant,
 }
 
+pub(super) type Latencies = BTreeMap<Step, Histogram<u64>>;
+
 /// All people run on one thread.
 pub(super) struct Crowd {
     pub(super) nodes: Proxy,
@@ -59,7 +69,15 @@ pub(super) struct Crowd {
     pub(super) plan: String,
     /// The paths of the scripts and styles that the page names.
     pub(super) assets: Vec<String>,
-    pub(super) latencies: RefCell<BTreeMap<Step, Histogram<u64>>>,
+    pub(super) is_lifelike: bool,
+    pub(super) latencies: RefCell<Latencies>,
+    /// The same without the steps that the loss of the leader has disturbed.
+    pub(super) calm_latencies: RefCell<Latencies>,
+    pub(super) leader_lost_at: Cell<Option<Instant>>,
+    /// Set when nobody is to begin a purchase any more.
+    pub(super) is_over: Cell<bool>,
+    /// The purchases under way.
+    pub(super) buying: Cell<usize>,
     pub(super) purchases: RefCell<Vec<Purchase>>,
     /// Holds that were refused because the seats had gone.
     pub(super) refused: Cell<u64>,
@@ -69,21 +87,35 @@ pub(super) struct Crowd {
 type Unseen = Cell<Option<(u64, Instant)>>;
 
 impl Crowd {
-    pub(super) fn record(&self, step: Step, took: Duration) -> anyhow::Result<()> {
-        let mut latencies = self.latencies.borrow_mut();
-        let recorded = match latencies.get_mut(&step) {
-            Some(recorded) => recorded,
-            None => latencies.entry(step).or_insert(histogram()?),
-        };
-        recorded.saturating_record(us(took).max(1));
+    pub(super) fn record(&self, step: Step, began: Instant, ended: Instant) -> anyhow::Result<()> {
+        let is_calm = self.leader_lost_at.get().is_none_or(|lost_at| ended < lost_at || lost_at + FAILOVER < began);
+        for latencies in std::iter::once(&self.latencies).chain(is_calm.then_some(&self.calm_latencies)) {
+            let mut latencies = latencies.borrow_mut();
+            let recorded = match latencies.get_mut(&step) {
+                Some(recorded) => recorded,
+                // This histogram has no upper bound, because e-mails can take hours.
+                None => latencies.entry(step).or_insert(Histogram::new(3)?),
+            };
+            recorded.record(us(ended.saturating_duration_since(began)).max(1))?;
+        }
         Ok(())
     }
 
     async fn timed<T>(&self, step: Step, work: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
         let began = Instant::now();
         let result = work.await.with_context(|| format!("at the step {}", json!(step)))?;
-        self.record(step, began.elapsed())?;
+        self.record(step, began, Instant::now())?;
         Ok(result)
+    }
+
+    fn leaves(&self, random: &mut Random, percent: u32) -> bool {
+        self.is_lifelike && random.below(100) < percent
+    }
+
+    async fn think(&self, random: &mut Random) {
+        if self.is_lifelike {
+            sleep(Duration::from_millis((THINKING_MS.0 + random.below(THINKING_MS.1 - THINKING_MS.0)).into())).await;
+        }
     }
 
     fn path(&self, rest: &str) -> String {
@@ -117,7 +149,8 @@ impl Crowd {
     /// Waits in the queue, and buys if there are seats left. The pages' timers are not in step, so each person first
     /// asks at a time of their own.
     pub(super) async fn wait_and_buy(&self, person: usize, ticket: &str) -> anyhow::Result<()> {
-        sleep(Duration::from_millis(Random::new(person as u64).below(REFRESH_MS).into())).await;
+        let mut random = Random::new(person as u64);
+        sleep(Duration::from_millis(random.below(REFRESH_MS).into())).await;
         let (path, header) = (self.path("/queue"), [("x-queue-ticket", ticket)]);
         loop {
             let asking = self.nodes.send(person, (Method::GET, &path), &header, b"");
@@ -125,20 +158,29 @@ impl Crowd {
             let is_admitted = queue.pointer("/ticket/state").is_some_and(|state| state == "admitted");
             let (state, refresh_s) = (text(&queue, "state"), number(&queue, "/refresh_seconds"));
             drop(queue);
-            if state == "sold_out" || (is_admitted && state == "moving" && Box::pin(self.buy(person, ticket)).await?) {
+            if state == "sold_out" || self.is_over.get() || (is_admitted && self.leaves(&mut random, GONE_PERCENT)) {
                 return Ok(());
+            }
+            if is_admitted && state == "moving" {
+                self.buying.update(|count| count + 1);
+                let got_seats = Box::pin(self.buy(person, ticket, &mut random)).await?;
+                self.buying.update(|count| count - 1);
+                if got_seats {
+                    return Ok(());
+                }
             }
             sleep(Duration::from_secs(refresh_s.try_into()?)).await;
         }
     }
 
     /// Returns whether the person got seats.
-    async fn buy(&self, person: usize, ticket: &str) -> anyhow::Result<bool> {
+    async fn buy(&self, person: usize, ticket: &str, random: &mut Random) -> anyhow::Result<bool> {
         let (seen, unseen) = (Cell::new(0), Unseen::default());
         let buying = async {
             let geometry = format!("/api/v1/plans/{}/geometry", self.plan);
             let map = [format!("/s/{}", self.showtime), self.path(""), geometry, self.path("/seats")];
             self.timed(Step::SeatMap, self.load(person, map.iter())).await?;
+            self.think(random).await;
             let (path, header) = (self.path("/holds"), [("x-queue-ticket", ticket)]);
             let wanted = json!({"best_available": {"quantity": SEATS_PER_PERSON}});
             let hold = self.timed(Step::Hold, self.post(person, &path, &header, wanted)).await?;
@@ -146,14 +188,19 @@ impl Crowd {
                 self.refused.set(self.refused.get() + 1);
                 return Ok(false);
             }
+            let held_at = Instant::now();
             if seen.get() >= hold.log_index {
-                self.record(Step::LiveMap, Duration::ZERO)?;
+                self.record(Step::LiveMap, held_at, held_at)?;
             } else {
-                unseen.set(Some((hold.log_index, Instant::now())));
+                unseen.set(Some((hold.log_index, held_at)));
             }
-            self.pay(person, &hold.expect(201)?.json()?).await?;
+            let hold = hold.expect(201)?.json()?;
+            self.think(random).await;
+            if !self.leaves(random, LEAVING_PERCENT) {
+                self.pay(person, &hold, random).await?;
+            }
             // A map that never showed the hold counts with all the time that it had.
-            unseen.take().map_or(Ok(()), |(_, since)| self.record(Step::LiveMap, since.elapsed()))?;
+            unseen.take().map_or(Ok(()), |(_, since)| self.record(Step::LiveMap, since, Instant::now()))?;
             Ok(true)
         };
         tokio::select! {
@@ -172,7 +219,7 @@ impl Crowd {
                     seen.set(to);
                     if let Some((_, since)) = unseen.get().filter(|(index, _)| *index <= to) {
                         unseen.set(None);
-                        self.record(Step::LiveMap, since.elapsed())?;
+                        self.record(Step::LiveMap, since, Instant::now())?;
                     }
                 }
             }
@@ -180,7 +227,7 @@ impl Crowd {
         }
     }
 
-    async fn pay(&self, person: usize, hold: &Value) -> anyhow::Result<()> {
+    async fn pay(&self, person: usize, hold: &Value, random: &mut Random) -> anyhow::Result<()> {
         let (token, email) = (text(hold, "token"), format!("buyer{person}@mail{}.example", person % MAIL_DOMAINS));
         let buyer = json!({"name": format!("Buyer {person}"), "email": email});
         let body = json!({"holds": [text(hold, "id")], "buyer": buyer, "payment": {"method": "mock"}});
@@ -192,6 +239,7 @@ impl Crowd {
         let order = self.timed(Step::Order, ordering).await?;
         let page = order.pointer("/payments/0/page").and_then(Value::as_str).unwrap_or_default();
         let page = page.find("/pay/").and_then(|at| page.get(at..)).context("the provider's page")?.to_owned();
+        self.think(random).await;
         let paying = async {
             let (form, card) = ([("content-type", "application/x-www-form-urlencoded")], format!("number={CARD}"));
             self.provider.send(person, (Method::POST, &page), &form, card.as_bytes()).await?.expect(303)?;

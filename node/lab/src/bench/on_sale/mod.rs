@@ -1,6 +1,7 @@
 //! `usher bench --on-sale`: a whole on-sale. The crowd loads the page and joins the queue before the sale opens. The
 //! clock then runs until every seat is paid for, and on until every buyer has their e-mail. The leader is killed when
-//! half of the seats are sold, and stays down. Finally every seat and payment is checked.
+//! half of the seats are sold, and stays down. Finally every seat and payment is checked. A lifelike sale
+//! ends before the last tenth of the seats, which wait for the turns and baskets of those who have left to lapse.
 
 mod crowd;
 mod mail_server;
@@ -24,7 +25,7 @@ use super::queue::create_queued_showtime;
 use super::setup::{self, SEATS_PER_ROW, Target};
 use super::verify::{self, CheckReport};
 use crate::local::{LocalCluster, Provider};
-use crowd::{Crowd, SEATS_PER_PERSON, Step};
+use crowd::{Crowd, Latencies, Purchase, SEATS_PER_PERSON, Step};
 pub(super) use mail_server::MailServer;
 use proxy::Proxy;
 
@@ -44,6 +45,13 @@ pub(super) struct House<'a> {
     pub(super) mail_server: &'a MailServer,
 }
 
+#[derive(Clone, Copy)]
+pub(super) struct SaleSettings {
+    pub(super) people: u32,
+    pub(super) seats: u32,
+    pub(super) is_lifelike: bool,
+}
+
 #[derive(Serialize)]
 struct Report {
     people: u32,
@@ -51,7 +59,10 @@ struct Report {
     /// Like the next, counted from the opening of the sale.
     sold_out_s: f64,
     last_email_s: f64,
+    /// Between a tenth and nine tenths of the seats.
+    orders_per_s: f64,
     steps: BTreeMap<Step, Latency>,
+    steps_apart_from_failover: BTreeMap<Step, Latency>,
     /// Of the node that needed most.
     peak_memory_mib: u64,
     /// From the opening of the sale to the last e-mail.
@@ -68,14 +79,18 @@ struct Report {
     sound: bool,
 }
 
-pub(super) fn check_size(people: u32, seats: u32) -> Result<(), NegativeResult> {
-    if !seats.is_multiple_of(SEATS_PER_ROW) {
-        return Err(NegativeResult(format!("--seats must be a multiple of {SEATS_PER_ROW}")));
+impl SaleSettings {
+    pub(super) fn check(self) -> Result<(), NegativeResult> {
+        let Self { people, seats, is_lifelike } = self;
+        if !seats.is_multiple_of(SEATS_PER_ROW) {
+            return Err(NegativeResult(format!("--seats must be a multiple of {SEATS_PER_ROW}")));
+        }
+        let needed = if is_lifelike { seats } else { seats / SEATS_PER_PERSON };
+        if people < needed {
+            return Err(NegativeResult(format!("{seats} seats need --people {needed} or more")));
+        }
+        Ok(())
     }
-    if people * SEATS_PER_PERSON < seats {
-        return Err(NegativeResult(format!("{seats} seats need --people {} or more", seats / SEATS_PER_PERSON)));
-    }
-    Ok(())
 }
 
 /// Waits until `count` reaches `goal`, and prints its progress.
@@ -104,7 +119,8 @@ impl House<'_> {
     }
 
     /// Creates the performance, whose sale has not opened yet.
-    async fn announce(&self, rest: &mut RestClient, people: u32, seats: u32) -> anyhow::Result<Crowd> {
+    async fn announce(&self, rest: &mut RestClient, sale: SaleSettings) -> anyhow::Result<Crowd> {
+        let SaleSettings { people, seats, is_lifelike } = sale;
         let queue =
             json!({"enabled": true, "pace": PACE, "gather_minutes": 120, "per_address": people, "turn_seconds": 900});
         let path = create_queued_showtime(rest, &setup::plan_with_rows(seats / SEATS_PER_ROW), &queue).await?;
@@ -122,7 +138,12 @@ impl House<'_> {
             showtime: text(&showtime, "id"),
             plan: text(&showtime, "plan"),
             assets: page.split('"').filter(|part| part.starts_with("/assets/")).map(str::to_owned).collect(),
+            is_lifelike,
             latencies: RefCell::default(),
+            calm_latencies: RefCell::default(),
+            leader_lost_at: Cell::new(None),
+            is_over: Cell::new(false),
+            buying: Cell::new(0),
             purchases: RefCell::default(),
             refused: Cell::new(0),
         })
@@ -170,10 +191,21 @@ fn usage(pid: u32, since: &BTreeMap<u32, CpuSample>) -> (f64, u64) {
     (cpu_s, peak_resident_bytes(pid))
 }
 
-pub(super) async fn run(mut house: House<'_>, people: u32, seats: u32, output: Output) -> anyhow::Result<()> {
+fn orders_per_s(purchases: &[Purchase], buyers: usize) -> Option<f64> {
+    let (first, last) = (buyers / 10, buyers * 9 / 10 - 1);
+    let took = purchases.get(last)?.paid_at - purchases.get(first)?.paid_at;
+    Some(f64::from((last - first) as u32) / took.as_secs_f64())
+}
+
+fn summarise(latencies: &Latencies) -> BTreeMap<Step, Latency> {
+    latencies.iter().map(|(step, took)| (*step, Latency::from_histogram(took))).collect()
+}
+
+pub(super) async fn run(mut house: House<'_>, sale: SaleSettings, output: Output) -> anyhow::Result<()> {
+    let SaleSettings { people, seats, is_lifelike } = sale;
     let mut rest = house.target.rest().await?;
     house.set_provider_latency(PROVIDER_LATENCY_MS).await?;
-    let crowd = &house.announce(&mut rest, people, seats).await?;
+    let crowd = &house.announce(&mut rest, sale).await?;
     let (everybody, buyers, joined) = (people as usize, (seats / SEATS_PER_PERSON) as usize, Cell::new(0));
     let arriving = stream::iter(0..everybody).map(async |person| anyhow::Ok((person, crowd.arrive(person).await?)));
     let arriving = arriving.buffer_unordered(ARRIVING_AT_ONCE).inspect(|_| joined.set(joined.get() + 1));
@@ -189,10 +221,15 @@ pub(super) async fn run(mut house: House<'_>, people: u32, seats: u32, output: O
     let selling = async {
         reach(buyers / 2, "orders paid", output, paid).await?;
         let leader = house.kill_leader(&cpu).await?;
+        crowd.leader_lost_at.set(Some(Instant::now()));
         output.print_line("the leader is killed");
-        reach(buyers, "orders paid", output, paid).await?;
+        reach(if is_lifelike { buyers * 9 / 10 } else { buyers }, "orders paid", output, paid).await?;
         let sold_out = opened.elapsed();
-        reach(buyers, "e-mails", output, || mail_server.inbox().arrivals.len()).await?;
+        crowd.is_over.set(is_lifelike);
+        while crowd.buying.get() > 0 {
+            sleep(CHECK_INTERVAL).await;
+        }
+        reach(paid(), "e-mails", output, || mail_server.inbox().arrivals.len()).await?;
         anyhow::Ok((leader, sold_out))
     };
     // Those who got no seats keep asking until they learn that, which may be after the last e-mail.
@@ -204,10 +241,11 @@ pub(super) async fn run(mut house: House<'_>, people: u32, seats: u32, output: O
     let (survivors, crowd_cpu_s) = (house.survivors(), own_cpu.until(CpuSample::take(&[])).client);
     let used: Vec<_> = survivors.pids.iter().map(|pid| usage(*pid, &cpu)).chain([leader]).collect();
 
-    let (mut last_email, mut sales) = (opened, Vec::new());
-    for purchase in crowd.purchases.take() {
+    let (purchases, mut last_email, mut sales) = (crowd.purchases.take(), opened, Vec::new());
+    let orders_per_s = orders_per_s(&purchases, buyers).context("too few orders")?;
+    for purchase in purchases {
         let arrival = mail_server.inbox().arrivals.get(&purchase.email).copied().context("a buyer has no e-mail")?;
-        crowd.record(Step::Email, arrival.saturating_duration_since(purchase.paid_at))?;
+        crowd.record(Step::Email, purchase.paid_at, arrival)?;
         last_email = last_email.max(arrival);
         sales.push(purchase.sale);
     }
@@ -216,19 +254,22 @@ pub(super) async fn run(mut house: House<'_>, people: u32, seats: u32, output: O
     let checked = verify::check(&mut rest, std::slice::from_ref(&crowd.showtime), &sales, 0).await?;
     let (wrong_payments, captured_without_order) = house.check_payments(&mut rest).await?;
     let sold: usize = sales.iter().map(|sale| sale.seats.len()).sum();
+    let is_complete = is_lifelike || sold == seats as usize;
     let report = Report {
         people,
         seats,
         sold_out_s: sold_out.as_secs_f64(),
         last_email_s: (last_email - opened).as_secs_f64(),
-        steps: crowd.latencies.borrow().iter().map(|(step, took)| (*step, Latency::from_histogram(took))).collect(),
+        orders_per_s,
+        steps: summarise(&crowd.latencies.borrow()),
+        steps_apart_from_failover: summarise(&crowd.calm_latencies.borrow()),
         peak_memory_mib: used.iter().map(|(_, bytes)| bytes >> 20).max().unwrap_or(0),
         node_cpu_s: used.iter().map(|(cpu_s, _)| cpu_s).sum(),
         crowd_cpu_s,
         refused_holds: crowd.refused.get(),
         repeated_requests: crowd.nodes.retries.get(),
         repeated_emails: mail_server.inbox().repeated,
-        sound: checked.is_sound() && sold == seats as usize && wrong_payments == 0 && captured_without_order == 0,
+        sound: checked.is_sound() && is_complete && wrong_payments == 0 && captured_without_order == 0,
         checked,
         wrong_payments,
         captured_without_order,
@@ -242,14 +283,18 @@ impl Report {
     fn to_text(&self) -> String {
         let row = |(step, took): (&Step, &Latency)| {
             let name = json!(step).as_str().unwrap_or_default().replace('_', " ");
-            vec![name, took.count.to_string(), format!("{:.0}", took.p50_ms), format!("{:.0}", took.p99_ms)]
+            let calm = self.steps_apart_from_failover.get(step).map_or(0.0, |took| took.p99_ms);
+            let times = [took.p50_ms, took.p99_ms, calm].map(|ms| format!("{ms:.0}"));
+            [name, took.count.to_string()].into_iter().chain(times).collect()
         };
-        let steps = table(&["step", "count", "p50 ms", "p99 ms"], &self.steps.iter().map(row).collect::<Vec<_>>());
+        let head = ["step", "count", "p50 ms", "p99 ms", "p99 apart from failover"];
+        let steps = table(&head, &self.steps.iter().map(row).collect::<Vec<_>>());
         let Self { people, seats, sold_out_s, last_email_s, peak_memory_mib, node_cpu_s, crowd_cpu_s, .. } = self;
-        let Self { refused_holds, repeated_requests, repeated_emails, .. } = self;
+        let Self { refused_holds, repeated_requests, repeated_emails, orders_per_s, .. } = self;
         let verdict = if self.sound { "right" } else { "WRONG" };
         format!(
-            "{}\n\n{people} people, {seats} seats: sold out after {sold_out_s:.1} s, last e-mail after {last_email_s:.1} s\n\
+            "{}\n\n{people} people, {seats} seats: sold after {sold_out_s:.1} s, at {orders_per_s:.1} orders a second; \
+             last e-mail after {last_email_s:.1} s\n\
              peak memory of a node {peak_memory_mib} MiB; CPU of the nodes {node_cpu_s:.0} s, of the crowd {crowd_cpu_s:.0} s\n\
              {refused_holds} holds refused, {repeated_requests} requests repeated, {repeated_emails} e-mails sent twice\n\
              seats and payments are {verdict}",
