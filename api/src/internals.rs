@@ -159,6 +159,11 @@ pub mod operations {
     }
 }
 pub mod messages {
+    pub mod mail_server {
+        pub mod delays {
+            pub use crate::messages::mail_server::delays::longest_wait_s;
+        }
+    }
     pub mod contacts {
         pub mod phone {
             pub use crate::messages::contacts::phone::parse;
@@ -210,7 +215,12 @@ pub mod selling {
             pub use crate::selling::queues::draw::{CACHE_TTL_MS, DrawCache, positions, seed_hash};
         }
         pub mod pacing {
-            pub use crate::selling::queues::pacing::{health_after, refresh_seconds};
+            pub use crate::selling::queues::pacing::refresh_seconds;
+        }
+        pub mod rates {
+            pub use crate::selling::queues::rates::{
+                LOWEST_RATE, ProviderLimit, QueueLoad, Rates, START_RATE, Service,
+            };
         }
         pub mod proofs {
             pub use crate::selling::queues::proofs::Proofs;

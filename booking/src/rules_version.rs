@@ -210,3 +210,7 @@ pub const MOVING_IN: u32 = 12;
 pub const MORE_TIME: u32 = 12;
 /// The best seats have a restricted view only if no others will do.
 pub const CLEAR_VIEW: u32 = 12;
+/// The leader sets a queue's exact admission rate, and its speed is measured anew when staff change the pace.
+pub const PACED_QUEUES: u32 = 12;
+/// The time to pay begins when the provider's page is ready.
+pub const TIME_FROM_PAGE: u32 = 12;

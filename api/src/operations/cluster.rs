@@ -110,6 +110,8 @@ pub(crate) enum NodeQuery {
     Backup,
     /// Asks for a snapshot of this cluster time or later in the backup, and returns the node's status.
     Snapshot(u64),
+    /// Asks for nothing, to see how quickly the node answers.
+    Ping,
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -255,8 +257,8 @@ pub(crate) fn handle_node_query(app: &App, node_query: &[u8]) -> Vec<u8> {
         Ok(NodeQuery::Facts) => return serde_json::to_vec(&own_facts(app)).unwrap_or_default(),
         Ok(NodeQuery::Backup) => return serde_json::to_vec(&backup_status::own_progress(app)).unwrap_or_default(),
         Ok(NodeQuery::Snapshot(at_ms)) => app.config.backup.iter().for_each(|backup| backup.request_snapshot(at_ms)),
-        // An unknown query, presumably from a node that runs a newer version.
-        Err(_) => return Vec::new(),
+        // An unknown query is presumably from a node that runs a newer version.
+        Ok(NodeQuery::Ping) | Err(_) => return Vec::new(),
     }
     serde_json::to_vec(&this_node_json(app)).unwrap_or_default()
 }
@@ -265,6 +267,11 @@ pub(crate) async fn query_node(app: &App, node: u64, node_query: NodeQuery) -> O
     let node_query = serde_json::to_vec(&node_query).unwrap_or_default();
     let response = app.cluster.query_app(node, node_query).await?;
     serde_json::from_slice(&response).ok()
+}
+
+/// Whether a node answers within a second.
+pub(crate) async fn ping_node(app: &App, node: u64) -> bool {
+    app.cluster.query_app(node, serde_json::to_vec(&NodeQuery::Ping).unwrap_or_default()).await.is_some()
 }
 
 /// The other members known to this node, and whether each is reachable.

@@ -25,6 +25,8 @@ use booking::{Actor, Added, Applied, Command, Idempotency, Position, Proposal, R
 #[path = "archived_twin.rs"]
 pub(crate) mod archived_twin;
 
+/// How long an order keeps its places if the provider never has a page for it.
+pub(crate) const UNANSWERED_ORDER_MS: u64 = 3 * booking::limits::PAYMENT_TIME_MS;
 /// The organization that owns the fixture's API key, venue, event and showtimes.
 pub(crate) const SHOP: OrganizationId = OrganizationId(1);
 /// The API key of `SHOP`, with the scope `Sell`.

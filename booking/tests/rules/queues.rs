@@ -16,7 +16,7 @@ use booking::selling::orders::Buyer;
 use booking::selling::presales::{Presale, PresaleGroup};
 use booking::selling::queues::{JoinOutcome, Line, Number, Phase, PositionStatus, Queue, QueuePosition, Settings};
 use booking::state::invariants;
-use booking::{Actor, Command, Loader, Payload, RecordKey, Rejection, Reply, Resource};
+use booking::{Actor, Added, Command, Loader, Payload, RecordKey, Rejection, Reply, Resource};
 
 use crate::fixture::{
     Fixture, KEY, MIDNIGHT_MS, RowSpec, SHOP, SHOW_START_MS, empty_hold, place_hold, plain_order, plan, sell,
@@ -103,21 +103,26 @@ impl QueueFixture {
     }
 
     /// Advances time a second at a time, applying the `Tick` and `MoveQueue` commands that a leader would propose.
-    /// `health` is the cluster's health in per cent, which scales the admission rate.
-    fn advance_with_health(&mut self, ms: u64, health: u8) {
+    fn advance_with_limit(&mut self, ms: u64, health: u8, rate_max: Option<u32>) {
         for _ in 0..ms / 1_000 {
             self.fixture.now_ms += 1_000;
             while self.fixture.state.next_due_ms().is_some_and(|due_ms| due_ms <= self.fixture.now_ms) {
                 self.apply(Command::Tick).unwrap();
             }
             if self.fixture.state.queue_is_due(SHOW, self.fixture.now_ms) {
-                self.apply(Command::MoveQueue(MoveQueue { showtime: SHOW, health, seed: [3; 32] })).unwrap();
+                self.apply(Command::MoveQueue(MoveQueue {
+                    showtime: SHOW,
+                    health,
+                    rate_max: Added(rate_max),
+                    seed: [3; 32],
+                }))
+                .unwrap();
             }
         }
     }
 
     fn advance(&mut self, ms: u64) {
-        self.advance_with_health(ms, 100);
+        self.advance_with_limit(ms, 100, None);
     }
 
     fn advance_to_opening(&mut self) {
@@ -199,8 +204,49 @@ fn admission_rate_follows_the_settings_and_cluster_health() {
     assert_eq!((room.phase(), room.queue().public.admitted), (Phase::Paused, 11));
     room.hold(11, 2).unwrap();
     room.update_settings(|settings| settings.is_paused = false);
-    room.advance_with_health(MINUTE, 50);
+    room.advance_with_limit(MINUTE, 50, None);
     assert_eq!(room.queue().public.admitted, 17, "one at once, then five a minute, and the pause is not made up for");
+}
+
+#[test]
+fn the_leaders_rate_is_exact_and_never_above_the_configured_one() {
+    for (configured, limit, rate) in [(60_000, 7, 7), (5, 7, 5)] {
+        let mut room = QueueFixture::new(|settings| settings.rate_per_minute = configured);
+        room.join_many(0..500);
+        room.advance_with_limit(OPENS_MS - room.fixture.now_ms + 2 * MINUTE, 1, Some(limit));
+        assert_eq!(room.queue().public.admitted, 1 + 2 * rate);
+    }
+}
+
+#[test]
+fn the_speed_is_measured_anew_when_staff_change_the_pace() {
+    let mut room = QueueFixture::new(|settings| settings.rate_per_minute = 2);
+    room.join_many(0..500);
+    room.advance_to_opening();
+    room.advance(2 * MINUTE);
+    room.update_settings(|settings| settings.rate_per_minute = 60);
+    room.advance(10_000);
+    assert_eq!(room.queue().speed(Line::Public, room.fixture.now_ms), 60);
+}
+
+#[test]
+fn people_count_as_buyers_until_they_have_had_time_to_choose() {
+    let mut room = QueueFixture::new(|_| {});
+    room.join_many(0..40);
+    let figures = |room: &QueueFixture| {
+        let (state, now_ms) = (&room.fixture.state, room.fixture.now_ms);
+        (state.queue_demand(SHOW, &room.queue(), now_ms) > 0, state.buyers_percent(SHOW, &room.queue(), now_ms))
+    };
+    assert_eq!(figures(&room), (false, 100));
+    room.advance_to_opening();
+    assert_eq!(figures(&room), (true, 100));
+    for position in 1..=20 {
+        room.hold(position, 2 + position as usize % 2).unwrap();
+    }
+    room.advance(2 * MINUTE);
+    assert_eq!(figures(&room), (false, 100));
+    room.advance(MINUTE);
+    assert_eq!(figures(&room), (false, 78), "20 of 40, with 50 more who are assumed to buy");
 }
 
 #[test]

@@ -50,7 +50,9 @@ fn holds_and_payments_keep_the_time_they_have_left() {
         set_time(&mut fixture, by_ms);
         assert_eq!(fixture.state.now_ms(), fixture.now_ms.saturating_add_signed(by_ms));
         let is_free = |fixture: &Fixture| [0, 1].map(|seat| fixture.state.inventory(showtime).unwrap().is_free(seat));
-        for (ms, free) in [(199_999, [false, false]), (1, [true, false]), (299_999, [true, false]), (1, [true, true])] {
+        // The provider never has a page, so the order gets 20 minutes more.
+        for (ms, free) in [(199_999, [false, false]), (1, [true, false]), (1_499_999, [true, false]), (1, [true, true])]
+        {
             wait(&mut fixture, ms);
             assert_eq!(is_free(&fixture), free, "{by_ms}");
         }

@@ -128,7 +128,13 @@ impl QueueClient {
     }
 
     async fn advance_queue(&mut self) -> Option<CommandResult> {
-        self.submit(Command::MoveQueue(MoveQueue { showtime: SHOWTIME, health: 100, seed: [8; 32] })).await
+        self.submit(Command::MoveQueue(MoveQueue {
+            showtime: SHOWTIME,
+            health: 100,
+            rate_max: Added(None),
+            seed: [8; 32],
+        }))
+        .await
     }
 
     /// Checks the numbers that people received against a state that includes all their requests.

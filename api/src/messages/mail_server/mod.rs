@@ -1,10 +1,12 @@
 //! `/api/v1/cluster/mail/…`: which mail server the cluster uses, and saving and testing one. `node` talks to the
 //! server, and implements [`MailService`] for these routes.
 //!
+//! - `delays`: whether e-mails are late, or will be
 //! - `secrets`: the password or client secret, sealed under the cluster secret
 //! - `settings`: saving, testing and turning off
 //! - `status`: the server in use, and the e-mails that wait for it
 
+pub(crate) mod delays;
 pub(crate) mod secrets;
 pub(crate) mod settings;
 pub(crate) mod status;
@@ -44,6 +46,9 @@ pub enum MailFailure {
 pub trait MailService: fmt::Debug + Send + Sync {
     /// The server in this node's configuration.
     fn configured(&self) -> Option<MailServer>;
+
+    /// The most e-mails a second of one organization, with any server.
+    fn per_second(&self) -> u32;
 
     /// Signs in to `account`, or to the configured server, and names the sender. Sends `test` if there is one.
     fn try_server(

@@ -34,6 +34,7 @@ use crate::json::money::MoneyJson;
 use crate::json::people::BuyerJson;
 use crate::json::places::{self, AreaJson, ReceiptJson, SeatJson};
 use crate::json::time::Time;
+use crate::messages::mail_server::delays;
 use crate::selling::front_of_house::pickup::PickupJson;
 use crate::selling::packages::season_tickets::OrderedSeatJson;
 use crate::selling::tickets::{self, TicketJson};
@@ -164,6 +165,9 @@ pub(crate) struct OrderJson<'a> {
     /// Present if that number has replied STOP, and so gets none.
     #[serde(skip_serializing_if = "Option::is_none")]
     text_messages_stopped: Option<bool>,
+    /// Present for the buyer while the order's e-mail is held up.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    email_delayed: Option<bool>,
     items: Vec<ItemJson<'a>>,
     /// Extras, donations and a gift voucher.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -403,20 +407,18 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     viewer: OrderViewer,
 ) -> OrderJson<'a> {
     let staff = viewer == OrderViewer::Staff;
-    let (account, updated_at, text_messages_to, is_stopped, exchange_payment, (lines, additions)) = {
+    let (account, updated_at, (text_messages_to, is_stopped), exchange_payment, (lines, additions)) = {
         let state = read_state();
-        let account = account_of(&state, order.id).map(|account| (account.mode, account.reference.clone()));
-        let phone = state.sms_phone(ContactId::Order(order.id));
-        let is_stopped = phone.is_some_and(|number| state.has_stopped_texts(order.organization, number));
         (
-            account,
+            account_of(&state, order.id).map(|account| (account.mode, account.reference.clone())),
             Time(state.updated_at_ms(order)),
-            phone.map(str::to_owned),
-            is_stopped,
+            text_messages(&state, order),
             exchanges::payment(app, &state, order),
             (LineJson::of_order(app, &state, order, viewer), AdditionJson::all(app, &state, order, viewer)),
         )
     };
+    let is_email_delayed =
+        !staff && order.state == OrderState::Paid && delays::is_delayed(&read_state(), order.id, app.now_ms());
     let state = (staff || !is_plain(order)).then(read_state);
     let name = |by| state.as_ref().filter(|_| staff).and_then(|state| actor_name(state, by));
     let unless_zero = |amount| (amount != 0).then(|| MoneyJson::new(amount, order.total.currency));
@@ -435,6 +437,7 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
         buyer: buyer_json(order),
         text_messages_to,
         text_messages_stopped: is_stopped.then_some(true),
+        email_delayed: is_email_delayed.then_some(true),
         items: order.parts.iter().zip(showtimes).map(|(part, view)| item(order, part, view)).collect(),
         lines,
         adds_to: *order.adds_to,
@@ -482,6 +485,12 @@ pub(crate) fn view_in<'a, S: std::ops::Deref<Target = State>>(
     };
     drop(state);
     if staff { json } else { OrderJson { transfer: json.transfer.map(TransferInstructions::with_qr_svg), ..json } }
+}
+
+/// The number that gets an order's text messages, and whether it has replied STOP.
+fn text_messages(state: &State, order: &Order) -> (Option<String>, bool) {
+    let phone = state.sms_phone(ContactId::Order(order.id));
+    (phone.map(str::to_owned), phone.is_some_and(|number| state.has_stopped_texts(order.organization, number)))
 }
 
 fn to_return(state: &State, order: &Order, viewer: OrderViewer) -> i64 {

@@ -105,7 +105,7 @@ fn choose_line(
     let code = code.map(names::normalize_code).filter(|code| !code.is_empty());
     let by_code = code.map(|code| check_code(app, request, showtime, queue, &code)).transpose()?;
     let general_ms = details.on_sale_from_ms.unwrap_or(0);
-    let Some(first_ms) = details.presales().iter().map(|presale| presale.from_ms.min(general_ms)).min() else {
+    let Some(first_ms) = details.first_presale_ms().map(|first_ms| first_ms.min(general_ms)) else {
         return Ok((by_code.map_or(Line::Public, |_| Line::Members), None));
     };
     let (named, sale) = (Named { customer: None, joining: None }, (showtime.organization, details.presales()));

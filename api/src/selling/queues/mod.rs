@@ -11,7 +11,8 @@
 //! - `links`: joining by e-mail
 //! - `proofs`: proofs of work
 //! - `gate`: what a hold requires while there is a queue
-//! - `pacing`: the leader's task that advances the queues
+//! - `pacing`: the leader's task that advances the queues, and how often people ask
+//! - `rates`: how many people a minute each queue admits
 //! - `settings`: the staff's settings and statistics
 //! - `plain`: the page without JavaScript
 //!
@@ -25,6 +26,7 @@ pub(crate) mod links;
 pub(crate) mod pacing;
 pub(crate) mod plain;
 pub(crate) mod proofs;
+pub(crate) mod rates;
 pub(crate) mod settings;
 pub(crate) mod shortcut;
 pub(crate) mod tickets;
@@ -287,7 +289,7 @@ fn queue_view(
     });
     let opens_ms = showtime.details.on_sale_from_ms;
     let presales = showtime.details.presales();
-    let presale_ms = presales.iter().map(|presale| presale.from_ms).min().filter(|ms| Some(*ms) < opens_ms);
+    let presale_ms = showtime.details.first_presale_ms().filter(|ms| Some(*ms) < opens_ms);
     QueueJson {
         state: snapshot.phase.into(),
         members_state: presale_ms.map(|_| snapshot.members_phase.into()),
@@ -341,7 +343,7 @@ pub(crate) async fn read(
     Id(id): Id<ShowtimeId>,
     request: ReadRequest,
 ) -> Result<Response, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let queue = queue_status(&app, id, tickets::ticket_header(&request.headers)).await?;
     Ok(close_if_busy(&app, ApiResponse::ok(&queue)?.into_response()))
 }

@@ -1,59 +1,161 @@
-//! Once a second, the leader advances every queue that is due. The latency of those commands measures the cluster's
-//! load: the admission rate is halved when they are slow, and otherwise recovers by ten percentage points a second.
-//! Those who wait are told how often to ask for their position.
+//! Once a second, the leader looks at how quickly the nodes and the payment provider answer, sets each queue's
+//! admission rate, and advances the queues that are due. Those who wait are told how often to ask for their position.
 
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::time::Duration;
 
 use booking::command::MoveQueue;
-use booking::ids::ShowtimeId;
+use booking::finance::merchants::AccountId;
+use booking::finance::tasks::Operation;
+use booking::ids::{OrganizationId, ShowtimeId, TaskId};
 use booking::limits::ADMISSION_RATE_MAX;
 use booking::selling::queues::Settings;
+use booking::{Added, State, rules_version};
 use futures_util::future::join_all;
-use tokio::time::{Instant, MissedTickBehavior, interval};
+use tokio::time::{Instant, sleep_until};
 
+use super::rates::{ProviderLimit, QueueLoad, Rates, Service};
 use crate::app::{App, idempotent_node_request};
+use crate::operations::cluster::ping_node;
 
 const TICK_INTERVAL: Duration = Duration::from_secs(1);
-/// If a tick's commands take longer than this, the admission rate is halved, because buyers would notice the delay.
-const SLOW_THRESHOLD: Duration = Duration::from_millis(250);
-const HEALTH_MIN: u8 = 10;
+/// A step of a purchase takes several requests, so buyers would notice if each took longer than this.
+const SLOW_NODE: Duration = Duration::from_millis(250);
+/// Work piles up if the nodes take this much longer than at their quickest.
+const BUSY_NODE: Duration = Duration::from_millis(25);
+/// The provider is slow if this many buyers have waited this long for its page. A few may be stuck for other reasons.
+const SLOW_PAGES: (usize, u64) = (10, 2_000);
+/// Only the latest tasks are looked at, because a cancelled performance leaves thousands of refunds.
+const TASKS_WITHIN_MS: u64 = 60_000;
+const TASKS_MAX: usize = 10_000;
 const REFRESH_S: u32 = 10;
 const REFRESH_MIN_S: u32 = 2;
 const REFRESH_MAX_S: u32 = 60;
 
 /// The seconds until somebody should ask again. `ahead` is `None` unless they are waiting with a position.
 pub fn refresh_seconds(settings: &Settings, ahead: Option<u32>) -> u32 {
-    let Some(ahead) = ahead else { return REFRESH_S };
+    // Nobody must sleep through their turn.
+    let usual = REFRESH_S.min((settings.window_ms / 4_000) as u32).max(REFRESH_MIN_S);
+    let Some(ahead) = ahead else { return usual };
     let shortest_wait_s = |rate_per_minute: u32| ahead.saturating_mul(60) / rate_per_minute.max(1);
     // People far back ask less often, because polls take CPU time away from sales. Staff may change the settings
     // meanwhile, so the pause must end before the turn could come at any pace.
-    let longest = shortest_wait_s(ADMISSION_RATE_MAX).clamp(REFRESH_S, REFRESH_MAX_S);
+    let longest = shortest_wait_s(ADMISSION_RATE_MAX).clamp(usual, REFRESH_MAX_S);
     (shortest_wait_s(settings.rate_per_minute) / 2).clamp(REFRESH_MIN_S, longest)
 }
 
-pub fn health_after(before: u8, was_quick: bool) -> u8 {
-    if was_quick { (before + 10).min(100) } else { (before / 2).max(HEALTH_MIN) }
+/// `None` if the provider has no limit, or nothing is paid.
+pub(super) fn provider_limit(app: &App, state: &State, id: ShowtimeId) -> Option<ProviderLimit> {
+    let showtime = state.showtime(id)?;
+    let tiers = &showtime.details.prices.tiers;
+    if tiers.iter().all(|tier| tier.fees == 0 && tier.types.iter().all(|ticket_type| ticket_type.price == 0)) {
+        return None;
+    }
+    let own = state.selling_account(showtime.organization);
+    let orders_per_second = match own {
+        Some((_, account)) => app.config.stripe.as_ref()?.orders_per_second(account.mode),
+        None => app.config.payments.as_ref()?.orders_per_second?,
+    };
+    Some(ProviderLimit { account: own.map(|(id, _)| id), orders_per_second })
+}
+
+fn account_of(state: &State, organization: OrganizationId) -> Option<AccountId> {
+    state.selling_account(organization).map(|(id, _)| id)
+}
+
+/// For each account, how many buyers have waited too long for its page.
+fn slow_pages(state: &State, now_ms: u64) -> BTreeMap<Option<AccountId>, usize> {
+    let recent = state.tasks(TaskId::mint(now_ms.saturating_sub(TASKS_WITHIN_MS), 0)).take(TASKS_MAX);
+    let mut counts = BTreeMap::new();
+    for task in recent.filter(|task| task.operation == Operation::CreateIntent) {
+        let is_late = task.since_ms + SLOW_PAGES.1 <= now_ms;
+        *counts.entry(account_of(state, task.organization)).or_default() += usize::from(is_late);
+    }
+    counts
+}
+
+fn loads(app: &App, state: &State, now_ms: u64, nodes: Service) -> Vec<QueueLoad> {
+    let mut slow = None;
+    let loads = state.queues().filter_map(|(id, queue)| {
+        let showtime =
+            state.showtime(id).filter(|showtime| queue.settings.is_on && now_ms < showtime.sales_end_ms())?;
+        let demand = state.queue_demand(id, queue, now_ms);
+        let mut is_provider_slow = || {
+            let counts = slow.get_or_insert_with(|| slow_pages(state, now_ms));
+            counts.get(&account_of(state, showtime.organization)).is_some_and(|count| *count >= SLOW_PAGES.0)
+        };
+        Some(QueueLoad {
+            showtime: id,
+            rate: queue.admission_rate(),
+            configured_rate: queue.settings.rate_per_minute,
+            demand,
+            service: if demand > 0 && is_provider_slow() { Service::Slow } else { nodes },
+            provider: provider_limit(app, state, id),
+            buyers_percent: if demand > 0 { state.buyers_percent(id, queue, now_ms) } else { 100 },
+        })
+    });
+    loads.collect()
+}
+
+/// A command for each queue that is due or has a new rate.
+fn commands(state: &State, now_ms: u64, rates: &BTreeMap<ShowtimeId, u32>) -> Vec<MoveQueue> {
+    let is_exact = state.meta().rules_version >= rules_version::PACED_QUEUES;
+    let commands = state.queues().filter_map(|(showtime, queue)| {
+        let rate = rates.get(&showtime).copied().unwrap_or_else(|| queue.admission_rate());
+        let health = (100 * rate).div_ceil(queue.settings.rate_per_minute.max(1)).min(100) as u8;
+        let rate_max = Added(is_exact.then_some(rate));
+        let is_new = rate != queue.admission_rate() && (health, rate_max) != (queue.health, queue.rate_max);
+        let is_due = is_new || state.queue_is_due(showtime, now_ms);
+        is_due.then(|| MoveQueue { showtime, health, rate_max, seed: rand::random() })
+    });
+    commands.collect()
+}
+
+fn service_after(delay: Duration, quickest: Duration) -> Service {
+    match delay.saturating_sub(quickest) {
+        extra if extra >= SLOW_NODE => Service::Slow,
+        extra if extra >= BUSY_NODE => Service::Busy,
+        _ => Service::Quick,
+    }
+}
+
+/// When the slowest of the other nodes answers. One that does not answer at all serves no buyers either.
+async fn last_answer(app: &App) -> Option<Instant> {
+    let status = app.cluster.status();
+    let others = status.members.iter().filter(|member| member.id != status.id);
+    let answers = others.map(async |member| ping_node(app, member.id).await.then(Instant::now));
+    join_all(answers).await.into_iter().max().flatten()
 }
 
 pub(crate) async fn run(app: &App) -> Infallible {
-    let (mut ticker, mut health) = (interval(TICK_INTERVAL), 100);
-    ticker.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let (mut rates, mut nodes, mut tick) = (Rates::default(), Service::Quick, Instant::now());
+    // What disks and network need without load. Until that is known, it is taken to be small.
+    let mut quickest = BUSY_NODE * 2;
     loop {
-        ticker.tick().await;
-        let due: Vec<ShowtimeId> = {
-            let (is_leader, now_ms) = (app.cluster.is_leader(), app.now_ms());
-            app.selling.waiting_room.draws.sweep(now_ms);
+        tick = (tick + TICK_INTERVAL).max(Instant::now());
+        sleep_until(tick).await;
+        let now_ms = app.now_ms();
+        app.selling.waiting_room.draws.sweep(now_ms);
+        if !app.cluster.is_leader() {
+            continue;
+        }
+        let (commands, is_in_use) = {
             let state = app.cluster.state();
-            state.queues().map(|(id, _)| id).filter(|id| is_leader && state.queue_is_due(*id, now_ms)).collect()
+            let loads = loads(app, &state, now_ms, nodes);
+            let is_in_use = loads.iter().any(|load| load.demand > 0);
+            (commands(&state, now_ms, &rates.next(loads).into_iter().collect()), is_in_use)
         };
-        let started = Instant::now();
-        let moved = join_all(due.into_iter().map(|showtime| {
-            let command = MoveQueue { showtime, health, seed: rand::random() };
-            app.cluster.propose(None, idempotent_node_request(command))
-        }));
-        // A failed command needs no retry: its queue is still due at the next tick.
-        let all_moved = moved.await.iter().all(Result::is_ok);
-        health = health_after(health, all_moved && started.elapsed() < SLOW_THRESHOLD);
+        let is_measured = !commands.is_empty();
+        let moved = async {
+            let moves = commands.into_iter().map(|command| app.cluster.propose(None, idempotent_node_request(command)));
+            // A failed command needs no retry: its queue is still due at the next tick.
+            join_all(moves).await.iter().all(Result::is_ok).then(Instant::now)
+        };
+        let answered = async { if is_in_use { last_answer(app).await } else { None } };
+        let (moved_at, answered_at) = tokio::join!(moved, answered);
+        let delay = moved_at.map(|at| at.max(answered_at.unwrap_or(at)) - tick);
+        quickest = quickest.min(delay.filter(|_| is_measured).unwrap_or(quickest));
+        nodes = delay.map_or(Service::Slow, |delay| service_after(delay, quickest));
     }
 }

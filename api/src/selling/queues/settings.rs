@@ -8,6 +8,8 @@ use booking::selling::queues::{Line, Proof, Settings};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::pacing::provider_limit;
+use super::rates::ProviderLimit;
 use super::{QueueJson, QueueSnapshot, queue_view};
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
@@ -15,6 +17,7 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::names;
+use crate::messages::mail_server::delays;
 
 /// The proof of work that is required to join the queue, or for each hold while the queue is off.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
@@ -103,8 +106,14 @@ pub(crate) struct ControlJson {
     /// The number of people who are currently admitted.
     inside: u32,
     per_minute: u32,
-    /// The percentage of `pace` that the cluster's load currently allows.
+    /// The percentage of `pace` that the nodes and the payment provider currently allow.
     health: u8,
+    /// The orders a minute that the payment provider takes, if that is less than `pace`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    provider_pace: Option<u32>,
+    /// How long the last buyers will wait for their e-mail because of the mail server's limits, if all seats are sold.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    email_delay_minutes: Option<u32>,
     /// How many more people are likely to get seats.
     enough_for: u32,
     partners_places: u32,
@@ -117,6 +126,8 @@ fn control_view(app: &App, state: &State, id: ShowtimeId) -> ControlJson {
     };
     let snapshot = QueueSnapshot::new(app, state, id, queue);
     let QueueSnapshot { now_ms, enough_for, .. } = snapshot;
+    let pace = queue.settings.rate_per_minute;
+    let provider_pace = provider_limit(app, state, id).map(ProviderLimit::usable_per_minute).filter(|max| *max < pace);
     ControlJson {
         settings: SettingsJson::from_settings(&queue.settings),
         queue: Some(queue_view(state, showtime, queue, snapshot, None)),
@@ -128,7 +139,9 @@ fn control_view(app: &App, state: &State, id: ShowtimeId) -> ControlJson {
             .map(|line| queue.speed(line, now_ms))
             .sum::<u32>()
             .min(queue.admission_rate()),
-        health: queue.health,
+        health: (100 * queue.admission_rate()).div_ceil(pace.max(1)) as u8,
+        provider_pace,
+        email_delay_minutes: delays::expected_minutes(app, state, enough_for, provider_pace.unwrap_or(pace)),
         enough_for,
         partners_places: state.taken_by_partners(queue),
         under_attack: app.selling.waiting_room.proofs.is_under_attack(now_ms),

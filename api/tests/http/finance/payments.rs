@@ -39,7 +39,13 @@ fn parse_webhook(call: &RawWebhook<'_>) -> Result<ProviderEvent, WebhookError> {
 
 pub(crate) fn mock_provider() -> Payments {
     let minimum_amounts = vec![Money { amount: 50, currency: "EUR".parse().unwrap() }];
-    Payments { method: "mock".into(), parse_webhook: Arc::new(parse_webhook), minimum_amounts, is_test: false }
+    Payments {
+        method: "mock".into(),
+        parse_webhook: Arc::new(parse_webhook),
+        minimum_amounts,
+        is_test: false,
+        orders_per_second: None,
+    }
 }
 
 pub(crate) async fn send_webhook(node: &Node, order: &Value, fact: &str) -> crate::support::TestResponse {
@@ -366,4 +372,37 @@ async fn orders_below_the_providers_minimum_are_rejected() {
     let kept = shop.node.with_token(hold["token"].as_str().unwrap(), "GET", &path, &Value::Null).await.expect(200);
     assert_eq!(kept["state"], "active");
     assert_eq!(place(&["1-2", "1-3"]).await.1.expect(201)["state"], "pending");
+}
+
+#[tokio::test]
+async fn a_buyer_is_told_when_their_email_is_held_up() {
+    let clock = Arc::new(ManualClock::new(1_800_000_000_000));
+    let shop = Shop::start(clock.clone()).await;
+    let buy = async |place: &str| {
+        let hold = shop.node.buyer("POST", &shop.fixture.holds_path(), &json!({"places": [place]})).await.expect(201);
+        let token = hold["token"].as_str().unwrap().to_owned();
+        let order =
+            shop.node.with_token(&token, "POST", "/api/v1/orders", &provider_order_body(&hold)).await.expect(201);
+        shop.send_webhook(&order, "captured").await.expect(200);
+        (token, format!("/api/v1/orders/{}", id(&order)))
+    };
+    let is_delayed = async |(token, path): &(String, String)| {
+        shop.node.with_token(token, "GET", path, &Value::Null).await.expect(200)["email_delayed"] == true
+    };
+    let first = buy("1-1").await;
+    assert!(!is_delayed(&first).await);
+    clock.advance(61_000);
+    assert!(is_delayed(&first).await);
+    assert!(!is_delayed(&buy("1-2").await).await, "one late e-mail is no backlog");
+    buy("1-3").await;
+    clock.advance(61_000);
+    let behind = buy("1-4").await;
+    assert!(is_delayed(&behind).await);
+
+    let waiting: Vec<_> = shop.node.cluster.state().messages_before(None).map(|message| message.id).collect();
+    for id in waiting {
+        let sent = Command::ReportMessage(booking::command::ReportMessage { id, error: None });
+        shop.node.cluster.propose(None, booking::Request::from_node(sent)).await.unwrap();
+    }
+    assert!(!is_delayed(&behind).await);
 }

@@ -26,7 +26,13 @@ async fn externally_checked_times_follow_the_wall_clock() {
     });
     let node = Node::start_with_payments(
         clock.clone(),
-        Some(Payments { method: "mock".into(), parse_webhook: listen, minimum_amounts: Vec::new(), is_test: false }),
+        Some(Payments {
+            method: "mock".into(),
+            parse_webhook: listen,
+            minimum_amounts: Vec::new(),
+            is_test: false,
+            orders_per_second: None,
+        }),
     )
     .await;
     let till = register_client(&node).await;

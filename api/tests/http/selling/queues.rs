@@ -50,8 +50,15 @@ fn solve_proof(response: &TestResponse) -> String {
 
 impl QueueFixture {
     async fn new(settings: Value) -> Self {
+        Self::with_provider(settings, None).await
+    }
+
+    async fn with_provider(settings: Value, payments: Option<api::payments::Payments>) -> Self {
         let clock = Arc::new(ManualClock::new(NOW_MS));
-        let trusting = |config: &mut api::Config| config.trusted_proxies = vec!["127.0.0.1".parse().unwrap()];
+        let trusting = |config: &mut api::Config| {
+            config.trusted_proxies = vec!["127.0.0.1".parse().unwrap()];
+            config.payments = payments;
+        };
         let node = Node::start_with_config(clock.clone(), trusting).await;
         let fixture = Fixture::build(&node).await;
         let (address, serving) = serve(&node).await;
@@ -431,4 +438,20 @@ async fn the_members_line_takes_each_group_in_its_presale() {
     room.clock.advance(4 * MINUTE_MS);
     with_code("club").await.problem(409, "not-on-sale");
     assert_eq!(with_code("early").await.expect(200)["ticket"]["line"], "members");
+}
+
+#[tokio::test]
+async fn a_queue_keeps_below_the_providers_limit_and_staff_see_that_before_the_sale() {
+    let provider = api::payments::Payments { orders_per_second: Some(1), ..crate::finance::payments::mock_provider() };
+    let room = QueueFixture::with_provider(json!({"enabled": true, "pace": 50}), Some(provider)).await;
+    assert_eq!(room.configure(json!({"enabled": true, "pace": 50})).await["provider_pace"], Value::Null);
+    assert_eq!(room.configure(json!({"enabled": true, "pace": 60_000})).await["provider_pace"], 55);
+    join_all((0..20).map(async |nth| room.join(&[], &visitor(nth)).await.expect(200))).await;
+    room.advance_until_admitted(10 * MINUTE_MS, 1).await;
+    let control = room.node.staff("GET", &room.path("/queue/settings"), &Value::Null).await.expect(200);
+    assert_eq!(
+        (&control["admitted"], &control["health"]),
+        (&json!(2), &json!(1)),
+        "three seconds' worth at 55 a minute"
+    );
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::Added;
 use crate::ids::{OrganizationId, ShowtimeId};
 use crate::selling::queues::{Line, Number, Settings};
 
@@ -39,8 +40,10 @@ pub struct JoinQueue {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoveQueue {
     pub showtime: ShowtimeId,
-    /// The percentage of the configured admission rate that the cluster can currently handle.
+    /// `rate_max` as a percentage of the configured admission rate.
     pub health: u8,
+    /// The people a minute that the nodes and the payment provider can serve now.
+    pub rate_max: Added<u32, 12>,
     /// The seed for the lottery. Used only if the queue restarts.
     pub seed: [u8; 32],
 }

@@ -69,6 +69,8 @@ pub struct OnlinePayment {
     state: OnlineState,
     /// The order keeps its places until this time, and beyond it while a capture is in progress.
     pub pays_until_ms: u64,
+    /// Set if that time has been put off, because the provider's page had not come by then.
+    pub(super) is_extended: Added<(), 12>,
     return_url: Option<Box<str>>,
     token: Option<Box<str>>,
     description: Option<Box<str>>,
@@ -105,6 +107,7 @@ impl OnlinePayment {
             id,
             state: OnlineState::Creating,
             pays_until_ms,
+            is_extended: Added(None),
             return_url: request.return_url,
             token: request.token,
             description: Some(request.description),

@@ -17,12 +17,16 @@ use crate::messages::{self, MessageKind};
 use crate::operations::archive::ArchiveKey;
 use crate::selling::exchanges::exchange_order;
 use crate::selling::holds;
+use crate::selling::orders::draft::payment_time_ms;
 use crate::selling::orders::{Order, OrderState, OrderStep, add_step, change, ownership, tickets};
 use crate::selling::queues::allowances;
 use crate::selling::waitlist::inviting;
 use crate::state::{Context, State};
-use crate::{limits, rules_version};
+use crate::{Added, limits, rules_version};
 use std::sync::Arc;
+
+/// An order waits for the provider's page for this many times its payment time. An outage must not keep seats for ever.
+const PAGE_WAIT_TIMES: u64 = 3;
 
 /// Applies an event from the provider. Repeated and outdated events change nothing.
 pub(crate) fn report(
@@ -213,9 +217,13 @@ fn apply_transition(
         OnlineState::Voided => Phase::Voided,
     };
     let after = step.order_after(order.state);
+    let gets_page = online.state() == OnlineState::Creating && phase == Phase::Awaiting;
+    let time_ms =
+        (gets_page && state.follows(rules_version::TIME_FROM_PAGE)).then(|| payment_time_ms(state, &order.parts));
     set_order_state(state, cx, &order, step.places, after, |order, now_ms| {
         if let Some(online) = order.online_mut() {
             online.enter(phase);
+            online.pays_until_ms = online.pays_until_ms.max(time_ms.map_or(0, |time_ms| now_ms + time_ms));
         }
         for history_step in history_steps(input, step, reason) {
             add_step(order, now_ms, actor, history_step);
@@ -325,11 +333,22 @@ fn history_steps(input: PaymentInput, step: Transition, reason: Option<&str>) ->
     }
 }
 
-/// Ends an order whose payment deadline has passed.
+/// Ends an order whose payment deadline has passed, unless its buyer is still waiting for the provider's page.
 pub(crate) fn lapse(state: &mut State, cx: &mut Context, id: OrderId) {
-    match state.order(id).filter(|order| order.awaits_transfer()).cloned() {
-        Some(order) => transfers::end(state, cx, Actor::Node, &order, true),
-        None => apply_input(state, cx, Actor::Node, id, PaymentInput::Lapsed, None),
+    let Some(order) = state.order(id).cloned() else { return };
+    let is_without_page =
+        order.online().is_some_and(|online| online.state() == OnlineState::Creating && online.is_extended.is_none());
+    if is_without_page && state.follows(rules_version::TIME_FROM_PAGE) {
+        let more_ms = (PAGE_WAIT_TIMES - 1) * payment_time_ms(state, &order.parts);
+        change(state, cx, id, |order, _| {
+            if let Some(online) = order.online_mut() {
+                (online.pays_until_ms, online.is_extended) = (online.pays_until_ms + more_ms, Added(Some(())));
+            }
+        });
+    } else if order.awaits_transfer() {
+        transfers::end(state, cx, Actor::Node, &order, true);
+    } else {
+        apply_input(state, cx, Actor::Node, id, PaymentInput::Lapsed, None);
     }
 }
 

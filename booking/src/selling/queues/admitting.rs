@@ -29,6 +29,12 @@ const LAPSING_MS: u64 = 20_000;
 const LAPSING_MAX: usize = 1_000;
 /// The speed of a line is measured over a period of one to two times this interval.
 const SAMPLE_INTERVAL_MS: u64 = 150_000;
+/// A queue that has admitted nobody for this long has no demand.
+const IDLE_MS: u64 = 10_000;
+/// The share of buyers is measured on up to this many of a line's latest people. Fewer would make it waver.
+const BUYER_SAMPLE_MAX: u64 = 2_000;
+/// This many buyers are added to that sample, so that its first few people do not decide.
+const BUYER_SAMPLE_PRIOR: u64 = 50;
 
 /// People who were admitted together. The record's key has their line and their first position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -92,7 +98,9 @@ pub(crate) fn advance_queue(state: &mut State, cx: &mut Context, c: &MoveQueue) 
         }
         None => {}
     }
-    state.queues.all.update(&mut cx.journal, id, |queue| queue.health = c.health.clamp(1, 100));
+    state.queues.all.update(&mut cx.journal, id, |queue| {
+        (queue.health, queue.rate_max) = (c.health.clamp(1, 100), c.rate_max);
+    });
     admit(state, cx, id);
     Ok(())
 }
@@ -116,9 +124,10 @@ pub(super) fn draw_if_due(state: &mut State, cx: &mut Context, id: ShowtimeId) {
 }
 
 impl Queue {
-    /// The current admission rate per minute, reduced according to the cluster's health.
+    /// The current admission rate per minute: the configured one, unless the leader has set a lower one.
     pub fn admission_rate(&self) -> u32 {
-        (self.settings.rate_per_minute * u32::from(self.health) / 100).max(1)
+        let configured = self.settings.rate_per_minute;
+        self.rate_max.map_or(configured * u32::from(self.health) / 100, |max| max.min(configured)).max(1)
     }
 
     /// The start of the period whose admission rate is still unused. It lies at most one admission interval plus
@@ -151,24 +160,36 @@ fn lapsing_places(state: &State, id: ShowtimeId, now_ms: u64) -> u32 {
     holds.take_while(|hold| hold.expires_at_ms <= now_ms + LAPSING_MS).map(|hold| hold.places.count()).sum()
 }
 
+impl AdmissionBatch {
+    fn is_choosing(&self, now_ms: u64) -> bool {
+        now_ms < self.until_ms.min(self.at_ms + CHOOSING_TIME_MS)
+    }
+}
+
 /// How many people can be admitted now.
 fn admissible(state: &State, id: ShowtimeId, now_ms: u64) -> u32 {
-    let Some(queue) = state.queue(id).filter(|queue| queue.waiting() > 0) else { return 0 };
+    let Some(queue) = state.queue(id) else { return 0 };
+    let by_rate = now_ms.saturating_sub(queue.unused_since_ms(now_ms)) * u64::from(queue.admission_rate()) / MINUTE_MS;
+    by_rate.min(ready(state, id, queue, now_ms).into()) as u32
+}
+
+/// How many people are held back by nothing but the admission rate.
+fn ready(state: &State, id: ShowtimeId, queue: &Queue, now_ms: u64) -> u32 {
+    if queue.waiting() == 0 {
+        return 0;
+    }
     let moving = Line::ALL.into_iter().filter(|line| state.line_phase(id, *line, now_ms) == Phase::Moving);
     let waiting: u32 = moving.map(|line| queue.line(line).waiting()).sum();
     if waiting == 0 || state.are_sales_closed() {
         return 0;
     }
-    let by_rate = now_ms.saturating_sub(queue.unused_since_ms(now_ms)) * u64::from(queue.admission_rate()) / MINUTE_MS;
     // Places in lapsing holds are counted only up to the number of free places, so that nobody is admitted while no
     // place is free.
     let free = state.free_for_sale(id);
     let supply = 10 * u64::from(free + free.min(lapsing_places(state, id, now_ms)));
     let party = state.party_size_tenths(id, queue);
     let expected_demand = |line: Line| -> u64 {
-        let is_recent =
-            |(_, batch): &(u32, AdmissionBatch)| now_ms < batch.until_ms.min(batch.at_ms + CHOOSING_TIME_MS);
-        let recent = state.admission_batches(queue, line, u32::MAX).take_while(is_recent);
+        let recent = state.admission_batches(queue, line, u32::MAX).take_while(|(_, batch)| batch.is_choosing(now_ms));
         let open = recent.map(|(first, batch)| {
             let taken = state.taken_by_batch(queue, line, first);
             (u64::from(batch.last - first + 1) * party).saturating_sub(10 * u64::from(taken))
@@ -176,7 +197,7 @@ fn admissible(state: &State, id: ShowtimeId, now_ms: u64) -> u32 {
         open.sum()
     };
     let by_seats = supply.saturating_sub(Line::ALL.into_iter().map(expected_demand).sum()).div_ceil(party);
-    by_rate.min(by_seats).min(waiting.into()) as u32
+    by_seats.min(waiting.into()) as u32
 }
 
 pub(super) fn admit(state: &mut State, cx: &mut Context, id: ShowtimeId) {
@@ -243,6 +264,33 @@ impl State {
     /// Whether [`crate::Command::MoveQueue`] would do anything.
     pub fn queue_is_due(&self, showtime: ShowtimeId, now_ms: u64) -> bool {
         due_maintenance(self, showtime, now_ms).is_some() || admissible(self, showtime, now_ms) > 0
+    }
+
+    /// How many people a queue would admit in a minute, if its admission rate were no limit.
+    pub fn queue_demand(&self, showtime: ShowtimeId, queue: &Queue, now_ms: u64) -> u32 {
+        let is_in_use = now_ms < queue.rate_used_until_ms + IDLE_MS;
+        let admitting = if is_in_use { Line::ALL.map(|line| queue.speed(line, now_ms)).iter().sum() } else { 0 };
+        ready(self, showtime, queue, now_ms).saturating_mul(60).max(admitting)
+    }
+
+    /// The percentage of admitted people who take seats, among those who have had time to choose. It is 100 until there
+    /// are any.
+    pub fn buyers_percent(&self, showtime: ShowtimeId, queue: &Queue, now_ms: u64) -> u32 {
+        let party = self.party_size_tenths(showtime, queue);
+        let (mut people, mut places) = (0, 0);
+        for line in Line::ALL {
+            let batches = self.admission_batches(queue, line, u32::MAX);
+            let enough = people + BUYER_SAMPLE_MAX;
+            for (first, batch) in batches.skip_while(|(_, batch)| batch.is_choosing(now_ms)) {
+                people += u64::from(batch.last - first + 1);
+                places += u64::from(self.taken_by_batch(queue, line, first));
+                if people >= enough {
+                    break;
+                }
+            }
+        }
+        let buyers = 10 * places / party + BUYER_SAMPLE_PRIOR;
+        (100 * buyers).div_ceil(people + BUYER_SAMPLE_PRIOR).min(100) as u32
     }
 
     /// The batches that start at or before a position, newest first, each with its first position.

@@ -35,11 +35,11 @@ pub use purging::Retired;
 use crate::command::rejection::{Rejection, Resource};
 use crate::command::{SetQueue, text};
 use crate::ids::ShowtimeId;
-use crate::limits;
 use crate::selling::holds::{check_earliest_sale, check_on_sale};
 use crate::selling::inventory::PlaceState;
 use crate::state::{Context, State};
 use crate::store::table::{Table, owner};
+use crate::{limits, rules_version};
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Queues {
@@ -162,8 +162,9 @@ pub struct Queue {
     pub drawn_at_ms: Option<u64>,
     pub public: LineProgress,
     pub members: LineProgress,
-    /// The percentage of the admission rate that the cluster can handle, as last reported by the leader.
+    /// Like the next, as last reported by the leader in [`crate::command::MoveQueue`].
     pub health: u8,
+    pub rate_max: crate::Added<u32, 12>,
     /// The admissions so far have used up the admission rate until this time.
     pub rate_used_until_ms: u64,
     /// When the members' line was drawn, if that was for a presale. The seed stays secret until `drawn_at_ms`.
@@ -181,6 +182,7 @@ impl Queue {
             public,
             members,
             health: 100,
+            rate_max: crate::Added(None),
             rate_used_until_ms: 0,
             presale_drawn_at_ms: crate::Added(None),
         }
@@ -253,7 +255,16 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetQueue) -> Result<(
     text::between("members_share", settings.members_share, 1, 100)?;
     text::between("partners_share", settings.partners_share, 0, 100)?;
     if state.queues.all.contains(&c.showtime) {
-        state.queues.all.update(&mut cx.journal, c.showtime, |queue| queue.settings = settings);
+        let (measures_anew, now_ms) = (state.follows(rules_version::PACED_QUEUES), cx.now_ms);
+        state.queues.all.update(&mut cx.journal, c.showtime, |queue| {
+            let pace = |settings: &Settings| (settings.rate_per_minute, settings.is_paused);
+            if measures_anew && pace(&queue.settings) != pace(&settings) {
+                for progress in [&mut queue.public, &mut queue.members] {
+                    progress.samples = [(now_ms, progress.admitted); 2];
+                }
+            }
+            queue.settings = settings;
+        });
     } else {
         let queue = Queue::new(state.next_serial(), settings, c.seed);
         state.queues.all.insert(&mut cx.journal, c.showtime, Arc::new(queue));

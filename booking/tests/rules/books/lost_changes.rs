@@ -19,7 +19,7 @@ use booking::finance::lost_sales::sources::CapturedPayment;
 use booking::identity::accounts::Role;
 use booking::identity::audit::Action;
 use booking::ids::{LinkId, OrderId, UserId};
-use booking::limits::{DAY_MS, LOST_CHANGE_KEPT_MS, PAYMENT_TIME_MS};
+use booking::limits::{DAY_MS, LOST_CHANGE_KEPT_MS};
 use booking::operations::backups::lost_changes::{LossCount, LossTopic, LostChange, LostChangeState};
 use booking::selling::inventory::PlaceState::{Blocked, Free, Held, Sold};
 use booking::selling::reservations::ReservationEnd;
@@ -358,7 +358,7 @@ fn a_payment_that_was_under_way_keeps_its_seat_until_sales_are_opened() {
     office.advance(DAY_MS);
     assert_eq!(office.first_seats()[0], Held);
     office.apply(OpenSales.into_command()).unwrap();
-    office.advance(PAYMENT_TIME_MS);
+    office.advance(crate::fixture::UNANSWERED_ORDER_MS);
     assert_eq!(office.first_seats()[0], Free);
 }
 
@@ -406,6 +406,8 @@ fn a_cancelled_reservation_is_cancelled_again_and_staff_enter_a_lost_one_before_
     let reserved = (Action::SeatsReserved, "Sedge".into(), LostChangeState::Open);
     assert_eq!(new.listed(), [reserved, (Action::HoldReleased, "Sedge".into(), LostChangeState::Repeated)]);
     assert_eq!((new.first_seats(), new.values(0)), ([Free; 3], "starts_at places valid_until".into()));
+    let missing: u32 = new.losses().values().map(|(_, missing)| missing).sum();
+    assert_eq!(missing, 1, "the reservation that was made and cancelled is not missing");
 
     new.apply(MarkRestored { restored_at_ms: 0, close_sales: true }.into_command()).unwrap();
     new.clerk = Actor::User(user);

@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use booking::catalogue::changes::customers::Customers;
+use booking::catalogue::changes::{Preview, PreviewRequest, ShowtimeEdit};
+use booking::command::CancellationRefunds;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
     NewGift, OrderGift, Pay, PayRest, PaymentEvent, RefundOrder, ReportPayment, SetGiftShop, SetRetention,
@@ -13,7 +16,7 @@ use booking::finance::money::Currency;
 use booking::finance::payments::remote::GiftPurchase;
 use booking::finance::refunds::RefundState;
 use booking::ids::{GiftId, OrderId, PaymentId, RefundId};
-use booking::limits::{DAY_MS, PAYMENT_TIME_MS};
+use booking::limits::DAY_MS;
 use booking::messages::MessageKind;
 use booking::selling::orders::{Buyer, Order, OrderState};
 use booking::{Added, Command, Rejection, Resource};
@@ -139,7 +142,7 @@ fn an_unpaid_order_reserves_its_part_so_that_nothing_is_spent_twice() {
     assert_eq!(office.buy_with(1, &["ONE"], card.clone()), spent);
     assert_eq!(office.sell(1, paying(&[(Method::Gift, Some(1), "ONE"), (Method::Cash, None, "")])), spent);
 
-    office.advance(PAYMENT_TIME_MS);
+    office.advance(crate::fixture::UNANSWERED_ORDER_MS);
     let quick = office.buy_with(1, &["ONE", "TWO"], card).unwrap();
     assert_eq!((quick.state, quick.online()), (OrderState::Paid, None));
     assert_eq!(
@@ -185,4 +188,21 @@ fn a_refund_goes_to_a_voucher_if_the_buyer_wants_it_and_has_paid() {
     assert_eq!(office.messages(order.id).last(), Some(&MessageKind::RefundByGiftOrBank(order.id, refund.id)));
     let unpaid = office.sell(1, all_by(Method::Invoice)).unwrap();
     assert_eq!(office.refund_to_gift(&unpaid, "FREE"), Err(Violation::MethodNotAllowed.into()));
+}
+
+#[test]
+fn a_cancellations_preview_counts_only_the_cards_part_as_going_back_to_it() {
+    let mut office = BoxOffice::new();
+    office.sell_gift("ONE", 3_000, all_by(Method::Cash)).unwrap();
+    let card = office.by_card();
+    let order = office.buy_with(1, &["ONE"], card).unwrap();
+    office.capture(order.id, order.due().amount).unwrap();
+    let (state, refunds) = (&office.fixture.state, CancellationRefunds::Full);
+    let mut details = state.showtime(SHOW).unwrap().details.clone();
+    details.state = booking::catalogue::ShowtimeState::Cancelled;
+    let edits = vec![ShowtimeEdit { id: SHOW, details, include: None }];
+    let request = PreviewRequest { organization: SHOP, edits, refunds, prices_of: None };
+    let preview = Preview::new(state, request, office.fixture.now_ms).unwrap();
+    let sums = Customers::of(state, preview.included(), refunds).refunds[&Currency::EUR];
+    assert_eq!((sums.total, sums.online), (TICKET_PRICE, TICKET_PRICE - 3_000));
 }

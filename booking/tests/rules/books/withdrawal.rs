@@ -10,7 +10,7 @@ use booking::finance::gift_vouchers::gift_changes::GiftState;
 use booking::finance::gift_vouchers::withdrawal::{WithdrawalMessage, WithdrawalStatus};
 use booking::finance::refunds::RefundState;
 use booking::ids::{OrderId, RefundId};
-use booking::limits::{DAY_MS, ORDER_LOOKUPS_MAX, PAYMENT_TIME_MS};
+use booking::limits::{DAY_MS, ORDER_LOOKUPS_MAX};
 use booking::messages::MessageKind;
 use booking::selling::orders::{Order, OrderState};
 use booking::{Command, Rejection};
@@ -91,7 +91,7 @@ fn withdrawal_waits_for_an_order_that_has_reserved_the_voucher() {
     let card = office.by_card();
     office.buy_with(1, &["ONE"], card).unwrap();
     assert_eq!(office.withdraw(id), Err(Conflict::GiftReserved.into()));
-    office.advance(PAYMENT_TIME_MS);
+    office.advance(crate::fixture::UNANSWERED_ORDER_MS);
     assert_eq!(office.withdraw(id).unwrap().refunded_amount(), 1_000);
 }
 

@@ -74,7 +74,7 @@ fn buyer_limit_follows_refunds_expiry_and_address_changes() {
     assert_eq!(order(&mut shop, 12, guest, None, "ada@example.org", &[4]), Ok(()));
     assert_eq!(order(&mut shop, 13, guest, None, "ada@example.org", &[5]), over_limit(3));
     // The pending order expires.
-    shop.fixture.now_ms += 600_000;
+    shop.fixture.now_ms += crate::fixture::UNANSWERED_ORDER_MS;
     assert_eq!(order(&mut shop, 14, guest, None, "ada@example.org", &[5]), Ok(()));
     let new_address = UpdateOrder { email: Some("ben@example.org".into()), ..empty_update(paid, Some(SHOP)) };
     update(&mut shop, new_address).unwrap();

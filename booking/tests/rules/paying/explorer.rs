@@ -261,7 +261,7 @@ impl SearchState {
             }
             Move::DeadlinePasses => {
                 current.environment.lapsed = true;
-                current.fixture.now_ms += 600_000;
+                current.fixture.now_ms += crate::fixture::UNANSWERED_ORDER_MS;
                 current.fixture.must(Command::Tick);
             }
             Move::RivalTakes => {

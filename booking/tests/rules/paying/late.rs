@@ -198,8 +198,7 @@ fn late_payments_for_a_cancelled_showtime_are_voided_or_refunded() {
 fn unpaid_order_is_purged_after_a_day_and_paid_order_is_kept() {
     let mut shop = Shop::new();
     let (abandoned, paid) = (shop.pending_order(&[(1, &[0])]), shop.paid_order(&[(1, &[1])]));
-    let pays_until_ms = shop.get(abandoned).online().unwrap().pays_until_ms;
-    shop.fixture.now_ms = pays_until_ms;
+    shop.fixture.now_ms += crate::fixture::UNANSWERED_ORDER_MS;
     shop.fixture.must(Command::Tick);
     shop.fixture.now_ms += limits::UNPAID_KEPT_MS;
     shop.fixture.must(Command::Tick);
@@ -220,7 +219,7 @@ fn unpaid_order_is_purged_after_a_day_and_paid_order_is_kept() {
 fn task_for_a_payable_intent_cannot_be_resolved_as_not_done() {
     let mut shop = Shop::new();
     let id = shop.pending_order(&[(1, &[0])]);
-    shop.fixture.now_ms = shop.get(id).online().unwrap().pays_until_ms;
+    shop.fixture.now_ms += crate::fixture::UNANSWERED_ORDER_MS;
     shop.fixture.must(Command::Tick);
     let task = tasks(&shop)[0].id;
     let error = booking::command::ReportTaskError { id: task, reason: "no answer".into(), is_permanent: false };
@@ -230,4 +229,38 @@ fn task_for_a_payable_intent_cannot_be_resolved_as_not_done() {
     assert_eq!(shop.get(id).online().unwrap().state(), OnlineState::Voided);
     let steps: Vec<OrderStep> = shop.get(id).history.iter().map(|(_, _, step)| step.clone()).collect();
     assert!(steps.contains(&OrderStep::Resolved(true, "seen to".into())), "{steps:?}");
+}
+
+fn tick_at(shop: &mut Shop, now_ms: u64) {
+    shop.fixture.now_ms = now_ms;
+    shop.fixture.must(Command::Tick);
+    assert_eq!(invariants::check(&shop.fixture.state), Vec::<String>::new());
+}
+
+#[test]
+fn waiting_for_the_providers_page_takes_nothing_from_the_time_to_pay() {
+    for waited_ms in [1_000, limits::PAYMENT_TIME_MS - 1, limits::PAYMENT_TIME_MS * 5 / 2] {
+        let mut shop = Shop::new();
+        let id = shop.pending_order(&[(1, &[0])]);
+        let page_at_ms = shop.fixture.now_ms + waited_ms;
+        tick_at(&mut shop, page_at_ms);
+        shop.report_payment(id, PaymentEvent::Created { page: None });
+        tick_at(&mut shop, page_at_ms + limits::PAYMENT_TIME_MS - 1);
+        assert_eq!(shop.get(id).state, OrderState::Pending, "{waited_ms}");
+        shop.report_payment(id, PaymentEvent::Created { page: None });
+        tick_at(&mut shop, page_at_ms + limits::PAYMENT_TIME_MS);
+        assert_eq!(shop.get(id).state, OrderState::Failed, "{waited_ms}");
+    }
+}
+
+#[test]
+fn an_order_that_never_gets_a_page_gives_up_its_seats_after_three_times_the_time_to_pay() {
+    let mut shop = Shop::new();
+    let id = shop.pending_order(&[(1, &[0])]);
+    let ends_ms = shop.fixture.now_ms + 3 * limits::PAYMENT_TIME_MS;
+    tick_at(&mut shop, ends_ms - 1);
+    assert_eq!(shop.get(id).state, OrderState::Pending);
+    tick_at(&mut shop, ends_ms);
+    assert_eq!(shop.get(id).state, OrderState::Failed);
+    assert!(shop.fixture.state.inventory(ShowtimeId(1)).unwrap().is_free(0));
 }

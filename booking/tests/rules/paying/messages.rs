@@ -43,7 +43,7 @@ fn paid_order_sends_tickets_and_abandoned_order_sends_nothing() {
     assert_eq!(new_messages(&shop, &mut since), to_ada(MessageKind::Tickets(paid)));
     // An unpaid order sends nothing, because anybody can enter another person's address.
     let lapsed = shop.pending_order(&[(1, &[1])]);
-    shop.fixture.now_ms = shop.get(lapsed).online().unwrap().pays_until_ms;
+    shop.fixture.now_ms += crate::fixture::UNANSWERED_ORDER_MS;
     shop.fixture.must(Command::Tick);
     assert_eq!(new_messages(&shop, &mut since), []);
     // Ada pays at the last moment, but the seat has been sold to another buyer.

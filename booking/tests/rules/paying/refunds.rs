@@ -273,7 +273,7 @@ fn cart_succeeds_or_fails_as_a_whole() {
     let id = shop.pending_order(&[(1, &[0, 1]), (2, &[5])]);
     let seats = |shop: &Shop| [shop.seat_state(1, 0), shop.seat_state(1, 1), shop.seat_state(2, 5)];
     assert_eq!(seats(&shop), [PlaceState::Held; 3], "kept while it is paid");
-    shop.fixture.now_ms += 600_000 - 1;
+    shop.fixture.now_ms += crate::fixture::UNANSWERED_ORDER_MS - 1;
     shop.fixture.must(Command::Tick);
     assert_eq!(seats(&shop), [PlaceState::Held; 3]);
     shop.fixture.now_ms += 1;
@@ -293,7 +293,7 @@ fn cart_succeeds_or_fails_as_a_whole() {
 
     // This authorisation is late too, but all places are still free, so the order succeeds.
     let second = shop.pending_order(&[(1, &[2, 3]), (2, &[6])]);
-    shop.fixture.now_ms += 600_000;
+    shop.fixture.now_ms += crate::fixture::UNANSWERED_ORDER_MS;
     shop.fixture.must(Command::Tick);
     assert_eq!(shop.get(second).state, OrderState::Failed);
     let amount = shop.get(second).total;
@@ -307,7 +307,7 @@ fn cart_succeeds_or_fails_as_a_whole() {
 fn late_authorisation_for_a_cancelled_showtime_is_voided() {
     let mut shop = Shop::new();
     let id = shop.pending_order(&[(1, &[0])]);
-    shop.fixture.now_ms += 600_000;
+    shop.fixture.now_ms += crate::fixture::UNANSWERED_ORDER_MS;
     shop.fixture.must(Command::Tick);
     shop.update_showtime(1, |showtime| showtime.state = ShowtimeState::Cancelled);
     let amount = shop.get(id).total;

@@ -3,3 +3,4 @@
 mod draw;
 mod pacing;
 mod proofs;
+mod rates;

@@ -1,14 +1,8 @@
-//! Tests how a queue's admission rate drops when the cluster is slow, how it recovers, and how often people ask.
+//! Tests how often people ask for their position.
 
-use api::internals::selling::queues::pacing::{health_after, refresh_seconds};
+use api::internals::selling::queues::pacing::refresh_seconds;
 use booking::limits::ADMISSION_RATE_MAX;
 use booking::selling::queues::Settings;
-
-#[test]
-fn admission_rate_drops_quickly_never_reaches_zero_and_recovers() {
-    let after = |from, steps, was_quick| (0..steps).fold(from, |health, _| health_after(health, was_quick));
-    assert_eq!([after(100, 2, false), after(100, 20, false), after(10, 9, true)], [25, 10, 100]);
-}
 
 fn settings(rate_per_minute: u32, turn_s: u64) -> Settings {
     Settings { rate_per_minute, window_ms: turn_s * 1_000, ..Settings::default() }
@@ -28,7 +22,11 @@ fn nobody_asks_too_late_for_their_turn() {
             let refresh_s = refresh_seconds(&settings(pace, turn_s), Some(ahead));
             assert!(refresh_s <= (ahead * 60 / pace).max(2), "{ahead} ahead at {pace} a minute: {refresh_s} s");
             let after_a_rise_s = ahead * 60 / ADMISSION_RATE_MAX;
-            assert!(refresh_s <= after_a_rise_s.max(10), "{ahead} ahead, and staff raise the pace: {refresh_s} s");
+            let half_a_turn_s = turn_s as u32 / 2;
+            assert!(
+                refresh_s <= after_a_rise_s.max(half_a_turn_s.min(10)),
+                "{ahead} ahead, and staff raise the pace: {refresh_s} s"
+            );
         }
     }
 }
