@@ -218,6 +218,15 @@ impl ShowtimeDetails {
     pub fn presales(&self) -> &[Presale] {
         self.presales.as_deref().unwrap_or_default()
     }
+
+    pub fn first_presale_ms(&self) -> Option<u64> {
+        self.presales().iter().map(|presale| presale.from_ms).min()
+    }
+
+    /// Whether it has not ended yet. A postponed one is, whatever its old date.
+    pub fn is_upcoming(&self, now_ms: u64) -> bool {
+        self.state == ShowtimeState::Postponed || now_ms < self.ends_at_ms.unwrap_or(self.starts_at_ms)
+    }
 }
 
 /// One dated performance of an event that seats are sold for.

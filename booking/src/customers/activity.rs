@@ -70,11 +70,6 @@ pub struct UsualSeats<'a> {
     pub latest: &'a Visit<'a>,
 }
 
-pub(super) fn is_upcoming(showtime: &Showtime, now_ms: u64) -> bool {
-    let details = &showtime.details;
-    details.state == ShowtimeState::Postponed || now_ms < details.ends_at_ms.unwrap_or(details.starts_at_ms)
-}
-
 impl State {
     /// Includes those of merged records, so they are not sorted.
     pub fn orders_of_customer(&self, id: CustomerId) -> impl Iterator<Item = &Arc<Order>> {
@@ -106,7 +101,7 @@ impl State {
         let held =
             order.parts.iter().filter(|p| p.showtime == showtime.id && order.place_state() == Some(PlaceState::Held));
         let held = held.flat_map(|part| part.places.units()).map(|unit| unit.place);
-        let is_upcoming = is_upcoming(showtime, now_ms);
+        let is_upcoming = showtime.details.is_upcoming(now_ms);
         let was_unchecked = !is_upcoming && self.attendance(showtime.id).attended == 0;
         let came = tickets().any(|ticket| was_unchecked || ticket.admission.is_some());
         let places = tickets().map(|ticket| ticket.place).chain(held).collect();
@@ -116,7 +111,7 @@ impl State {
     fn archived_visit(&self, ArchivedVisit(bits): ArchivedVisit, now_ms: u64) -> Option<Visit<'_>> {
         let id = self.archived_showtime_id(bits >> ArchivedVisit::FLAG_BITS)?;
         let showtime = self.showtime(id).filter(|_| bits & ArchivedVisit::HAS_TICKET != 0)?;
-        let is_upcoming = is_upcoming(showtime, now_ms);
+        let is_upcoming = showtime.details.is_upcoming(now_ms);
         let came = bits & ArchivedVisit::WAS_SCANNED != 0 || (!is_upcoming && self.attendance(id).attended == 0);
         Some(Visit { showtime, order: None, reservation: None, places: Vec::new(), came, is_upcoming, is_paid: true })
     }

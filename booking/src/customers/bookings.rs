@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::activity::is_upcoming;
 use super::{Customer, CustomerDetails, editing, find, mailed_links, separating, update};
 use crate::command::rejection::Rejection;
 use crate::command::{Actor, EditCustomerAndBookings, text};
@@ -73,7 +72,7 @@ impl State {
     /// Whether a buyer can still expect news: of a performance to come, a membership, or money that is owed either way.
     fn expects_news(&self, order: &Order, now_ms: u64) -> bool {
         let mut showtimes = order.each_showtime().filter_map(|id| self.showtime(id));
-        (order.place_state().is_some() && showtimes.any(|showtime| is_upcoming(showtime, now_ms)))
+        (order.place_state().is_some() && showtimes.any(|showtime| showtime.details.is_upcoming(now_ms)))
             || (self.follows(rules_version::ONE_LINK) && self.live_memberships(order).next().is_some())
             || self.owed_to_buyer(order) > 0
             || self.unpaid(order.organization, order.id) > 0

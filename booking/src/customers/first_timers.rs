@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::activity::{Visit, is_upcoming};
+use super::activity::Visit;
 use crate::catalogue::Showtime;
 use crate::ids::{EventId, OrderId};
 use crate::state::State;
@@ -79,7 +79,7 @@ impl State {
         }
         let row = |showtime: &Arc<Showtime>| ShowtimeVisitors {
             showtime: showtime.clone(),
-            is_upcoming: is_upcoming(showtime, now_ms),
+            is_upcoming: showtime.details.is_upcoming(now_ms),
             visitors: counted.get(&showtime.id).copied().unwrap_or_default(),
         };
         run.into_iter().map(row).collect()

@@ -28,7 +28,7 @@ pub(super) fn move_tickets(
 ) {
     let own = state.tickets_transferred_to(old).filter(|(order, ticket)| {
         organization.is_none_or(|own| own == order.organization)
-            && state.showtime_of(order, ticket).is_ok_and(|showtime| super::activity::is_upcoming(showtime, cx.now_ms))
+            && state.showtime_of(order, ticket).is_ok_and(|showtime| showtime.details.is_upcoming(cx.now_ms))
     });
     let transfers = own.filter_map(|(_, ticket)| {
         let name = ticket.holder.as_deref().filter(|holder| is_theirs(holder))?.name.clone();

@@ -19,7 +19,7 @@ use crate::messages::{self, MessageKind};
 use crate::selling::calls::{self, Party};
 use crate::selling::holds::{self, Hold, HoldState};
 use crate::selling::memberships::benefits;
-use crate::selling::orders::new_lines::Seller;
+use crate::selling::orders::new_lines::SoldBy;
 use crate::selling::orders::{Buyer, OrderPart, Quote, Waiver, placing};
 use crate::selling::promo_codes::redemption;
 use crate::state::{Context, State};
@@ -376,7 +376,7 @@ impl State {
     pub fn quote_reservation(&self, c: &Reserve, now_ms: u64) -> Result<Quote, Rejection> {
         let Checked { holds, mut parts, waiver, .. } = check(self, c, now_ms)?;
         redemption::for_order(self, None, c.organization, &holds, now_ms, &mut parts)?;
-        let seller = Seller::of(holds.first().ok_or(Rejection::NotFound(Resource::Hold))?);
+        let seller = SoldBy::of(holds.first().ok_or(Rejection::NotFound(Resource::Hold))?);
         let mut quote = Quote::new(seller, parts.into());
         quote.waive(self, None)?;
         let quote = quote.finish(self)?;

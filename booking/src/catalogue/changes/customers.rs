@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::{Preview, PreviewRequest, Row, ShowtimeEdit};
 use crate::command::{CancellationRefunds, Command, DecideShowtimeChange, Request, text};
 use crate::finance::money::Currency;
+use crate::finance::refunds::split::RefundSplit;
 use crate::finance::refunds::{self, Fees};
 use crate::ids::{HoldId, ShowtimeId};
 use crate::messages::contacts::Channel;
@@ -36,7 +37,7 @@ pub struct Customers {
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 pub struct RefundSums {
     pub total: i64,
-    /// The part for orders that were paid online, which goes back by itself.
+    /// The part that the payment provider pays back.
     pub online: i64,
     /// The part that only reduces unpaid invoices.
     pub unpaid: i64,
@@ -72,7 +73,8 @@ impl Customers {
                 let amount = refunds::amount_with_lines(state, order, &cancelled, fees, &extras);
                 let sums = found.refunds.entry(order.total.currency).or_default();
                 sums.total += amount;
-                sums.online += order.online().map_or(0, |_| amount);
+                let by_provider = RefundSplit::new(state, order, amount, false).by_provider;
+                sums.online += by_provider.iter().map(|(_, part)| part).sum::<i64>();
                 sums.unpaid += state.unpaid(order.organization, order.id).min(amount).max(0);
             }
         }

@@ -225,6 +225,10 @@ impl Posting {
         Self { kind, by, till, currency, tenders, rounding: 0, owed: 0, correction, reduces_donations }
     }
 
+    pub fn is_reversal(&self) -> bool {
+        self.correction.is_some() && !matches!(self.kind, PostingKind::MethodChanged(_))
+    }
+
     /// The tenders, each with the sign with which it counts in a [`tills::Flow`]. A tender that takes back an earlier
     /// one is returned as that one with −1, so that a reversed payment does not count as money paid out.
     pub fn flows(&self) -> impl Iterator<Item = (Tender, i64)> {

@@ -189,9 +189,8 @@ impl MonthFigures {
     }
 
     fn add(&mut self, posting: &Posting, lines: &[EntryLine<'_>]) {
-        let is_reversal = posting.correction.is_some() && !matches!(posting.kind, PostingKind::MethodChanged(_));
         for (balance, change) in self.balances(posting) {
-            balance.add(change, is_reversal);
+            balance.add(change, posting.is_reversal());
         }
         for line in lines {
             self.add_taxed(line);

@@ -19,7 +19,7 @@ use crate::state::{Context, State};
 use crate::store::table::Stored;
 
 /// The credit that one refund has put on one gift voucher, in minor units.
-pub(crate) struct Credit {
+pub(crate) struct RefundCredit {
     pub(crate) refund: RefundId,
     pub(crate) gift: GiftId,
     /// Whether or not it has been spent.
@@ -34,7 +34,7 @@ pub(crate) struct GiftFlows {
     /// What each voucher has paid and not got back, in the order of their first payments.
     refundable: Vec<(GiftId, i64)>,
     /// Oldest first.
-    pub(crate) credit: Vec<Credit>,
+    pub(crate) credit: Vec<RefundCredit>,
 }
 
 impl GiftFlows {
@@ -61,9 +61,9 @@ impl GiftFlows {
                 None => self.refundable.push((gift, amount)),
             };
         };
-        let is_own = |credit: &Credit| (credit.refund, credit.gift) == (refund, gift);
+        let is_own = |credit: &RefundCredit| (credit.refund, credit.gift) == (refund, gift);
         if !self.credit.iter().any(is_own) {
-            self.credit.push(Credit { refund, gift, standing: 0, taken_back: 0 });
+            self.credit.push(RefundCredit { refund, gift, standing: 0, taken_back: 0 });
         }
         let Some(credit) = self.credit.iter_mut().find(|credit| is_own(credit)) else { return };
         let taken_back = amount.max(-credit.taken_back);
@@ -83,8 +83,7 @@ impl GiftFlows {
 
 /// Whether a posting is a reversal, or has been reversed.
 fn is_reversed(state: &State, id: PostingId) -> bool {
-    let is_reversal = |one: &Posting| one.correction.is_some() && !matches!(one.kind, PostingKind::MethodChanged(_));
-    state.with_corrections(id).any(|(_, posting)| is_reversal(posting))
+    state.with_corrections(id).any(|(_, posting)| posting.is_reversal())
 }
 
 /// The gift vouchers that paid for an order or its exchanges, each with the amount that it has not got back.

@@ -1,6 +1,8 @@
 //! What a refund returns: the amounts in its tickets' price lines, the order's charges that go back with them, and its
 //! order lines.
 
+use std::collections::BTreeSet;
+
 use super::charges::{OrderCharge, Returned};
 use super::lines::{self, LineRefund};
 use super::{NewRefund, Refund};
@@ -93,6 +95,7 @@ fn amount_with(
     lines: &[LineRefund],
 ) -> i64 {
     let Returned { charges, ticket_fees } = returned;
+    let ticket_fees: BTreeSet<_> = ticket_fees.iter().collect();
     let mut sum: i64 = lines.iter().map(|line| line.amount).sum();
     for ticket in tickets {
         let Some((part, line)) = order.parts.get(usize::from(ticket.part)).zip(ticket.line(order)) else { continue };

@@ -51,7 +51,10 @@ impl Pricing<'_> {
             self.waive_difference(&mut PartDraft::tickets(&mut drafts), &pairs);
         }
         PartDraft::price(state, &mut drafts, &self.old.other_codes);
-        let amounts = self.amounts(&PartDraft::tickets(&mut drafts), &pairs);
+        let (amounts, unkept) = self.amounts(&PartDraft::tickets(&mut drafts), &pairs);
+        if unkept > 0 && state.follows(rules_version::BENEFIT_CONDITIONS) {
+            forget_unkept(&mut drafts, &pairs, unkept);
+        }
 
         // Places in an area are issued line by line, which may no longer be the order in which they were paired.
         let (mut old_ids, mut replaces) = (old_ids.into_iter(), Vec::new());
@@ -102,7 +105,8 @@ impl Pricing<'_> {
         }
     }
 
-    fn amounts(&self, tickets: &[(&mut Unit, &Prices)], pairs: &[Option<&OldTicket<'_>>]) -> ExchangeAmounts {
+    /// Also returns what a promo code would keep, but goes back because its showtime was called off.
+    fn amounts(&self, tickets: &[(&mut Unit, &Prices)], pairs: &[Option<&OldTicket<'_>>]) -> (ExchangeAmounts, i64) {
         let old_value = self.old_value();
         let (mut new_value, mut below_caps, mut for_codes, mut owed) = (0, 0, 0, 0);
         for ((unit, prices), old) in tickets.iter().zip(pairs) {
@@ -117,7 +121,22 @@ impl Pricing<'_> {
         }
         let lower = old_value - new_value - owed;
         let kept = if self.terms.lower_price == LowerPrice::Keep { lower } else { lower.min(for_codes) };
-        ExchangeAmounts { old_value, new_value, fee: self.terms.fee, kept: kept.max(below_caps) }
+        let kept = kept.max(below_caps);
+        (ExchangeAmounts { old_value, new_value, fee: self.terms.fee, kept }, (for_codes - kept).clamp(0, owed))
+    }
+}
+
+/// A later exchange would otherwise count money as paid that the buyer has got back.
+fn forget_unkept(drafts: &mut [PartDraft], pairs: &[Option<&OldTicket<'_>>], mut unkept: i64) {
+    let mut pairs = pairs.iter();
+    for PartDraft { part, prices, units, per_order } in drafts {
+        for (unit, old) in units.iter_mut().zip(&mut pairs) {
+            let Some(code) = &mut unit.terms.code else { continue };
+            let forgotten = (code.kept - old.map_or(0, |old| old.terms.kept())).clamp(0, unkept);
+            code.kept -= forgotten;
+            unkept -= forgotten;
+        }
+        part.places = part.places.rebuilt(units, prices, *per_order).into();
     }
 }
 

@@ -327,7 +327,7 @@ impl State {
             return Err(Conflict::DifferenceChanged.into());
         }
         let held = retyped.split_off(retyped_count);
-        resale::check_prices(self, held.iter().map(|part| (part.showtime, &*part.places)))?;
+        resale::check_prices(self, resale::places_of(&held))?;
         resale::check_not_own(self, &order, leaving, &held)?;
 
         let exchange = Exchange {

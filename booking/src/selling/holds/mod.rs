@@ -188,8 +188,13 @@ pub(crate) struct HoldIndex {
 /// The fields of a hold that the index depends on.
 #[derive(PartialEq)]
 pub(crate) enum HoldEntry {
-    /// Has the places if they count for a quota, again if they have a member's terms, and the extras.
-    Active(Due<HoldId>, [Option<Shared<PricedPlaces>>; 2], Option<Shared<[OrderLine]>>),
+    Active {
+        due: Due<HoldId>,
+        /// Only if they count for a quota or have a member's terms.
+        places: Option<Shared<PricedPlaces>>,
+        counts_for_quota: bool,
+        extras: Option<Shared<[OrderLine]>>,
+    },
     Ended(u64, HoldId),
 }
 
@@ -198,9 +203,10 @@ impl Index<Hold> for HoldIndex {
 
     fn entry(id: HoldId, hold: &Arc<Hold>) -> HoldEntry {
         if hold.state == HoldState::Active {
-            let counted = [hold.counts_for_quota.is_some(), hold.places.has_member_terms()];
-            let counted = counted.map(|is_counted| is_counted.then(|| hold.places.clone()));
-            return HoldEntry::Active((hold.expires_at_ms, hold.showtime, id), counted, hold.extras.0.clone());
+            let counts_for_quota = hold.counts_for_quota.is_some();
+            let places = (counts_for_quota || hold.places.has_member_terms()).then(|| hold.places.clone());
+            let (due, extras) = ((hold.expires_at_ms, hold.showtime, id), hold.extras.0.clone());
+            return HoldEntry::Active { due, places, counts_for_quota, extras };
         }
         let ended_at_ms = hold.ended_at_ms.unwrap_or(hold.expires_at_ms);
         HoldEntry::Ended(ended_at_ms.saturating_add(limits::ENDED_HOLD_KEPT_MS), id)
@@ -208,13 +214,13 @@ impl Index<Hold> for HoldIndex {
 
     fn set(&mut self, hold: &HoldEntry, is_present: bool) {
         match *hold {
-            HoldEntry::Active(due, [ref counted, ref of_member], ref extras) => {
+            HoldEntry::Active { due, ref places, counts_for_quota, ref extras } => {
                 self.deadlines.set(due, is_present);
                 self.extras.count_lines(extras.as_deref().unwrap_or_default(), is_present);
-                if let Some(places) = counted {
+                if let Some(places) = places.as_ref().filter(|_| counts_for_quota) {
                     self.by_type.count_places(due.1, places, is_present);
                 }
-                if let Some(places) = of_member {
+                if let Some(places) = places.as_ref().filter(|places| places.has_member_terms()) {
                     self.uses.count_places(due.1, places, is_present);
                 }
             }

@@ -46,8 +46,7 @@ pub(super) fn check_on_sale_with(
 
 /// As [`check_on_sale`], for those who have the earliest presale.
 pub(crate) fn check_earliest_sale(state: &State, showtime: &Showtime, now_ms: u64) -> Result<(), Rejection> {
-    let first_ms = showtime.details.presales().iter().map(|presale| presale.from_ms).min();
-    match (check_on_sale(state, showtime, now_ms), first_ms) {
+    match (check_on_sale(state, showtime, now_ms), showtime.details.first_presale_ms()) {
         (Err(Rejection::NotOnSale { from_ms: Some(general_ms) }), Some(first_ms)) if now_ms < first_ms => {
             Err(Rejection::NotOnSale { from_ms: Some(first_ms.min(general_ms)) })
         }

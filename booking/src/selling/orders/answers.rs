@@ -95,12 +95,13 @@ pub(crate) fn collect(
         set_answer(state, parts, &mut questions_asked, given_answer)?;
     }
     // Nobody can answer for every evening of a season in advance.
-    let of_package =
-        parts.iter().flat_map(|part| std::iter::repeat_n(part.places.has_shares(), part.places.count() as usize));
+    let of_package = std::cell::LazyCell::new(|| {
+        let of_part = |part: &OrderPart| std::iter::repeat_n(part.places.has_shares(), part.places.count() as usize);
+        parts.iter().flat_map(of_part).collect::<Vec<_>>()
+    });
     for asked_question in
         questions_asked.iter().filter(|asked_question| asked_question.question.required && !may_be_missing)
     {
-        let of_package: Vec<bool> = of_package.clone().collect();
         let mut numbers = tickets_at(state, parts, asked_question.event);
         numbers.retain(|(number, _)| of_package.get(usize::from(*number)) != Some(&true));
         let missing =

@@ -93,13 +93,7 @@ impl OrderDraft<'_> {
         id: PaymentId,
         request: IntentRequest,
     ) -> OnlinePayment {
-        // The shortest payment time among the order's showtimes applies.
-        let times = self
-            .parts
-            .iter()
-            .filter_map(|part| state.showtime(part.showtime))
-            .map(|showtime| showtime.details.payment_time_ms);
-        let time_ms = times.min().unwrap_or(limits::PAYMENT_TIME_MS);
+        let time_ms = payment_time_ms(state, &self.parts);
         let task = tasks::add(state, cx, self.organization, self.id, Operation::CreateIntent);
         let mut payment = OnlinePayment::new(id, cx.now_ms + time_ms, request, task);
         payment.reference = Added(state.follows(rules_version::BACKUPS).then(|| self.reference(state).into()));
@@ -166,4 +160,10 @@ impl OrderDraft<'_> {
             link: Added(None),
         }
     }
+}
+
+/// The shortest payment time among an order's showtimes applies.
+pub(crate) fn payment_time_ms(state: &State, parts: &[OrderPart]) -> u64 {
+    let showtimes = parts.iter().filter_map(|part| state.showtime(part.showtime));
+    showtimes.map(|showtime| showtime.details.payment_time_ms).min().unwrap_or(limits::PAYMENT_TIME_MS)
 }

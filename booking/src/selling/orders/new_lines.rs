@@ -22,12 +22,12 @@ use crate::state::State;
 
 /// Who sells the things in an order, and in which currency.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Seller {
+pub(crate) struct SoldBy {
     pub(super) organization: OrganizationId,
     pub(super) currency: Currency,
 }
 
-impl Seller {
+impl SoldBy {
     pub(crate) fn of(hold: &Hold) -> Self {
         Self { organization: hold.organization, currency: hold.places.currency }
     }
@@ -47,7 +47,7 @@ pub(super) fn seller(
     holds: &[Arc<Hold>],
     wanted: &NewLines,
     staff: Option<OrganizationId>,
-) -> Result<Seller, Rejection> {
+) -> Result<SoldBy, Rejection> {
     let earlier = earlier_order(state, wanted, staff)?;
     if earlier.is_some() && (!holds.is_empty() || wanted.extras.is_empty()) {
         return Err(Violation::AdditionNeedsExtras.into());
@@ -55,7 +55,7 @@ pub(super) fn seller(
     let known = holds.first().map(|hold| (hold.organization, hold.places.currency));
     if let Some((organization, currency)) = known.or(earlier.map(|order| (order.organization, order.total.currency))) {
         let is_same = wanted.currency.is_none_or(|wanted| wanted == currency);
-        return if is_same { Ok(Seller { organization, currency }) } else { Err(Violation::MixedCurrencies.into()) };
+        return if is_same { Ok(SoldBy { organization, currency }) } else { Err(Violation::MixedCurrencies.into()) };
     }
     let no_holds = Violation::WrongNumberOfHolds { max: limits::HOLDS_PER_ORDER_MAX };
     let of_fund =
@@ -64,7 +64,7 @@ pub(super) fn seller(
     let organization = staff.or(of_fund.transpose()?.map(|fund| fund.organization)).or(of_scheme);
     let is_anything = !wanted.donations.is_empty() || !wanted.memberships.is_empty() || wanted.gift.is_some();
     let (organization, currency) = organization.zip(wanted.currency).filter(|_| is_anything).ok_or(no_holds)?;
-    Ok(Seller { organization, currency })
+    Ok(SoldBy { organization, currency })
 }
 
 pub(super) fn price(
@@ -72,7 +72,7 @@ pub(super) fn price(
     holds: &[Arc<Hold>],
     wanted: &NewLines,
     staff: Option<OrganizationId>,
-    Seller { organization, currency }: Seller,
+    SoldBy { organization, currency }: SoldBy,
 ) -> Result<Vec<OrderLine>, Rejection> {
     let mut lines: Vec<OrderLine> = holds.iter().flat_map(|hold| hold.extras()).cloned().collect();
     if lines.is_empty() && *wanted == NewLines::default() {

@@ -23,7 +23,7 @@ use crate::messages;
 use crate::operations::archive::ArchiveKey;
 use crate::selling::holds::{self, Hold, HoldState};
 use crate::selling::orders::draft::OrderDraft;
-use crate::selling::orders::new_lines::{self, Seller};
+use crate::selling::orders::new_lines::{self, SoldBy};
 use crate::selling::orders::{
     Buyer, Order, OrderPart, OrderState, OrderStep, Payment, Quote, answers, lines, ownership, tickets,
 };
@@ -86,7 +86,7 @@ pub(crate) fn place_as(
     if c.organization.is_none() {
         order_holds.iter().try_for_each(|hold| presales::check_still_subscribed(state, hold))?;
     }
-    let seller @ Seller { organization, currency } = new_lines::seller(state, &order_holds, &wanted, c.organization)?;
+    let seller @ SoldBy { organization, currency } = new_lines::seller(state, &order_holds, &wanted, c.organization)?;
     if order_holds.iter().any(|h| h.places.currency != currency) {
         return Err(Violation::MixedCurrencies.into());
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::lines::{self, OrderLine};
-use super::new_lines::{self, Seller};
+use super::new_lines::{self, SoldBy};
 use super::{Buyer, OrderPart, Waiver, placing};
 use crate::command::NewLines;
 use crate::command::rejection::{Rejection, Resource, Violation};
@@ -27,14 +27,14 @@ pub struct Quote {
 
 /// The steps, in their order.
 impl Quote {
-    pub(crate) const fn new(Seller { organization, currency }: Seller, parts: Box<[OrderPart]>) -> Self {
+    pub(crate) const fn new(SoldBy { organization, currency }: SoldBy, parts: Box<[OrderPart]>) -> Self {
         Self { organization, total: Money { amount: 0, currency }, parts, waiver: None, lines: Vec::new() }
     }
 
     /// Takes the prices of the holds, and applies the promo codes that concern the whole order.
     pub(super) fn of_holds(
         state: &State,
-        seller: Seller,
+        seller: SoldBy,
         holds: &[Arc<Hold>],
         voucher: Option<&str>,
     ) -> Result<Self, Rejection> {
@@ -68,7 +68,7 @@ impl Quote {
         staff: Option<OrganizationId>,
         buyer: Option<(&Buyer, Option<CustomerId>)>,
     ) -> Result<(), Rejection> {
-        let seller = Seller { organization: self.organization, currency: self.total.currency };
+        let seller = SoldBy { organization: self.organization, currency: self.total.currency };
         self.lines = new_lines::price(state, holds, wanted, staff, seller)?;
         let buyer = buyer.map(|(buyer, customer)| (self.organization, buyer, customer));
         buying::join(state, (holds, &self.lines), buyer, &mut self.parts)
@@ -85,7 +85,7 @@ impl Quote {
 
     /// Adds up the total, unless a returned place would be sold too cheaply.
     pub(crate) fn finish(mut self, state: &State) -> Result<Self, Rejection> {
-        resale::check_prices(state, self.parts.iter().map(|part| (part.showtime, &*part.places)))?;
+        resale::check_prices(state, resale::places_of(&self.parts))?;
         self.total.amount = self.parts.iter().map(|part| part.places.total()).sum::<i64>() + lines::total(&self.lines);
         Ok(self)
     }

@@ -171,6 +171,18 @@ fn spent_credit_is_a_debt_until_it_comes_back_unless_staff_write_it_off() {
 }
 
 #[test]
+fn a_write_off_that_a_restore_has_lost_is_listed_and_can_be_entered_again() {
+    let (mut old, id) = with_credit(RULES_VERSION);
+    old.buy_with_credit("CREDIT").unwrap();
+    old.dispute(id, TICKET_PRICE, Lost);
+    let mut new = old.losing(|old| old.write_off(id, true).unwrap());
+    assert_eq!(new.listed().len(), 1);
+    assert_ne!(new.order_balance(id), old.order_balance(id));
+    new.write_off(id, true).unwrap();
+    assert_eq!(new.order_balance(id), old.order_balance(id));
+}
+
+#[test]
 fn a_refund_that_fails_because_of_a_dispute_is_not_paid_out_and_is_set_off_even_in_part() {
     let mut office = BoxOffice::new();
     let order = office.bought_online(1);

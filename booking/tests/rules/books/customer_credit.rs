@@ -193,3 +193,12 @@ fn a_buyer_is_not_shown_the_code_of_credit_that_staff_spent_during_a_merge() {
     assert_eq!([is_hidden(&office, id), is_hidden(&office, own.id)], [true, false]);
     assert_eq!(["ZJ4HZ2NWCZUD", "BEAS"].map(code_ending), ["…CZUD", "…S"]);
 }
+
+#[test]
+fn credit_that_was_given_back_before_a_restore_is_listed_and_goes_back_once() {
+    let (mut old, undo, order) = BoxOffice::after_wrong_merge();
+    let mut new = old.losing(|old| drop(old.apply(undo.clone().into_command()).unwrap()));
+    assert_eq!(new.listed().len(), 1);
+    new.apply(undo.clone().into_command()).unwrap();
+    assert_eq!((new.credit(undo.other), new.fixture.state.unpaid(SHOP, order)), (TICKET_PRICE, 4_150));
+}

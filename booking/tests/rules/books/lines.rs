@@ -5,9 +5,9 @@ use std::sync::Arc;
 use booking::catalogue::ShowtimeState;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
-    CancelOrder, ChangeHold, CollectExtras, ExchangeTickets, ExtraQuantity, LineQuantity, LostSaleDecision,
-    NewDonation, NewGift, NewLines, Pay, PayRest, PlaceHold, PlaceOrder, RefundOrder, RefundShowtime, SetExtra,
-    SetFund, WithdrawOrder,
+    CancelOrder, ChangeHold, CollectExtras, DeskPaymentInput, ExchangeTickets, ExtraQuantity, LineQuantity,
+    LostSaleDecision, NewDonation, NewGift, NewLines, Pay, PayRest, PlaceHold, PlaceOrder, RefundOrder, RefundShowtime,
+    SetDeskSettings, SetExtra, SetFund, WithdrawOrder,
 };
 use booking::finance::books::invoices::TaxRounding;
 use booking::finance::books::items::{ItemKind, TaxSum};
@@ -20,10 +20,10 @@ use booking::finance::payments::remote::GiftPurchase;
 use booking::ids::{EventId, ExtraId, FundId, GiftId, HoldId, OrderId, RefundId, ShowtimeId};
 use booking::limits::DAY_MS;
 use booking::selling::extras::{ExtraDetails, Variant};
-use booking::selling::orders::{Buyer, Order, OrderState};
+use booking::selling::orders::{Buyer, Order, OrderState, Payment};
 use booking::{Added, Payload, Rejection};
 
-use super::{BoxOffice, PLAN, SHOW, TICKET_PRICE, all_by, euros};
+use super::{BoxOffice, PLAN, SHOW, TICKET_PRICE, all_by, euros, paying};
 use crate::fixture::{EXCHANGE_RULE, SHOP, empty_hold, plain_order};
 
 pub(super) const WINE: ExtraId = ExtraId(1);
@@ -476,4 +476,24 @@ fn a_voucher_that_was_sold_under_rules_10_is_a_line_too() {
     assert_eq!((order.stored_lines(), order.gift_line()), (&[][..], Some((0, 5_000))));
     office.refund(&order, &[], false).unwrap();
     assert_eq!((office.latest(order.id).kept_for(ItemKind::GiftVoucher), office.left_on("PRESENT")), (0, Some((0, 0))));
+}
+
+#[test]
+fn a_basket_is_paid_at_the_desk_in_parts_in_rounded_cash_or_at_another_register() {
+    const TOTAL: i64 = TICKET_PRICE + 2 * WINE_PRICE + 500 + 2_000;
+    let ways = [
+        (paying(&[(Method::Card, Some(5_000), ""), (Method::Cash, None, "")]), vec![5_000, TOTAL - 5_000]),
+        (DeskPaymentInput { cash_step: 100, ..all_by(Method::Cash) }, vec![8_400]),
+        (paying(&[(Method::Register, None, "R-1")]), vec![TOTAL]),
+    ];
+    for (way, taken) in ways {
+        let (mut office, uses_other_register) = (BoxOffice::with_bar(), taken == [TOTAL]);
+        office.apply(SetDeskSettings { organization: SHOP, uses_other_register }.into_command()).unwrap();
+        let (hold, lines) = (office.hold(SHOW, 1), office.full_basket());
+        let order = office.order_with(vec![hold], lines, Pay::Desk(way.into())).unwrap();
+        let Payment::Desk(paid) = &order.payment else { panic!("{order:?}") };
+        assert_eq!((order.total.amount, Vec::from_iter(paid.tenders.iter().map(|one| one.amount))), (TOTAL, taken));
+        office.refund_line(order.id, 0, Some(1)).unwrap();
+        assert_eq!(office.order_balance(order.id).owed_to_buyer, WINE_PRICE);
+    }
 }

@@ -96,6 +96,20 @@ fn the_waitlist_gets_no_offers_while_sales_are_closed() {
 }
 
 #[test]
+fn seats_that_are_set_aside_for_a_party_stay_so_while_sales_are_closed() {
+    let (mut fixture, showtime) = waitlist::sold_out();
+    for (id, quantity) in [(1, 4), (2, 1)] {
+        waitlist::join(&mut fixture, id, showtime, waitlist::preferences(quantity));
+    }
+    waitlist::refund_seats(&mut fixture, &[0, 1]);
+    fixture.must(mark(MIDNIGHT_MS, true));
+    waitlist::refund_seats(&mut fixture, &[2, 3]);
+    fixture.must(Command::OpenSales(OpenSales));
+    waitlist::advance(&mut fixture, 1_000);
+    assert_eq!([1, 2].map(|id| waitlist::offered(&fixture, id).len()), [4, 0]);
+}
+
+#[test]
 fn only_codes_that_are_newer_than_the_backup_count_as_issued_after_it() {
     let mut office = BoxOffice::new();
     let kept = office.sell(1, all_by(Method::Cash)).unwrap().tickets[0].id;

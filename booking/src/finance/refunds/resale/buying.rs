@@ -37,7 +37,7 @@ fn taken_returns<'a>(state: &State, parts: impl IntoIterator<Item = (ShowtimeId,
     taken
 }
 
-fn places_of(parts: &[OrderPart]) -> impl Iterator<Item = (ShowtimeId, &PricedPlaces)> {
+pub(crate) fn places_of(parts: &[OrderPart]) -> impl Iterator<Item = (ShowtimeId, &PricedPlaces)> {
     parts.iter().map(|part| (part.showtime, &*part.places))
 }
 

@@ -7,7 +7,7 @@
 mod buying;
 mod settling;
 
-pub(crate) use buying::{check_not_bought_back, check_not_own, check_prices, count_by_showtime};
+pub(crate) use buying::{check_not_bought_back, check_not_own, check_prices, count_by_showtime, places_of};
 pub(crate) use settling::{PlaceMove, settle};
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -51,7 +51,7 @@ pub(crate) fn settle(state: &mut State, cx: &mut Context) {
     }
     let mut resold: BTreeMap<OrderId, Vec<Ticket>> = BTreeMap::new();
     for (showtime, gains) in gains {
-        let mut taken = taken_returns(state, showtime, &gains);
+        let mut taken = first_returns(state, showtime, &gains);
         pass_on(state, cx, showtime, &gains, &mut taken);
         if state.follows(rules_version::REAL_RESALES) {
             pass_evenings_on(state, cx, showtime, &mut taken);
@@ -69,7 +69,7 @@ fn as_count(gain: i64) -> usize {
     usize::try_from(gain).unwrap_or(0)
 }
 
-fn taken_returns(state: &State, showtime: ShowtimeId, gains: &BTreeMap<TicketPlace, i64>) -> Vec<Returned> {
+fn first_returns(state: &State, showtime: ShowtimeId, gains: &BTreeMap<TicketPlace, i64>) -> Vec<Returned> {
     let first = |(place, gain): (&_, &i64)| state.returns().with_place(showtime, *place, false).take(as_count(*gain));
     gains.iter().flat_map(first).filter_map(|id| find_ticket(state, id)).collect()
 }

@@ -126,14 +126,17 @@ fn current(mut change: LostChange, restored: &State, later: &State) -> Option<Lo
             }
             true
         }
-        None if matches!(change.action, Action::SeatsReserved | Action::HoldChanged) => {
-            change.object.parse().is_ok_and(|id| later.reservation(id).is_some())
-        }
-        None => true,
+        None => !is_of_ended_reservation(&change, later),
     };
     let is_in_lost_sale =
         matches!(change.parent, Some(Parent::Order(id)) if restored.order(id).is_none()) && is_part_of_order(&change);
     (matters && !is_in_lost_sale).then_some(change)
+}
+
+fn is_of_ended_reservation(change: &LostChange, later: &State) -> bool {
+    change.steps.0.is_empty()
+        && matches!(change.action, Action::SeatsReserved | Action::HoldChanged)
+        && !change.object.parse().is_ok_and(|id| later.reservation(id).is_some())
 }
 
 impl LostLog {
@@ -176,10 +179,27 @@ impl LostLog {
         })
     }
 
+    /// The commands that are not to be repeated, except those about a reservation that has ended since.
+    fn missing(&self, later: &State) -> BTreeMap<LossTopic, u32> {
+        let mut counts = self.counts.clone();
+        let open = self.changes.iter().filter(|(_, change)| change.state == LostChangeState::Open);
+        for (_, changes) in &open.chunk_by(|((index, offset), change)| (*index, offset >> 16, change.topic)) {
+            let changes: Vec<_> = changes.map(|(_, change)| change).collect();
+            if changes.iter().all(|change| is_of_ended_reservation(change, later))
+                && let Some(count) = changes.first().and_then(|change| counts.get_mut(&change.topic))
+            {
+                *count = count.saturating_sub(1);
+            }
+        }
+        counts.retain(|_, count| *count > 0);
+        counts
+    }
+
     /// For each topic, how many commands are to be repeated, and how many are not.
     pub fn counts(&self, restored: &State, later: &State) -> BTreeMap<LossTopic, LossCount> {
-        let missing = self.counts.iter().map(|(topic, missing)| (*topic, LossCount { repeated: 0, missing: *missing }));
-        let mut counts: BTreeMap<_, _> = missing.collect();
+        let missing = self.missing(later).into_iter();
+        let mut counts: BTreeMap<_, _> =
+            missing.map(|(topic, missing)| (topic, LossCount { repeated: 0, missing })).collect();
         for one in self.current(restored, later).filter(|one| one.change.state == LostChangeState::Waiting) {
             counts.entry(one.change.topic).or_default().repeated += 1;
         }
@@ -189,7 +209,7 @@ impl LostLog {
     /// The commands that bring the restored cluster all that the log has, up to `later` at this index. The changes come
     /// before the sales, because a lost sale is already erased.
     pub fn commands(&self, restored: &State, later: &State, index: u64) -> Vec<Command> {
-        let (history, counts, has_gap) = (self.history.clone(), self.counts.clone(), self.has_gap);
+        let (history, counts, has_gap) = (self.history.clone(), self.missing(later), self.has_gap);
         let read = ChangeLostSalesSearch(SearchChange::HistoryCounted { history, index, counts, has_gap });
         let sales = restored.lost_sales_in(later).into_iter().map(AddLostSale::into_command);
         self.current(restored, later)

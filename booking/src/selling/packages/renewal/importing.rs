@@ -40,12 +40,18 @@ pub struct ImportedSubscriber {
     pub replaces: Added<Box<[TicketId]>, 12>,
 }
 
+impl ImportedSubscriber {
+    /// Whether the row names this ticket type, or none.
+    pub fn allows_type(&self, id: &str, name: &str) -> bool {
+        let wanted = self.ticket_type.trim().to_lowercase();
+        wanted.is_empty() || id.to_lowercase() == wanted || name.to_lowercase() == wanted
+    }
+}
+
 fn type_id(seating: &Seating<'_>, row: &ImportedSubscriber) -> Result<Box<str>, Rejection> {
     seating.party(&[(row.place, "")])?;
-    let wanted = row.ticket_type.trim().to_lowercase();
-    let is_named = |name: &str| wanted.is_empty() || name.to_lowercase() == wanted;
     let mut types = seating.prices_at(row.place).map(|price| &price.ticket_type);
-    let found = types.find(|one| is_named(&one.id) || is_named(&one.name));
+    let found = types.find(|one| row.allows_type(&one.id, &one.name));
     Ok(found.ok_or_else(|| Violation::RightTypeUnknown { name: row.ticket_type.clone() })?.id.clone())
 }
 

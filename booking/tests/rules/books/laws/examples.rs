@@ -214,6 +214,18 @@ fn one_price_for_all_tickets_stays_when_one_of_them_becomes_cheap() {
 }
 
 #[test]
+fn one_price_for_all_tickets_is_due_again_after_a_called_off_ticket_was_cheap_for_a_while() {
+    let mut house = house(&[[100, 20], [100, 20]]);
+    house.add_code("CODE", Some((Fixed(euros(9_000)), Per::Order)), |_| {});
+    let order = house.buy(0, &[SEAT; 2], CODE).unwrap();
+    house.cancel(0, true);
+    assert_eq!(house.swap(order, 1, &[PIT], None), Ok(45 + 20));
+    let (ticket, seat) = (*house.tickets(order).last().unwrap(), house.wanted(1, &[SEAT], None));
+    let request = house.request(Actor::Buyer, order, &[ticket], seat).unwrap();
+    assert_eq!(house.settle(request), Ok(90));
+}
+
+#[test]
 fn a_second_voucher_replaces_the_first() {
     let mut house = house(&[[100, 40]]);
     house.add_code("CODE", Some((Share(5_000), Per::Ticket)), |_| {});

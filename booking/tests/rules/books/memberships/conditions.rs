@@ -10,6 +10,7 @@ use booking::command::rejection::{Conflict, Violation};
 use booking::command::{ExchangeTickets, NewLines, NewMembership, PlaceHold, PlaceOrder, SeatType, SetResale};
 use booking::finance::refunds::choice::ChoiceDefault;
 use booking::ids::{HoldId, MembershipId, OrderId, PlanId, ShowtimeId, TicketId, VenueId};
+use booking::selling::memberships::MembershipState;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::memberships::schemes::Benefits;
 use booking::selling::orders::{Order, Ticket, TicketPlace};
@@ -18,7 +19,7 @@ use booking::{Actor, Added, Rejection};
 use super::{ACCESS, FRIENDS, FRIENDS_TICKET, JOINING, member, person};
 use crate::books::choice::call_off;
 use crate::books::exchanges::{FRIDAY, valid};
-use crate::books::transfers::BY_TRANSFER;
+use crate::books::transfers::{BY_TRANSFER, bank_credit};
 use crate::books::{BoxOffice, SHOW, TICKET_PRICE, euros};
 use crate::fixture::{self, RowSpec, SHOP, empty_hold, plain_order, plan};
 
@@ -289,4 +290,21 @@ fn a_companion_who_joins_a_price_for_two_pays_their_part_of_it() {
     let order = office.order_paid("ada", &[hold], None);
     let holds = vec![office.hold(FRIDAY, 1)];
     assert_eq!(office.exchange_for_holds(order.id, &free_first(&order)[..1], holds), Ok(2_000 + 253));
+}
+
+#[test]
+fn a_membership_that_is_paid_by_transfer_begins_when_the_money_arrives() {
+    let mut office = BoxOffice::with_friends();
+    office.enable_transfers(100);
+    let (id, (message, starts_on_request)) = (MembershipId(office.next_id()), Default::default());
+    let memberships = vec![NewMembership { id, scheme: FRIENDS, is_gift: false, message, starts_on_request }];
+    let lines = NewLines { memberships, currency: Some(euros(0).currency), ..NewLines::default() };
+    let order = OrderId(office.next_id());
+    let plain = plain_order(order, Vec::new(), person("ada"), BY_TRANSFER);
+    office.as_buyer(PlaceOrder { lines: Added(Some(lines.into())), ..plain }).unwrap();
+    assert_eq!(office.memberships()[0].state, MembershipState::Pending);
+    let credit = bank_credit(office.next_id(), office.latest(order).total.amount, &[order]);
+    office.import(vec![credit]);
+    office.advance(1);
+    assert_eq!(office.memberships()[0].state, MembershipState::Active);
 }

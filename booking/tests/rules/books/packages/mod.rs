@@ -6,15 +6,17 @@ use booking::catalogue::ShowtimeState;
 use booking::catalogue::plans::attribute::WHEELCHAIR;
 use booking::command::rejection::{Conflict, Violation};
 use booking::command::{
-    BlockPlaces, CreatePackage, DeletePackage, ExtendHold, HoldPackage, Pay, PlaceHold, RefundOrder, RefundShowtime,
-    ReleaseHold, Replaced, SetResale, SetSeasonTicket, UpdatePackage,
+    BlockPlaces, CreatePackage, DeletePackage, ExtendHold, HoldPackage, LostSaleDecision, Pay, PlaceHold, PlaceOrder,
+    RefundOrder, RefundShowtime, ReleaseHold, Replaced, SeatType, SetQueue, SetResale, SetSeasonTicket, UpdatePackage,
 };
 use booking::finance::refunds::RefundRule;
-use booking::ids::{BlockId, HoldId, PackageId, PlanId, RefundId, ShowtimeId, TicketId, VenueId};
+use booking::ids::{BlockId, HoldId, OrderId, PackageId, PlanId, RefundId, ShowtimeId, TicketId, VenueId};
 use booking::limits::DAY_MS;
 use booking::selling::exchanges::ExchangeRule;
-use booking::selling::orders::{Order, Ticket, TicketPlace};
-use booking::selling::packages::{DateFault, DateRefusal, PackageDetails, SeasonTicketState};
+use booking::selling::orders::{Buyer, Order, Ticket, TicketPlace, Waiver};
+use booking::selling::packages::{DateFault, DateRefusal, PackageDetails, PackagePrice, SeasonTicketState};
+use booking::selling::queues::Settings;
+use booking::selling::reservations::ReservationEnd;
 use booking::{Actor, Added, Payload, Rejection};
 
 use super::BoxOffice;
@@ -310,4 +312,46 @@ fn a_season_ticket_outlasts_the_archiving_of_its_order() {
     assert_eq!(office.latest(order.id).evenings(id).count(), 3);
     office.apply(SetSeasonTicket { id, organization: SHOP, is_ended: true }.into_command()).unwrap();
     assert_eq!(office.fixture.state.season_ticket(id).unwrap().state, SeasonTicketState::Ended);
+}
+
+#[test]
+fn a_package_is_not_reserved_given_away_in_part_or_sold_past_a_queue() {
+    let mut office = BoxOffice::with_package(|_| {});
+    let hold = office.hold_package(&[1]).unwrap();
+    let until = ReservationEnd::Time(office.fixture.now_ms + DAY_MS);
+    assert_eq!(office.reserve(hold, until), Err(Violation::PackageHold.into()));
+    let waiver = Added(Some(Box::new(Waiver { reason: "Press".into(), free_places: 1, waives_fees: false })));
+    let order = fixture::plain_order(OrderId(office.next_id()), vec![hold], Buyer::default(), Pay::Cash);
+    let with_free_place = PlaceOrder { organization: Some(SHOP), waiver, ..order };
+    assert_eq!(office.apply(with_free_place.into_command()), Err(Violation::PackageWithFreePlaces.into()));
+    let settings = Settings { is_on: true, ..Settings::default() };
+    office.apply(SetQueue { organization: SHOP, showtime: date(1), settings, seed: [1; 32] }.into_command()).unwrap();
+    office.clerk = Actor::Buyer;
+    assert_eq!(office.hold_package(&[2]), Err(Conflict::PackageQueued.into()));
+}
+
+#[test]
+fn a_lost_order_is_restored_with_the_packages_own_ticket_type() {
+    for has_log in [true, false] {
+        let mut old = BoxOffice::with_package(|package| {
+            let (ticket_type, name) = (Some("young".into()), "Under 30".into());
+            package.prices.push(PackagePrice { ticket_type, name, price: 6_500, ..package.prices[0].clone() });
+        });
+        let mut new = old.successor();
+        let types = vec![SeatType { seat: 1, ticket_type: "young".into() }];
+        let (wanted, pay) = (PlaceHold { types, ..old.wanted_at(0, &[1]) }, old.pay_online());
+        old.apply(HoldPackage { package: PACKAGE, wanted: wanted.clone() }.into_command()).unwrap();
+        let order = old.place_order(vec![wanted.id], pay).unwrap();
+        let paid = old.captured(&order);
+        if has_log {
+            new.read_log_of(&old);
+        } else {
+            new.read_provider(&paid, &[]);
+        }
+        new.decide_lost(order.id, LostSaleDecision::Restore).unwrap();
+        let restored = new.latest(order.id);
+        assert_eq!((prices(&restored), seats(&restored)), (vec![1_500, 2_000, 3_000], vec![1; 3]), "{has_log}");
+        let ticket_type = |order: &Order| order.tickets[0].line(order).unwrap().ticket_type;
+        assert_eq!(ticket_type(&restored), ticket_type(&old.latest(order.id)));
+    }
 }
