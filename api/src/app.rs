@@ -23,7 +23,7 @@ use crate::http::idempotency::{self, KeyedRequest};
 use crate::http::metrics::Metrics;
 use crate::http::outcome::Written;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, ensure_consistency};
+use crate::http::read_request::Consistency;
 use crate::http::response::StateView;
 use crate::http::tokens::Tokens;
 use crate::http::write_request::WriteRequest;
@@ -141,9 +141,12 @@ impl App {
         Ok(())
     }
 
-    /// Waits until this node's state is as up to date as required, and locks it for reading.
+    /// Waits until this node's state is as up to date as required, and locks it for reading. A handler that has more
+    /// to await drops the lock at once: the state is no older when it is locked again.
     pub(crate) async fn read(&self, consistency: Consistency) -> Result<StateView<'_>, Problem> {
-        ensure_consistency(self, consistency).await?;
+        if consistency == Consistency::Linearizable {
+            self.cluster.linearizable().await?;
+        }
         Ok(StateView(self.cluster.state()))
     }
 

@@ -273,7 +273,7 @@ pub(crate) async fn read(
     Id(id): Id<OrganizationId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     app.must_find(|state| state.organization(id).map(|_| ())).await?;
     let state = app.cluster.state();
     let response = brand_response(&app, &state, id).ok_or_else(|| Kind::Internal.problem())??;

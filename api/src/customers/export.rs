@@ -22,7 +22,7 @@ use super::list::select;
 use crate::app::App;
 use crate::finance::spreadsheet::{Format, attachment, locale_in_query};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::identity::accounts::confirmation;
 use crate::identity::audit;
 use crate::json::money::MoneyJson;
@@ -134,7 +134,7 @@ pub(crate) async fn read(
     app.must_have_memory()?;
     confirmation::require(&app, &request.caller, &request.headers)?;
     let consistency = query.consistency.unwrap_or(Consistency::Linearizable);
-    ensure_consistency(&app, consistency).await?;
+    app.read(consistency).await?;
     let (channel, mut reached) = (filter.consent.map(Channel::from), HashSet::new());
     let written = select(&app, organization, filter, None, move |state, found| {
         let mut count = 0;

@@ -17,7 +17,7 @@ use super::view::CustomerJson;
 use crate::app::App;
 use crate::http::pagination::ListQuery;
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::people;
 
@@ -89,7 +89,7 @@ pub(crate) async fn list(
     let organization = request.caller.authorized()?.organization;
     let filter = Filter::parse(&text.unwrap_or_default(), &["limit", "cursor", "consistency"])?;
     let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (limit, now_ms, index) = (query.limit()?, app.now_ms(), app.cluster.applied());
     let page = select(&app, organization, filter, query.after()?, move |state, found| {
         let listed: Vec<_> = (&mut *found).take(limit).collect();
@@ -121,7 +121,7 @@ pub(crate) async fn count(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let filter = Filter::parse(&text.unwrap_or_default(), &["consistency"])?;
-    ensure_consistency(&app, request.query::<ListQuery>()?.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(request.query::<ListQuery>()?.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let index = app.cluster.applied();
     let counts = select(&app, organization, filter, None, |_, found| {
         let (mut customers, mut tags) = (0, BTreeMap::new());

@@ -7,16 +7,15 @@ use booking::State;
 use booking::command::CustomerChange;
 use booking::ids::CustomerId;
 use search::customers::DuplicateReason;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::consents::ConsentJson;
 use super::view::{CustomerJson, DetailsJson, ProfileJson};
 use super::{change, find, indexes};
 use crate::app::App;
-use crate::http::pagination::ListQuery;
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::selling::memberships::view::MembershipJson;
@@ -76,16 +75,20 @@ fn open_pairs(
     DuplicatesJson { pairs: open.by_ref().take(PAIRS_MAX).collect(), more: open.next().is_some() }
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    customer: Option<CustomerId>,
+}
+
 #[utoipa::path(get, path = "/api/v1/customer-duplicates", tag = "Customers", summary = "Get possible duplicates",
     params(("customer" = Option<String>, Query, description = "Only those of this customer")),
     responses((status = 200, description = "Pairs of customers, with what they have in common", body = DuplicatesJson)))]
 pub(crate) async fn duplicates(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["customer"]).and_then(|()| query.reject_pagination())?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let (only, now_ms, at) =
-        (ListQuery::filter("customer", query.customer.as_ref())?, app.now_ms(), app.cluster.applied());
+    let (query, ListFilter { customer }) = request.list()?;
+    query.reject_pagination()?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    let (only, now_ms, at) = (customer, app.now_ms(), app.cluster.applied());
     let json = indexes::query(&app, organization, move |state, index| match only {
         Some(id) => open_pairs(state, index.duplicates_of(id), now_ms),
         None => open_pairs(state, index.duplicates(), now_ms),
@@ -121,7 +124,7 @@ pub(crate) async fn preview(
     Id((id, other)): Id<(CustomerId, CustomerId)>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let kept = find(&app, &request.caller, id).await?;
     let (now_ms, state) = (app.now_ms(), app.cluster.state());
     let [details, _] = state.merged_details(&kept, other).map_err(|rejection| Problem::rejected(&rejection, None))?;

@@ -105,7 +105,7 @@ pub(crate) async fn read(
     Id(id): Id<CustomerId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let index = app.cluster.applied();
     let (json, version) = profile(&app, &request.caller, id)?;
     Ok(ApiResponse::ok(&json)?.at_index(index).version_and_body(version))

@@ -378,7 +378,7 @@ pub(crate) async fn read(
     Id(id): Id<CustomerId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let customer = super::find(&app, &request.caller, id).await?;
     let (app, copy, organization) = (&app, app.cluster.detach(), customer.organization);
     let state = copy.state();

@@ -70,10 +70,10 @@ impl MergeStepJson {
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 pub(crate) struct UndoMergeBody {
-    /// IDs of orders and reservations since the merge that go to the one of the two who would not get them otherwise.
+    /// IDs of orders and reservations since the merge that are to go to the other of the two people.
     #[serde(rename = "move")]
     moved: Vec<String>,
-    /// Whether bookings lose the name, e-mail address and phone number of the one whose they are not.
+    /// Whether bookings lose the name, e-mail address and phone number of the other person.
     correct_contacts: bool,
     /// Whether credit goes back that an order of the other person has spent. That order then has it as `unpaid`.
     restore_credit: bool,

@@ -143,7 +143,7 @@ async fn respond(
 ) -> Result<Response, Problem> {
     let organization = request.caller.authorized()?.organization;
     confirmation::require(app, &request.caller, &request.headers)?;
-    request.ensure_consistency(app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let (copy, now_ms) = (app.cluster.detach(), app.now_ms());
     let rows = app.finance.report_pool.run(move || rows(copy.state(), organization, now_ms)).await?;
     let rows = rows.ok_or_else(|| Kind::NotFound.problem())?;

@@ -161,12 +161,8 @@ pub(super) fn tickets(source: &Source, output: &mut Output, name: &str) -> Writt
 
 pub(super) fn upcoming_tickets(source: &Source, output: &mut Output, name: &str, with_seasons: bool) -> Written {
     output.table(name, &TICKET_COLUMNS)?;
-    let upcoming = source.showtimes().filter(|showtime| match showtime.details.state {
-        ShowtimeState::Cancelled => false,
-        ShowtimeState::Postponed => true,
-        ShowtimeState::Draft | ShowtimeState::OnSale | ShowtimeState::Closed => {
-            source.now_ms < showtime.details.ends_at_ms.unwrap_or(showtime.details.starts_at_ms)
-        }
+    let upcoming = source.showtimes().filter(|showtime| {
+        showtime.details.state != ShowtimeState::Cancelled && showtime.details.is_upcoming(source.now_ms)
     });
     source.each(upcoming, |state, showtime| {
         state.orders_of_showtime(showtime.id).try_for_each(|order| {

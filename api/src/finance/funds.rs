@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::customers::activity::sums;
-use crate::http::pagination::{self, ListQuery, Page};
+use crate::http::pagination::{self, OrganizationFilter, Page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -90,8 +90,8 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
         all of their own.", params(("organization" = Option<String>, Query, description = "Needed unless you are staff")),
     responses((status = 200, description = "A page of funds", body = Page<FundJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    let (organization, is_own) = query.public_or_own(&request.caller)?;
+    let (query, filter) = request.list::<OrganizationFilter>()?;
+    let (organization, is_own) = filter.public_or_own(&request.caller)?;
     let (limit, after) = (query.limit()?, query.after::<FundId>()?);
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let all = state.funds_of(organization).filter(|fund| is_own || fund.details.is_offered);
@@ -176,7 +176,7 @@ struct TotalsJson {
     responses((status = 200, description = "The totals", body = TotalsJson)))]
 pub(crate) async fn totals(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let (index, state) = (app.cluster.applied(), Box::new(State::clone(&app.cluster.state())));
     let json = |(fund, given): (FundId, Given)| TotalJson {
         fund,

@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 
 use super::gift_vouchers::new_gift;
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, Sort, SortParam, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -274,20 +274,25 @@ pub(crate) fn view(state: &State, sale: &LostSale) -> Option<LostSaleJson> {
     })
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    state: Option<String>,
+    sort: Option<Sort>,
+}
+
 #[utoipa::path(get, path = "/api/v1/lost-sales", tag = "Holds and orders", summary = "List the sales that a restore has lost",
     params(SortParam, ("state" = Option<String>, Query, description = "`open` (the default) or `dismissed`")),
     responses((status = 200, description = "A page of lost sales", body = Page<LostSaleJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["state", "sort"])?;
-    let is_dismissed = match query.state.as_deref() {
+    let (query, ListFilter { state: wanted_state, sort }) = request.list()?;
+    let is_dismissed = match wanted_state.as_deref() {
         None | Some("open") => false,
         Some("dismissed") => true,
         Some(_) => return Err(Problem::malformed("query", "state", "expected open or dismissed")),
     };
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let sales = query.sorted(state.lost_sales(), |sale| sale.id)?;
+    let sales = query.sorted(sort, state.lost_sales(), |sale| sale.id)?;
     let wanted = sales.filter(|sale| sale.organization == organization && sale.is_dismissed == is_dismissed);
     let found = page(wanted.filter_map(|sale| view(&state, sale)), query.limit()?, |json| json.id.clone(), |json| json);
     Ok(state.ok(&found)?.with_body_etag())

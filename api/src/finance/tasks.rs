@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, Sort, SortParam, page};
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::reasons::readable;
@@ -78,6 +78,12 @@ fn view(task: &Task) -> TaskJson {
     }
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    state: Option<String>,
+    sort: Option<Sort>,
+}
+
 #[utoipa::path(get, path = "/api/v1/tasks", tag = "Holds and orders", summary = "List pending tasks",
     description = "Your organization's.",
     params(SortParam,
@@ -86,16 +92,15 @@ fn view(task: &Task) -> TaskJson {
     responses((status = 200, description = "A page of tasks", body = Page<TaskJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
+    let (query, ListFilter { state: wanted_state, sort }) = request.list()?;
     let limit = query.limit()?;
-    query.allow_only(&["state", "sort"])?;
-    let only_failing = match query.state.as_deref() {
+    let only_failing = match wanted_state.as_deref() {
         None => false,
         Some("trouble") => true,
         Some(_) => return Err(Problem::malformed("query", "state", "expected trouble")),
     };
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let tasks = query.sorted(state.tasks(TaskId(0)), |t| t.id)?;
+    let tasks = query.sorted(sort, state.tasks(TaskId(0)), |t| t.id)?;
     let visible = tasks.filter(|t| t.organization == organization && (!only_failing || t.error.is_some()));
     Ok(state.ok(&page(visible, limit, |t| t.id, |t| view(t)))?.with_body_etag())
 }

@@ -17,7 +17,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::caller::Caller;
-use crate::http::pagination::{self, ListQuery, Page, SortParam};
+use crate::http::pagination::{self, Page, Sort, SortParam};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -298,15 +298,20 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     written.created(&json(&app, written.reply, stored.as_ref().is_some_and(is_own))?)
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    state: Option<String>,
+    sort: Option<Sort>,
+}
+
 #[utoipa::path(get, path = "/api/v1/terminations", tag = "Holds and orders", summary = "List withdrawals and cancellations",
     description = "They are kept for a year after they have been dealt with.",
     params(SortParam, ("state" = Option<String>, Query, description = "`open`, which includes those with `refund_due`, or `done`")),
     responses((status = 200, description = "A page of notices", body = Page<TerminationJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["state", "sort"])?;
-    let is_open = match query.state.as_deref() {
+    let (query, ListFilter { state: wanted_state, sort }) = request.list()?;
+    let is_open = match wanted_state.as_deref() {
         None => None,
         Some(name @ ("open" | "done")) => Some(name == "open"),
         Some(_) => return Err(Problem::malformed("query", "state", "expected open or done")),
@@ -314,7 +319,7 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     let limit = query.limit()?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let all: Vec<_> = state.terminations_of(organization).collect();
-    let all = query.sorted(all.into_iter(), |one| one.id)?;
+    let all = query.sorted(sort, all.into_iter(), |one| one.id)?;
     let is_to_do = |one: &Termination| one.state == TerminationState::Open || due(&state, one).is_some();
     let all = all.filter(|one| is_open.is_none_or(|wanted| wanted == is_to_do(one)));
     let page = pagination::page(all, limit, |one| one.id, |one: &Arc<Termination>| TerminationJson::new(&state, one));
@@ -346,7 +351,7 @@ pub(crate) async fn read(
     Id(id): Id<TerminationId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     authorize(&app, &request.caller, id).await?;
     Ok(ApiResponse::ok(&json(&app, id, true)?)?.at_index(app.cluster.applied()).with_body_etag())
 }

@@ -20,7 +20,7 @@ use crate::app::App;
 use crate::http::masking::Masking;
 use crate::http::permissions::Access;
 use crate::http::problem::{Kind, Problem};
-use crate::http::router::{Route, RouteMatch};
+use crate::http::router::{Flag, Route, RouteMatch};
 use crate::http::{caller, response};
 use crate::json::time::Time;
 
@@ -43,7 +43,7 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
         None => return not_allowed(target.routes),
     };
     let is_private = target.route.is_some_and(|route| is_private(app, route, &parts));
-    let gap = archive_gap(app, &parts);
+    let gap = target.has(Flag::Archive).then(|| archive_gap(app)).flatten();
     let masking = Masking::of_request(&mut parts);
     let retry_parts = may_not_be_applied(app, &parts).then(|| Box::new(parts.clone()));
     let mut response = run(handler, Request::from_parts(parts, body), app).await;
@@ -80,14 +80,8 @@ fn is_private(app: &App, route: &Route, parts: &Parts) -> bool {
         || (parts.uri.path().starts_with("/api/") && caller::has_credentials(app, &parts.headers))
 }
 
-/// Says which orders have been given up, if the request lists, exports or erases orders.
-fn archive_gap(app: &App, parts: &Parts) -> Option<HeaderValue> {
-    let path = parts.uri.path().strip_prefix("/api/v1/")?;
-    let is_list = parts.method.is_safe()
-        && ["orders", "orders.csv", "tickets.csv", "sales", "unusual-refunds", "season-tickets"].contains(&path);
-    let is_affected = ["reports", "ledger", "months/", "customers"].iter().any(|start| path.starts_with(start));
-    let is_of_one = ["/erasures", "/pace", "/occupancy", "/first-timers"].iter().any(|end| path.ends_with(end));
-    (is_list || is_affected || is_of_one).then_some(())?;
+/// Says which orders have been given up.
+fn archive_gap(app: &App) -> Option<HeaderValue> {
     let state = app.cluster.state();
     let gaps = || state.archive_gaps().filter(|gap| gap.orders > 0).map(|gap| &gap.time_ms);
     let (from, to) = (Time(*gaps().map(RangeInclusive::start).min()?), Time(*gaps().map(RangeInclusive::end).max()?));

@@ -55,7 +55,7 @@ impl Masking {
         // Staff who cannot read orders see only those that they have bought.
         let (hides_links, hides_codes) = (caller.can_read_orders(organization), caller.is_on_page(&parts.headers));
         if hides_codes {
-            // The browser may have kept the answer that a colleague got.
+            // The `ETag` is that of the unmasked answer, which a browser may have kept from an older version.
             parts.headers.remove(header::IF_NONE_MATCH);
         }
         (hides_links || hides_codes).then_some(Self { organization, hides_links, hides_codes })

@@ -63,11 +63,6 @@ impl ReadRequest {
         Ok(self.query::<ConsistencyQuery>()?.consistency.unwrap_or(default))
     }
 
-    /// Waits as [`App::read`] does, for a handler that has more to await before it locks the state.
-    pub(crate) async fn ensure_consistency(&self, app: &App, default: Consistency) -> Result<(), Problem> {
-        ensure_consistency(app, self.consistency(default)?).await
-    }
-
     /// Whether `Accept` lists exactly this media type first. A wildcard such as `*/*` does not count.
     pub(crate) fn prefers(&self, media_type: &str) -> bool {
         let header_values = self.headers.get_all(header::ACCEPT).iter().filter_map(|v| v.to_str().ok());
@@ -107,14 +102,6 @@ pub(crate) fn query<T: DeserializeOwned>(uri: &Uri) -> Result<T, Problem> {
             None => Problem::malformed("query", "", &error.body_text()),
         }
     })
-}
-
-/// Waits until this node's state meets the given consistency.
-pub(crate) async fn ensure_consistency(app: &App, consistency: Consistency) -> Result<(), Problem> {
-    if consistency == Consistency::Linearizable {
-        app.cluster.linearizable().await?;
-    }
-    Ok(())
 }
 
 /// Whether `Accept` allows the media type. Without the header, every type is allowed.

@@ -20,7 +20,16 @@ pub(crate) struct Row {
     pub(crate) openapi: fn() -> Document,
     pub(crate) access: Access,
     pub(crate) class: Class,
+    pub(crate) flags: &'static [Flag],
     pub(crate) handler: Handler,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Flag {
+    /// The response may lack orders that were lost from the archive, and then says so in a header.
+    Archive,
+    /// It may read years of orders, or every customer, at a lower priority than sales, and so gets more time.
+    Slow,
 }
 
 /// A row of the route table, combined with the method, path and media types from its handler's `utoipa::path`
@@ -143,6 +152,10 @@ impl RouteMatch {
     /// The request's class for rate limits and metrics.
     pub fn class(self) -> Class {
         self.route.map_or(Class::Other, Route::class)
+    }
+
+    pub(crate) fn has(self, flag: Flag) -> bool {
+        self.route.is_some_and(|route| route.row.flags.contains(&flag))
     }
 
     /// Whether the request polls a queue's status. That happens thousands of times a second, so it has a fast path and

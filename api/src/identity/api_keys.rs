@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::caller::has_key_expired;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, SortParam, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -191,11 +191,10 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     responses((status = 200, description = "A page of API keys, without their secrets", body = Page<KeyJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
+    let (query, SortParam { sort }) = request.list()?;
     let limit = query.limit()?;
-    query.allow_only(&["sort"])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
-    let keys = query.sorted(state.api_keys(organization), |k| k.id)?;
+    let keys = query.sorted(sort, state.api_keys(organization), |k| k.id)?;
     Ok(state.ok(&page(keys, limit, |k| k.id, |k| key_json(&app, k)))?.with_body_etag())
 }
 

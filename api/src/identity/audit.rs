@@ -14,10 +14,10 @@ use axum::http::{HeaderValue, header};
 use axum::response::Response;
 use booking::command::{ReportAction, ReportExport};
 use booking::identity::audit::{AuditEntry, AuditLog};
-use booking::ids::{ClientId, KeyId, OrganizationId, UserId};
+use booking::ids::{ClientId, KeyId, UserId};
 use booking::{Actor, Command, Record, Request, State};
 use futures_util::stream;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
 use utoipa::ToSchema;
 
@@ -27,9 +27,9 @@ use crate::http::caller::Caller;
 use crate::http::headers::LOG_INDEX;
 use crate::http::idempotency;
 use crate::http::outcome::CommandResultExt;
-use crate::http::pagination::{ListQuery, Page};
+use crate::http::pagination::{ListQuery, OrganizationFilter, Page};
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::{self, WriteRequest};
 use crate::json::time::Time;
@@ -41,8 +41,6 @@ const SCANNED_MAX: usize = 10_000;
 const BATCH_SIZE: usize = 250;
 /// The maximum number of queued background commands. Further ones are dropped.
 const DEFERRED_MAX: usize = 1_000;
-/// The query filters that all audit lists accept.
-const FILTERS: [&str; 5] = ["actor", "action", "object", "from", "until"];
 /// How often the leader checks for expired audit entries.
 const PURGE_CHECK_INTERVAL: Duration = Duration::from_mins(10);
 const PURGE_PAUSE: Duration = Duration::from_millis(100);
@@ -97,13 +95,16 @@ pub(crate) fn actor_name(state: &State, actor: Actor) -> Option<Box<str>> {
     state.actor_name(actor).map(Into::into)
 }
 
-/// The name by which people know a user, an order or a ticket.
+/// The name by which people know a user, a customer, an order or a ticket. A season ticket has that of its order.
 pub(crate) fn object_name(state: &State, object: &str) -> Option<Box<str>> {
     if let Ok(order) = object.parse() {
         return Some(state.booking_reference(order)?.to_string().into());
     }
     if let Ok(ticket) = object.parse() {
         return Some(state.order_of_ticket(ticket)?.ticket_number(ticket).to_string().into());
+    }
+    if let Ok(season_ticket) = object.parse() {
+        return Some(state.booking_reference(state.season_ticket(season_ticket)?.order)?.to_string().into());
     }
     if let Ok(customer) = object.parse() {
         return Some(state.customer_record(customer)?.details.name.clone());
@@ -148,6 +149,15 @@ fn entry_json(entry: &AuditEntry, (actor_name, object_name, performance): Names)
     }
 }
 
+#[derive(Debug, Deserialize)]
+struct AuditQuery {
+    actor: Option<String>,
+    action: Option<String>,
+    object: Option<String>,
+    from: Option<Time>,
+    until: Option<Time>,
+}
+
 struct AuditFilter {
     log: AuditLog,
     actor: Option<String>,
@@ -175,7 +185,7 @@ fn is_actor(text: &str) -> bool {
 }
 
 impl AuditFilter {
-    fn new(log: AuditLog, query: &ListQuery) -> Result<Self, Problem> {
+    fn new(log: AuditLog, query: AuditQuery) -> Result<Self, Problem> {
         let actions: Vec<&str> = booking::identity::audit::Action::ALL.iter().map(|action| action.name()).collect();
         if query.action.as_deref().is_some_and(|names| names.split(',').any(|name| !actions.contains(&name))) {
             return Err(Problem::malformed("query", "action", &format!("expected one of {}", actions.join(", "))));
@@ -187,8 +197,8 @@ impl AuditFilter {
                 "expected the id of a user, API key or client, or node or buyer",
             ));
         }
-        let (actor, action, object) = (query.actor.clone(), query.action.clone(), query.object.clone());
-        let time_range_ms = (query.from.map_or(0, |at| at.0), query.until.map_or(u64::MAX, |at| at.0));
+        let AuditQuery { actor, action, object, from, until } = query;
+        let time_range_ms = (from.map_or(0, |at| at.0), until.map_or(u64::MAX, |at| at.0));
         Ok(Self { log, actor, action, object, time_range_ms })
     }
 
@@ -262,9 +272,8 @@ impl AuditFilter {
     responses((status = 200, description = "A page of the audit log", body = Page<AuditEntryJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let log = request.caller.authorized()?.organization.into();
-    let query: ListQuery = request.query()?;
-    query.allow_only(&FILTERS)?;
-    page_response(&app, log, &query).await
+    let (query, filter) = request.list()?;
+    page_response(&app, AuditFilter::new(log, filter)?, &query).await
 }
 
 #[utoipa::path(get, path = "/api/v1/cluster/audit", tag = "Cluster", summary = "List the cluster's audit log",
@@ -276,21 +285,18 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
         ("until" = Option<Time>, Query, description = "Before this time")),
     responses((status = 200, description = "A page of the audit log", body = Page<AuditEntryJson>)))]
 pub(crate) async fn list_any(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    page_response(&app, requested_log(&query)?, &query).await
+    let (query, filter) = query_of_any_log(&request)?;
+    page_response(&app, filter, &query).await
 }
 
-fn requested_log(query: &ListQuery) -> Result<AuditLog, Problem> {
-    let filters: Vec<&str> = FILTERS.into_iter().chain(["organization"]).collect();
-    query.allow_only(&filters)?;
-    let organization: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
-    Ok(organization.map_or(AuditLog::Cluster, AuditLog::from))
+fn query_of_any_log(request: &ReadRequest) -> Result<(ListQuery, AuditFilter), Problem> {
+    let (query, filter, OrganizationFilter { organization }) = request.list_with()?;
+    Ok((query, AuditFilter::new(organization.map_or(AuditLog::Cluster, AuditLog::from), filter)?))
 }
 
-async fn page_response(app: &App, log: AuditLog, query: &ListQuery) -> Result<ApiResponse, Problem> {
-    let filter = AuditFilter::new(log, query)?;
+async fn page_response(app: &App, filter: AuditFilter, query: &ListQuery) -> Result<ApiResponse, Problem> {
     let (limit, before) = (query.limit()?, query.after::<u64>()?);
-    ensure_consistency(app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let matched = filter.find(app, before, limit).await?;
     let items = entries_json(app, &matched.entries);
     Ok(ApiResponse::ok(&Page { items, next_cursor: matched.next.map(|number| number.to_string()) })?
@@ -330,9 +336,8 @@ pub(crate) fn csv_line(entry: &AuditEntryJson) -> String {
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
     let log = request.caller.authorized()?.organization.into();
-    let query: ListQuery = request.query()?;
-    query.allow_only(&FILTERS)?;
-    csv_response(app, log, &query).await
+    let (query, filter) = request.list()?;
+    csv_response(app, AuditFilter::new(log, filter)?, &query).await
 }
 
 #[utoipa::path(get, path = "/api/v1/cluster/audit.csv", tag = "Cluster",
@@ -345,15 +350,13 @@ pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest)
         ("until" = Option<Time>, Query, description = "Before this time")),
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export_any(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
-    let query: ListQuery = request.query()?;
-    let log = requested_log(&query)?;
-    csv_response(app, log, &query).await
+    let (query, filter) = query_of_any_log(&request)?;
+    csv_response(app, filter, &query).await
 }
 
-async fn csv_response(app: App, log: AuditLog, query: &ListQuery) -> Result<Response, Problem> {
+async fn csv_response(app: App, filter: AuditFilter, query: &ListQuery) -> Result<Response, Problem> {
     query.reject_pagination()?;
-    let filter = AuditFilter::new(log, query)?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let index = app.cluster.applied();
     let head = stream::iter([Ok(Bytes::from_static(COLUMNS.as_bytes()))]);
     // Streamed in batches. The third item of the tuple is the next cursor, or `None` at the end.

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::http::idempotency::KeyedRequest;
 use crate::http::outcome::CommandResultExt;
-use crate::http::pagination::{ListQuery, Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -86,9 +86,8 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     responses((status = 200, description = "A page of organizations", body = Page<OrganizationJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let (all, own) = (request.caller.must_have_scope(&[Scope::Cluster]).is_ok(), request.caller.organization());
-    let query: ListQuery = request.query()?;
+    let (query, NoFilter {}) = request.list()?;
     let (limit, after) = (query.limit()?, query.after::<OrganizationId>()?);
-    query.allow_only(&[])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let visible = state.organizations().filter(|o| after.is_none_or(|a| o.id > a) && (all || Some(o.id) == own));
     let view = |o: &std::sync::Arc<booking::identity::organizations::Organization>| OrganizationJson {

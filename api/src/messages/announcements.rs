@@ -16,9 +16,9 @@ use utoipa::ToSchema;
 
 use super::editor::inline_pictures;
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, SortParam, page};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::names;
@@ -171,7 +171,7 @@ pub(crate) async fn audience(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let view = app.must_find(|state| find_own_showtime(state, organization, id)).await?;
     let copy = app.cluster.detach();
     Ok(ApiResponse::ok(&counts(copy.state(), &view))?.at_index(copy.index()).with_body_etag())
@@ -358,14 +358,14 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    let (query, SortParam { sort }) = request.list()?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let limit = query.limit()?;
-    query.allow_only(&["sort"])?;
     app.must_find(|state| find_own_showtime(state, organization, id)).await?;
     let state = app.cluster.state();
-    let sent =
-        query.sorted(state.mailings_of(id), |mailing| mailing.id)?.filter(|mailing| mailing.announcement().is_some());
+    let sent = query
+        .sorted(sort, state.mailings_of(id), |mailing| mailing.id)?
+        .filter(|mailing| mailing.announcement().is_some());
     let page = page(sent, limit, |mailing| mailing.id, |mailing| mailing_json(&app, &state, mailing));
     Ok(ApiResponse::ok(&page)?.at_index(state.index()).with_body_etag())
 }

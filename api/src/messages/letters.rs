@@ -20,7 +20,7 @@ use crate::app::App;
 use crate::catalogue::images;
 use crate::finance::books::accounting::zone_of;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::LargeWriteRequest;
 use crate::json::time::Time;
@@ -204,7 +204,7 @@ struct ListQuery {
     responses((status = 200, description = "The list", body = ListJson)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let (organization, query): (_, ListQuery) = (request.caller.authorized()?.organization, request.query()?);
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (copy, worker) = (app.cluster.detach(), app.clone());
     let index = copy.index();
     let list = app.selling.order_pool.run(move || {
@@ -269,7 +269,7 @@ struct PrintQuery {
         content((String = "application/pdf"), (String = "application/octet-stream")))))]
 pub(crate) async fn print(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let (organization, PrintQuery { posted, customer }) = (request.caller.authorized()?.organization, request.query()?);
-    ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(Consistency::Linearizable).await?;
     print_envelopes(&app, organization, move |app, state| {
         let is_wanted = |letters: &[Listed<'_>]| customer.is_none_or(|id| letters.iter().any(|one| one.to.id == id));
         let all = (1..).zip(selected(app, state, organization, posted));

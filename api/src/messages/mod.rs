@@ -42,9 +42,9 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::config::Config;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, SortParam, page};
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::tokens::Tokens;
 use crate::http::write_request::WriteRequest;
@@ -169,13 +169,12 @@ pub(crate) async fn of_order(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    let (query, SortParam { sort }) = request.list()?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let limit = query.limit()?;
-    query.allow_only(&["sort"])?;
     app.must_find(|state| state.order(id).filter(|order| order.organization == organization).map(|_| ())).await?;
     let state = app.cluster.state();
-    let messages = query.sorted(state.messages_of_order(id), |message| message.id)?;
+    let messages = query.sorted(sort, state.messages_of_order(id), |message| message.id)?;
     Ok(ApiResponse::ok(&page(messages, limit, |message| message.id, |message| order_message_json(&state, message)))?
         .at_index(state.index())
         .with_body_etag())

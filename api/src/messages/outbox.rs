@@ -11,15 +11,15 @@ use booking::ids::{MessageId, OrganizationId};
 use booking::limits::MESSAGES_MAX;
 use booking::messages::{DeliveryStatus, Message};
 use composer::{Links, PlainText};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{ChannelJson, DeliveryJson, state_name};
 use crate::app::App;
 use crate::http::caller::Caller;
-use crate::http::pagination::{ListQuery, Page, Sort};
+use crate::http::pagination::{Page, Sort};
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::scan::{ScanBounds, ScanPage, scan_page};
 use crate::http::write_request::WriteRequest;
@@ -63,10 +63,17 @@ struct OutboxFilter {
     to: Option<String>,
 }
 
+#[derive(Debug, Deserialize)]
+struct OutboxQuery {
+    state: Option<String>,
+    organization: Option<OrganizationId>,
+    to: Option<String>,
+    sort: Option<Sort>,
+}
+
 impl OutboxFilter {
-    fn from_query(caller: &Caller, query: &ListQuery) -> Result<Self, Problem> {
-        query.allow_only(&["state", "organization", "to", "sort"])?;
-        let requested: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
+    fn from_query(caller: &Caller, query: &OutboxQuery) -> Result<Self, Problem> {
+        let requested = query.organization;
         let organization = if is_operator(caller) {
             requested
         } else {
@@ -104,11 +111,11 @@ fn is_operator(caller: &Caller) -> bool {
         ("sort" = Option<String>, Query, description = "`oldest` (the default) or `newest` first")),
     responses((status = 200, description = "A page of e-mails and messages", body = Page<OutboxMessageJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    let filter = OutboxFilter::from_query(&request.caller, &query)?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    let (query, asked) = request.list()?;
+    let filter = OutboxFilter::from_query(&request.caller, &asked)?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<MessageId>()?);
-    let sort = query.sort.unwrap_or_default();
+    let sort = asked.sort.unwrap_or_default();
     let next = |state: &State, after: Option<MessageId>, count: usize| -> Vec<(MessageId, Arc<Message>)> {
         let with_id = |message: &Arc<Message>| (message.id, message.clone());
         match sort {

@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::{App, random_u128};
-use crate::http::pagination::{ListQuery, Page, Sort, SortParam};
+use crate::http::pagination::{Page, Sort, SortParam};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -302,6 +302,12 @@ pub(crate) async fn bulk(AxumState(app): AxumState<App>, request: WriteRequest) 
     written.created(&BulkJson { items })
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    code: Option<String>,
+    sort: Option<Sort>,
+}
+
 #[utoipa::path(get, path = "/api/v1/vouchers", tag = "Vouchers", summary = "List vouchers",
     description = "Your organization's. A page may have fewer items than `limit`; the list ends when \
         `next_cursor` is null.",
@@ -310,19 +316,18 @@ pub(crate) async fn bulk(AxumState(app): AxumState<App>, request: WriteRequest) 
     responses((status = 200, description = "A page of vouchers", body = Page<VoucherJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
+    let (query, ListFilter { code, sort }) = request.list()?;
     let limit = query.limit()?;
-    query.allow_only(&["code", "sort"])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
-    if let Some(code) = &query.code {
+    if let Some(code) = &code {
         let found =
             Code::parse(&names::normalize_code(code)).and_then(|code| state.voucher_by_code(organization, &code));
-        let items = query.sorted(found.into_iter(), |v| v.id)?.map(|v| view(v)).collect();
+        let items = query.sorted(sort, found.into_iter(), |v| v.id)?.map(|v| view(v)).collect();
         return Ok(state.ok(&Page { items, next_cursor: None })?.with_body_etag());
     }
     // When sorting oldest first, the scan can start at the cursor.
-    let from = query.after()?.filter(|_| query.sort != Some(Sort::Newest)).unwrap_or(VoucherId(0));
-    let mut vouchers = query.sorted(state.vouchers(from), |v| v.id)?;
+    let from = query.after()?.filter(|_| sort != Some(Sort::Newest)).unwrap_or(VoucherId(0));
+    let mut vouchers = query.sorted(sort, state.vouchers(from), |v| v.id)?;
     let (mut items, mut last) = (Vec::new(), None);
     for voucher in vouchers.by_ref().take(SCANNED_MAX) {
         last = Some(voucher.id);

@@ -14,7 +14,7 @@ use crate::app::App;
 use crate::catalogue::programme::base_url;
 use crate::http::caller::Caller;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::tokens::derived::claimed_id;
 use crate::http::write_request::WriteRequest;
@@ -80,7 +80,7 @@ pub(crate) async fn read_link(
     Id(id): Id<EventId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     link_response(&app, &request.caller, id)
 }
 
@@ -130,7 +130,7 @@ fn showtime_figures(state: &State, showtime: &Showtime) -> Option<ShowtimeFigure
     responses((status = 200, description = "The figures", body = FiguresJson)))]
 pub(crate) async fn figures(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let FiguresQuery { token } = request.query()?;
-    ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(Consistency::Linearizable).await?;
     let (at, state) = (Time(app.now_ms()), app.cluster.state());
     let gone = || Kind::NotFound.detail("the link has been revoked, or was not copied completely");
     let event = event_of(&app, &state, &token).ok_or_else(gone)?;

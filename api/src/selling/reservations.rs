@@ -18,7 +18,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::finance::books::authorize_list;
-use crate::http::pagination::{ListQuery, Page};
+use crate::http::pagination::Page;
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -211,14 +211,19 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     written.created(&view.to_json())
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    showtime: Option<ShowtimeId>,
+    buyer: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/reservations", tag = "Desk and books", summary = "List reservations",
     params(("showtime" = Option<String>, Query, description = "Only for this showtime"),
         ("buyer" = Option<String>, Query, description = "Part of the name, e-mail address or phone number")),
     responses((status = 200, description = "A page of reservations", body = Page<ReservationJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let (organization, query) = authorize_list(&app, &request, &["showtime", "buyer"]).await?;
-    let showtime: Option<ShowtimeId> = ListQuery::filter("showtime", query.showtime.as_ref())?;
-    let buyer_filter = query.buyer.as_deref().map(NameQuery::new);
+    let (organization, query, ListFilter { showtime, buyer }) = authorize_list(&app, &request).await?;
+    let buyer_filter = buyer.as_deref().map(NameQuery::new);
     let next_batch = |state: &State, after: Option<HoldId>, limit: usize| {
         let from = after.map_or(HoldId(0), |after| HoldId(after.0.saturating_add(1)));
         let keyed = |reservation: &Arc<Reservation>| (reservation.hold, reservation.clone());

@@ -32,7 +32,7 @@ use crate::app::App;
 use crate::catalogue::visibility;
 use crate::http::headers;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 
 /// How long a cached snapshot is served.
@@ -124,7 +124,7 @@ impl<K: Ord + Copy, B: Clone> SnapshotCache<K, B> {
 /// The oldest log index that the snapshot for a request may have.
 pub(super) async fn required_index(app: &App, request: &ReadRequest) -> Result<u64, Problem> {
     let consistency = request.consistency(Consistency::Local)?;
-    ensure_consistency(app, consistency).await?;
+    app.read(consistency).await?;
     Ok(match consistency {
         Consistency::Linearizable => app.cluster.applied(),
         Consistency::Local => headers::min_index(&request.headers)?.unwrap_or(0),

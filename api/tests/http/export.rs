@@ -222,6 +222,35 @@ async fn the_page_of_a_running_payment_is_left_out() {
 }
 
 #[tokio::test]
+async fn an_exchange_is_exported_with_its_new_ticket_and_without_its_payment_page() {
+    use crate::selling::exchanges::{friday, paid_order};
+    let shop = crate::finance::payments::Shop::start(std::sync::Arc::new(raft::SystemClock)).await;
+    let (node, (token, path, order)) = (&shop.node, paid_order(&shop).await);
+    let rule = json!({"exchanges": {"until_minutes_before_start": 60, "fee": 0}});
+    node.staff("PATCH", &format!("/api/v1/events/{}", shop.fixture.event), &rule).await.expect(200);
+    let holds = format!("/api/v1/showtimes/{}/holds", friday(node, &shop.fixture, 5_300).await);
+    let hold = node.buyer("POST", &holds, &json!({"places": ["1-2"]})).await.expect(201);
+    let body = json!({"tickets": [id(&order["tickets"][0])], "holds": [id(&hold)], "payment": {"method": "mock"}});
+    let both = [("x-hold-token", &*format!("{token}, {}", hold["token"].as_str().unwrap()))];
+    let payment =
+        node.request("POST", &format!("{path}/exchanges"), &both, &body).await.expect(201)["exchange_payment"].take();
+    let export = async || unzip(node.staff("GET", &path_of(&organization(node).await), &Value::Null).await.body);
+    let seats = |files: &Files| {
+        Vec::from_iter(rows(files, "single-tickets.csv").iter().map(|row| row["Seat ID"].replace('\'', "")))
+    };
+    let (exchange, total) = (id(&payment).replace("exc_", "ord_"), json!({"amount": 800}));
+    let paid = json!({"id": exchange, "organization": order["organization"], "total": total});
+    shop.send_webhook(&paid, "created").await.expect(200);
+    let page = |order: &Value| order["exchange_payment"]["payment"]["page"].is_string();
+    assert!(page(&node.staff("GET", &path, &Value::Null).await.expect(200)));
+    let unpaid = export().await;
+    assert_eq!(seats(&unpaid), ["1-1"]);
+    assert!(!page(&json(&unpaid, "orders.json")[0]));
+    shop.send_webhook(&paid, "captured").await.expect(200);
+    assert_eq!(seats(&export().await), ["1-2"]);
+}
+
+#[tokio::test]
 async fn it_has_packages_season_tickets_and_rights_without_their_codes() {
     let node = Node::start().await;
     let season = crate::selling::packages::Season::create(&node, &Fixture::build(&node).await).await;

@@ -30,6 +30,7 @@ pub(crate) async fn check_leader(node: Arc<Node>, peer: u64) {
         return;
     }
     // In openraft, a transfer to any node but this one only ends this node's lease for that vote.
+    // Heartbeats do not renew it, so a refusal by a firewall can cause a needless election, though it loses no data.
     drop(core.raft.handle_transfer_leader(TransferLeaderRequest::new(vote, peer, None)).await);
     // The voters take turns, so that they do not unseat each other.
     let me = node.own_ids().node_id;

@@ -525,9 +525,17 @@ impl<'a> OrderContext<'a> {
             let link = Some((self.texts.buttons.show_ticket, self.ticket_link(first)));
             EmailContent { link, ..self.ticket_content(name, concerns) }
         };
+        let evenings = || self.order.tickets.iter().filter(|ticket| self.order.share_of(ticket).is_some());
+        let keeps_card = is_for_buyer
+            && change.kind == ScheduleChange::Cancelled
+            && evenings().any(concerns)
+            && evenings().any(|one| one.is_valid() && !concerns(one));
+        let (heading, card_stays) = (self.texts.termination.subscription, self.texts.season.card_stays);
+        let card = keeps_card.then(|| Section { heading, lines: vec![card_stays.to_owned()], link: None });
         if let Some(choice) = view.showtime.choice.as_ref().filter(|_| is_for_buyer) {
-            return Some(self.with_choice(content, view, choice));
+            return Some(EmailContent { refunds: card, ..self.with_choice(content, view, choice) });
         }
+        content.refunds = content.refunds.take().or(card);
         if is_for_buyer && view.showtime.choice_withdrawn.is_some() && view.showtime.refunding.is_none() {
             content.refunds = Some(self.withdrawn_choice(content.refunds.take()));
         }

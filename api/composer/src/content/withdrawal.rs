@@ -29,7 +29,13 @@ impl OrderContext<'_> {
     pub(super) fn withdrawal_card(&self) -> Card {
         let texts = &self.texts.withdrawal;
         let link = Some(self.withdrawal_link(&self.order));
-        Card { title: texts.title.to_owned(), lines: vec![texts.right.to_owned()], link, ..Card::default() }
+        Card {
+            title: texts.title.to_owned(),
+            lines: vec![texts.right.to_owned()],
+            link,
+            button: Some(texts.title),
+            ..Card::default()
+        }
     }
 
     fn withdrawal_link(&self, order: &Order) -> String {
@@ -59,7 +65,11 @@ impl OrderContext<'_> {
         let orders = self.state.orders_in_withdrawal_period(to);
         let cards: Vec<Card> = orders
             .filter(|order| order.organization == self.order.organization)
-            .map(|order| Card { link: Some(self.withdrawal_link(order)), ..self.contract_card(order) })
+            .map(|order| Card {
+                link: Some(self.withdrawal_link(order)),
+                button: Some(self.texts.withdrawal.title),
+                ..self.contract_card(order)
+            })
             .collect();
         (!cards.is_empty()).then(|| EmailContent {
             subject: texts.subject.to_owned(),

@@ -190,6 +190,17 @@ mod tests {
     }
 
     #[test]
+    fn dates_that_do_not_fit_on_a_card_follow_on_more_pages() {
+        let pages = |count: usize| {
+            let dates = (0..count).map(|nth| Block::Heading(format!("Date {nth}"))).collect();
+            let card = PrintedTicket { dates, notes: Vec::new(), ..printed_ticket("Mondays") };
+            let file = render(&Fonts::load(None), vec![(card, QrMatrix::encode("USHER1:0").unwrap())]).unwrap();
+            String::from_utf8_lossy(&file).matches("/MediaBox").count()
+        };
+        assert!(pages(3) == 1 && pages(60) > 1, "{} and {}", pages(3), pages(60));
+    }
+
+    #[test]
     fn transliterated_ticket_links_to_the_original() {
         let fonts = Fonts::load(None);
         let terms = |title: &str| {

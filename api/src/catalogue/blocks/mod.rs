@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::outcome::CommandResultExt;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, SortParam, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -134,13 +134,12 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
+    let (query, SortParam { sort }) = request.list()?;
     let limit = query.limit()?;
-    query.allow_only(&["sort"])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let showtime_view = ShowtimeView::current(&state, showtime).filter(|h| h.showtime.organization == organization);
     let showtime_view = showtime_view.ok_or_else(|| Kind::NotFound.problem())?;
-    let blocks = query.sorted(state.blocks_of(showtime), |b| b.id)?;
+    let blocks = query.sorted(sort, state.blocks_of(showtime), |b| b.id)?;
     Ok(state.ok(&page(blocks, limit, |b| b.id, |b| block_json(b, &showtime_view)))?.with_body_etag())
 }
 

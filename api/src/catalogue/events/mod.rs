@@ -18,9 +18,9 @@ use crate::catalogue::events::questions::QuestionJson;
 use crate::catalogue::images::{self, EventImageBody};
 use crate::catalogue::programme::address::event_path;
 use crate::catalogue::visibility;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, Sort, SortParam, page};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::{LargeWriteRequest, WriteRequest};
 use crate::http::{conditional, patch};
@@ -271,21 +271,25 @@ pub(crate) async fn create(
     Ok(written.created(&event_json(event, intervals, &app.cluster.state()))?.version(event.version))
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    organization: Option<OrganizationId>,
+    sort: Option<Sort>,
+}
+
 #[utoipa::path(get, path = "/api/v1/events", tag = "Catalogue", summary = "List events",
     params(SortParam,
         ("organization" = Option<String>, Query, description = "Only of this organization")),
     responses((status = 200, description = "A page of events", body = Page<EventJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    let (query, ListFilter { organization, sort }) = request.list()?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let limit = query.limit()?;
-    let organization: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
-    query.allow_only(&["organization", "sort"])?;
     let is_public = request.caller.catalogue_organization().is_none();
     let key = (is_public && query.consistency.is_none()).then(|| request.uri.to_string());
     let make = async {
         let state = app.cluster.state();
-        let visible = query.sorted(state.events(), |e| e.id)?.filter(|e| {
+        let visible = query.sorted(sort, state.events(), |e| e.id)?.filter(|e| {
             organization.is_none_or(|o| e.organization == o) && visibility::lists_event(&request.caller, e)
         });
         let response = ApiResponse::ok(&page(visible, limit, |e| e.id, |e| event_json(e, *e.intervals, &state)))?;

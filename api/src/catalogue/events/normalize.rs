@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::catalogue::visibility;
-use crate::http::pagination::{ListQuery, Page};
+use crate::http::pagination::{NoFilter, Page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -138,7 +138,7 @@ pub(crate) struct CategoryJson {
     description = "All categories of the events you can list, in alphabetical order. Without `limit`, all are returned.",
     responses((status = 200, description = "The categories", body = Page<CategoryJson>)))]
 pub(crate) async fn categories(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
+    let (query, NoFilter {}) = request.list()?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let mut all: BTreeMap<String, (&str, usize)> = BTreeMap::new();
     for event in state.events().filter(|e| visibility::lists_event(&request.caller, e)) {

@@ -23,7 +23,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, SortParam, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -261,11 +261,10 @@ pub(crate) async fn create(
     responses((status = 200, description = "A page of images", body = Page<ImageJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
+    let (query, SortParam { sort }) = request.list()?;
     let limit = query.limit()?;
-    query.allow_only(&["sort"])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
-    let own_images = query.sorted(state.images(), |i| i.id)?.filter(|i| i.organization == organization);
+    let own_images = query.sorted(sort, state.images(), |i| i.id)?.filter(|i| i.organization == organization);
     Ok(state.ok(&page(own_images, limit, |i| i.id, |i| view(i, state.image_style(i.id))))?.with_body_etag())
 }
 

@@ -28,7 +28,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::catalogue::visibility;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, SortParam, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -251,12 +251,11 @@ pub(crate) async fn list(
     Id(venue): Id<VenueId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
+    let (query, SortParam { sort }) = request.list()?;
     let limit = query.limit()?;
-    query.allow_only(&["sort"])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     visibility::venue(&state, &request.caller, venue).ok_or_else(|| Kind::NotFound.problem())?;
-    let visible = query.sorted(state.plans(), |p| p.id)?.filter(|p| {
+    let visible = query.sorted(sort, state.plans(), |p| p.id)?.filter(|p| {
         p.venue == venue
             && (request.caller.can_see_unpublished(p.organization) || visibility::plan_is_public(&state, p.id))
     });

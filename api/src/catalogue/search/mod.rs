@@ -27,7 +27,7 @@ use crate::catalogue::showtimes::ShowtimeStateJson;
 use crate::catalogue::visibility;
 use crate::http::caller::Caller;
 use crate::http::problem::{Kind as ProblemKind, Problem};
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
@@ -296,7 +296,7 @@ async fn parameters(app: &App, request: &ReadRequest) -> Result<Vec<(String, Str
         }
     }
     if consistency == Some(Consistency::Linearizable) {
-        ensure_consistency(app, Consistency::Linearizable).await?;
+        app.read(Consistency::Linearizable).await?;
         min_index = min_index.max(Some(app.cluster.applied()));
     }
     let deadline = Instant::now() + CATCH_UP_TIMEOUT;

@@ -20,9 +20,9 @@ use crate::app::App;
 use crate::catalogue::events::EventStateJson;
 use crate::catalogue::visibility;
 use crate::http::caller::Caller;
-use crate::http::pagination::{ListQuery, Page};
+use crate::http::pagination::Page;
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::scan::{ScanBounds, ScanPage, scan_page};
 use crate::json::money::MoneyJson;
@@ -130,13 +130,22 @@ fn states(names: &str) -> Result<Vec<ShowtimeStateJson>, Problem> {
     names.split(',').map(read).collect()
 }
 
+#[derive(Debug, Deserialize)]
+struct ShowtimeQuery {
+    organization: Option<OrganizationId>,
+    event: Option<EventId>,
+    venue: Option<VenueId>,
+    state: Option<String>,
+    from: Option<Time>,
+    until: Option<Time>,
+}
+
 impl ShowtimeFilter {
-    fn from_query(query: &ListQuery) -> Result<Self, Problem> {
-        query.allow_only(&["organization", "event", "venue", "state", "from", "until"])?;
+    fn from_query(query: &ShowtimeQuery) -> Result<Self, Problem> {
         Ok(Self {
-            organization: ListQuery::filter("organization", query.organization.as_ref())?,
-            event: ListQuery::filter("event", query.event.as_ref())?,
-            venue: ListQuery::filter("venue", query.venue.as_ref())?,
+            organization: query.organization,
+            event: query.event,
+            venue: query.venue,
             states: query.state.as_deref().map(states).transpose()?,
             start_range_ms: (query.from.map_or(0, |at| at.0), query.until.map_or(u64::MAX, |at| at.0)),
         })
@@ -168,10 +177,10 @@ impl ShowtimeFilter {
         ("until" = Option<Time>, Query, description = "Only starting before this time")),
     responses((status = 200, description = "A page of showtimes", body = Page<ListedShowtimeJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    let (query, asked) = request.list()?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<ListCursor>()?);
-    let filter = ShowtimeFilter::from_query(&query)?;
+    let filter = ShowtimeFilter::from_query(&asked)?;
     let (from_ms, until_ms) = filter.start_range_ms;
     let owner = filter.owner(&app.cluster.state());
     let next = |state: &State, after: Option<ListCursor>, most: usize| {

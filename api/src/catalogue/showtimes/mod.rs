@@ -18,7 +18,7 @@ use crate::catalogue::programme::tickets::TicketsLeft;
 use crate::catalogue::venues::check_zone;
 use crate::catalogue::visibility;
 use crate::http::outcome::CommandResultExt;
-use crate::http::pagination::{ListQuery, Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -400,9 +400,8 @@ pub(crate) async fn list(
     Id(event): Id<EventId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
+    let (query, NoFilter {}) = request.list()?;
     let (limit, after) = (query.limit()?, query.after::<ShowtimeId>()?);
-    query.allow_only(&[])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     visibility::event(&state, &request.caller, event).ok_or_else(|| Kind::NotFound.problem())?;
     let now_ms = app.now_ms();

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::catalogue::visibility;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, Sort, SortParam, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -138,18 +138,22 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     Ok(written.created(&view(&app.cluster.state(), venue))?.version(venue.version))
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    organization: Option<OrganizationId>,
+    sort: Option<Sort>,
+}
+
 #[utoipa::path(get, path = "/api/v1/venues", tag = "Catalogue", summary = "List venues",
     params(SortParam,
         ("organization" = Option<String>, Query, description = "Only of this organization")),
     responses((status = 200, description = "A page of venues", body = Page<VenueJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
+    let (query, ListFilter { organization: organization_filter, sort }) = request.list()?;
     let limit = query.limit()?;
-    let organization_filter: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
-    query.allow_only(&["organization", "sort"])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let public = visibility::public_venues(&state);
-    let visible = query.sorted(state.venues(), |v| v.id)?.filter(|v| {
+    let visible = query.sorted(sort, state.venues(), |v| v.id)?.filter(|v| {
         organization_filter.is_none_or(|o| v.organization == o)
             && (public.contains(&v.id) || request.caller.can_see_unpublished(v.organization))
     });

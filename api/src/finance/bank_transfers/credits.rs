@@ -185,17 +185,22 @@ pub(crate) fn view(state: &State, credit: &Credit) -> CreditJson {
     }
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    state: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/bank-credits", tag = "Desk and books", summary = "List bank credits, newest first",
     params(("state" = Option<String>, Query, description = "`open`: only those that are `unmatched`, `uncertain`, `short` or `to_return`")),
     responses((status = 200, description = "A page of credits", body = Page<CreditJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let (organization, query) = authorize_list(&app, &request, &["state"]).await?;
-    if query.state.as_deref().is_some_and(|state| state != "open") {
+    let (organization, query, ListFilter { state: wanted_state }) = authorize_list(&app, &request).await?;
+    if wanted_state.as_deref().is_some_and(|state| state != "open") {
         return Err(Problem::malformed("query", "state", "expected open"));
     }
     let (limit, end) = (query.limit()?, query.after()?.unwrap_or(CreditId(u128::MAX)));
     let state = app.cluster.state();
-    let credits = state.credits_before(organization, end, query.state.is_some());
+    let credits = state.credits_before(organization, end, wanted_state.is_some());
     Ok(ApiResponse::ok(&page(credits, limit, |credit| credit.id, |credit| view(&state, credit)))?
         .at_index(state.index()))
 }

@@ -17,7 +17,7 @@ use utoipa::ToSchema;
 use super::authorize_list;
 use super::tills::TaxJson;
 use crate::app::App;
-use crate::http::pagination::{Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -332,7 +332,7 @@ pub(crate) async fn of_order(
 #[utoipa::path(get, path = "/api/v1/invoices", tag = "Desk and books", summary = "List invoices, newest first",
     responses((status = 200, description = "A page of invoices and credit notes", body = Page<InvoiceJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let (organization, query) = authorize_list(&app, &request, &[]).await?;
+    let (organization, query, NoFilter {}) = authorize_list(&app, &request).await?;
     let (limit, end) = (query.limit()?, query.after()?.unwrap_or(u32::MAX));
     let state = app.cluster.state();
     let page = page(
@@ -355,7 +355,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let invoice = app.must_find(|state| state.invoice(InvoiceId { organization, sequence }).cloned()).await?;
     if request.prefers(XML) {
         let xml = documents::invoice::xml(&invoice);

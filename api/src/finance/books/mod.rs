@@ -29,28 +29,26 @@ pub(crate) mod till_postings;
 pub(crate) mod tills;
 
 use booking::ids::OrganizationId;
+use serde::de::DeserializeOwned;
 
 use crate::app::App;
 use crate::http::pagination::ListQuery;
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 
 /// Authorises a read, waits until the state is up to date, and returns the caller's organization.
 pub(crate) async fn authorize_read(app: &App, request: &ReadRequest) -> Result<OrganizationId, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     Ok(organization)
 }
 
-/// Like `authorize_read`, for a list. Rejects query filters that are not in `filters`, and also returns the parsed
-/// query.
-pub(crate) async fn authorize_list(
+/// Like `authorize_read`, for a list with the filters `F`.
+pub(crate) async fn authorize_list<F: DeserializeOwned>(
     app: &App,
     request: &ReadRequest,
-    filters: &[&str],
-) -> Result<(OrganizationId, ListQuery), Problem> {
-    let (organization, query) = (request.caller.authorized()?.organization, request.query::<ListQuery>()?);
-    query.allow_only(filters)?;
-    ensure_consistency(app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    Ok((organization, query))
+) -> Result<(OrganizationId, ListQuery, F), Problem> {
+    let (organization, (query, filter)) = (request.caller.authorized()?.organization, request.list()?);
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    Ok((organization, query, filter))
 }

@@ -27,7 +27,7 @@ use crate::app::App;
 use crate::finance::spreadsheet::locale_in_query;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 
@@ -112,7 +112,7 @@ pub(crate) async fn close(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let CloseBody { accept_warnings, entries } = request.json()?;
-    ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(Consistency::Linearizable).await?;
     let calculated = calculate(&app, organization, month).await?;
     if calculated.0.closed_month(organization, month).is_some() {
         return respond(&app, organization, month).await;
@@ -133,7 +133,7 @@ pub(crate) async fn close(
     }
     let result = app.propose(&request, organization, CloseMonth { organization, report }).await?;
     result.accepted()?;
-    ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(Consistency::Linearizable).await?;
     Ok(respond(&app, organization, month).await?.with_result(&result))
 }
 
@@ -149,7 +149,7 @@ pub(crate) async fn download(
 ) -> Result<Response, Problem> {
     let (organization, query) = (request.caller.authorized()?.organization, request.query::<DownloadQuery>()?);
     let locale = locale_in_query(query.language.as_deref())?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let calculated = calculate(&app, organization, month).await?;
     let (fonts, now_ms) = (Arc::clone(&app.selling.fonts), app.now_ms());
     let write = move || {

@@ -167,6 +167,7 @@ fn receipt_json<'a>(state: &'a State, receipt: &'a Receipt) -> ReceiptJson<'a> {
     let is_by_staff = posting.is_some_and(|posting| !state.is_own_purchase(posting));
     let order = posting.and_then(|posting| posting.kind.order());
     let sold = order.and_then(|order| state.order(order)?.parts.get(receipt.parts.clone())).unwrap_or_default();
+    // A showtime with orders cannot be deleted, so the parts always have their receipt.
     let sold = places::receipt_of_parts(state, receipt.currency, sold);
     let (reductions, fees_waived) = sold.map(|sold| (sold.reductions, sold.fees_waived)).unwrap_or_default();
     ReceiptJson {

@@ -19,7 +19,7 @@ use super::tills::FlowJson;
 use crate::app::App;
 use crate::finance::spreadsheet::{Format, attachment, download, locale_in_query};
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::time::Time;
 
@@ -396,7 +396,7 @@ impl ReportQuery {
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
     let (organization, query) = (request.caller.authorized()?.organization, request.query::<ReportQuery>()?);
     let (period, locale) = (query.period()?, locale_in_query(query.language.as_deref())?);
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (state, index) = ledger_at(&app, query.index)?;
     let write = move || {
         let report = query.report(&state, organization, index, &period, locale);
@@ -435,7 +435,7 @@ pub(crate) async fn journal(AxumState(app): AxumState<App>, request: ReadRequest
         return Err(Problem::malformed("query", "format", "expected csv or xlsx"));
     }
     let (period, locale) = (query.period()?, locale_in_query(query.language.as_deref())?);
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (state, index) = ledger_at(&app, query.index)?;
     let name = query.file_name("journal", index);
     let export = JournalExport { state, organization, index, period, locale };

@@ -14,7 +14,7 @@ use super::tenders::{TenderBody, check_role, tendering};
 use crate::app::App;
 use crate::finance::gift_vouchers;
 use crate::finance::refunds::unusual;
-use crate::http::pagination::{Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -98,7 +98,7 @@ pub(crate) async fn list_orders(
     request: &ReadRequest,
     ids: impl Fn(&State, OrganizationId, OrderId, usize) -> Vec<OrderId>,
 ) -> Result<ApiResponse, Problem> {
-    let (organization, query) = authorize_list(app, request, &[]).await?;
+    let (organization, query, NoFilter {}) = authorize_list(app, request).await?;
     let from = query.after::<OrderId>()?.map_or(OrderId(0), |after| OrderId(after.0.saturating_add(1)));
     let limit = query.limit()?;
     let (with_showtimes, index) = {

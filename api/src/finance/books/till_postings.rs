@@ -8,7 +8,7 @@ use booking::finance::books::tenders::Method;
 use booking::ids::{GiftId, OrderId, TillId};
 use documents::labels;
 use documents::spreadsheet::Locale;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::authorize_list;
@@ -73,7 +73,7 @@ fn posting_json<'a>(state: &'a State, id: PostingId, posting: &'a Posting, local
         id: id.to_string(),
         at: Time(id.at_ms),
         label: label(posting, locale),
-        reversal: posting.correction.is_some() && !matches!(posting.kind, PostingKind::MethodChanged(_)),
+        reversal: posting.is_reversal(),
         reversed: manual.as_ref().is_some_and(|manual| manual.is_reversed),
         correctable_float: posting.kind == PostingKind::Float && manual.is_some_and(|manual| !manual.is_reversed),
         reason: posting.correction.as_ref().map(|correction| &*correction.reason),
@@ -86,6 +86,11 @@ fn posting_json<'a>(state: &'a State, id: PostingId, posting: &'a Posting, local
     }
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    language: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/tills/{till}/postings", tag = "Desk and books",
     summary = "List a till's sales and other postings, newest first",
     params(("language" = Option<String>, Query, description = "The language of the labels")),
@@ -95,11 +100,11 @@ pub(crate) async fn list(
     Id(till): Id<TillId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    let (organization, query) = authorize_list(&app, &request, &["language"]).await?;
+    let (organization, query, ListFilter { language }) = authorize_list(&app, &request).await?;
     super::tills::must_be_own(&app, &request.caller, till).await?;
     let not_a_cursor = || Problem::malformed("query", "cursor", "this is not a cursor of this list");
     let end = query.after::<String>()?.map(|text| PostingId::parse(organization, &text).ok_or_else(not_a_cursor));
-    let (end, limit, locale) = (end.transpose()?, query.limit()?, locale_in_query(query.language.as_deref())?);
+    let (end, limit, locale) = (end.transpose()?, query.limit()?, locale_in_query(language.as_deref())?);
     let state = app.cluster.state();
     state.till(till).filter(|till| till.organization == organization).ok_or_else(|| Kind::NotFound.problem())?;
     let postings = state.postings_of_till(till, end);

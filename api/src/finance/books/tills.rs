@@ -321,15 +321,20 @@ pub(crate) async fn read(
     Ok(ApiResponse::ok(&till_json(&state, till))?.at_index(state.index()))
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    state: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/tills", tag = "Desk and books", summary = "List tills, newest first",
     params(("state" = Option<String>, Query, description = "`open`, or `closed` (by closing number)")),
     responses((status = 200, description = "A page of tills", body = Page<TillJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let (organization, query) = authorize_list(&app, &request, &["state"]).await?;
+    let (organization, query, ListFilter { state: wanted_state }) = authorize_list(&app, &request).await?;
     let (limit, end) = (query.limit()?, query.after()?.unwrap_or(TillId(u128::MAX)));
     let state = app.cluster.state();
     let is_own = |till: &&std::sync::Arc<Till>| request.caller.may_use_till_of(till.clerk);
-    let tills: Vec<_> = match query.state.as_deref() {
+    let tills: Vec<_> = match wanted_state.as_deref() {
         None => state.tills_before(organization, end).filter(is_own).take(limit + 1).collect(),
         Some("open") => state.open_tills(organization).filter(|till| till.id < end && is_own(till)).collect(),
         Some("closed") => {

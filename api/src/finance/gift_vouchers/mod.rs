@@ -180,14 +180,19 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     written.created(&gift_json(&written.reply, 0))
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    code: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/gift-vouchers", tag = "Desk and books", summary = "List gift vouchers, newest first",
     params(("code" = Option<String>, Query, description = "Only the one with this code, with or without its hyphens")),
     responses((status = 200, description = "A page of vouchers", body = Page<GiftJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let (organization, query) = authorize_list(&app, &request, &["code"]).await?;
+    let (organization, query, ListFilter { code }) = authorize_list(&app, &request).await?;
     let (limit, end) = (query.limit()?, query.after()?.unwrap_or(GiftId(u128::MAX)));
     let state = app.cluster.state();
-    let gifts: Vec<_> = match &query.code {
+    let gifts: Vec<_> = match &code {
         Some(code) => state.gift_by_code(organization, &names::normalize_code(code)).into_iter().collect(),
         None => state.gifts_before(organization, end).take(limit + 1).collect(),
     };

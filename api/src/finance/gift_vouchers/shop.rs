@@ -96,7 +96,7 @@ pub(crate) async fn offer(
     Id(id): Id<OrganizationId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let now_ms = app.now_ms();
     let state = app.cluster.state();
     let found = state.organization(id).zip(state.gift_shop(id).filter(|shop| shop.is_offered));

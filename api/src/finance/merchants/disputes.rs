@@ -5,11 +5,11 @@ use booking::State;
 use booking::command::WriteOffChargeback;
 use booking::finance::merchants::disputes::{Dispute, DisputeState};
 use booking::ids::OrderId;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, Sort, SortParam, page};
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -87,6 +87,12 @@ fn repaid_twice(state: &State, id: OrderId) -> Option<MoneyJson> {
     (amount > 0).then(|| MoneyJson::new(amount, order.total.currency))
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    state: Option<String>,
+    sort: Option<Sort>,
+}
+
 #[utoipa::path(get, path = "/api/v1/disputes", tag = "Holds and orders", summary = "List orders with disputes",
     params(SortParam,
         ("state" = Option<String>, Query, description = "`open`: with an undecided dispute. `to_do`: also those with a \
@@ -95,18 +101,17 @@ fn repaid_twice(state: &State, id: OrderId) -> Option<MoneyJson> {
     responses((status = 200, description = "A page of orders", body = Page<DisputedJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
+    let (query, ListFilter { state: wanted_state, sort }) = request.list()?;
     let limit = query.limit()?;
-    query.allow_only(&["state", "sort"])?;
-    let only_open = match query.state.as_deref() {
+    let only_open = match wanted_state.as_deref() {
         None => false,
         Some("open" | "to_do") => true,
         Some(_) => return Err(Problem::malformed("query", "state", "expected open or to_do")),
     };
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let orders: Vec<_> = state.disputed_orders(organization, OrderId(0)).collect();
-    let orders = query.sorted(orders.into_iter(), |(order, _)| *order)?;
-    let with_lost = query.state.as_deref() == Some("to_do");
+    let orders = query.sorted(sort, orders.into_iter(), |(order, _)| *order)?;
+    let with_lost = wanted_state.as_deref() == Some("to_do");
     let orders = orders.filter(|(order, all)| {
         !only_open
             || all.iter().any(|dispute| dispute.state.is_open())

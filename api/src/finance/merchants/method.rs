@@ -69,6 +69,9 @@ pub(crate) struct MethodJson<'a> {
     test: bool,
     /// Whether the organization offers bank transfers. A hold may still be too close to its showtime for one.
     transfer: bool,
+    /// With `transfer`: a showtime that begins in fewer days than this cannot be paid by transfer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    transfer_days: Option<u16>,
     /// Whether nothing can be booked, because the cluster was restored or replaced.
     sales_closed: bool,
 }
@@ -76,10 +79,12 @@ pub(crate) struct MethodJson<'a> {
 impl<'a> MethodJson<'a> {
     pub(crate) fn new(app: &'a App, state: &State, organization: OrganizationId) -> Self {
         let online = online(app, state, organization);
+        let account = state.bank_account(organization).filter(|account| account.is_offered);
         Self {
             test: online.as_ref().is_some_and(|found| found.is_test),
             method: online.map(|found| found.method),
-            transfer: state.bank_account(organization).is_some_and(|account| account.is_offered),
+            transfer: account.is_some(),
+            transfer_days: account.map(|account| u16::from(account.days) + u16::from(account.grace_days)),
             sales_closed: state.are_sales_closed(),
         }
     }
@@ -93,7 +98,7 @@ pub(crate) async fn read(
     Id(id): Id<OrganizationId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     app.must_find(|state| state.organization(id).map(|_| ())).await?;
     let state = app.cluster.state();
     let json = MethodJson::new(&app, &state, id);

@@ -197,7 +197,7 @@ async fn check_account(app: &App, organization: OrganizationId, account: &Accoun
     responses((status = 200, description = "The settings, without any key", body = SettingsJson)))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     view(&app, organization)
 }
 

@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::finance::books::period::Period;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
@@ -170,7 +170,7 @@ pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -
     if (time_ms.end - time_ms.start) / limits::DAY_MS > DAYS_MAX {
         return Err(Kind::RuleViolated.detail(format!("the period must have 1 to {DAYS_MAX} days")));
     }
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let copy = app.cluster.detach();
     let index = copy.index();
     let find = move || {

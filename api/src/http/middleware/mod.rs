@@ -23,7 +23,7 @@ use crate::http::headers::{LOG_INDEX, REQUEST_ID, log_index, min_index};
 use crate::http::metrics::Class;
 use crate::http::problem::{Kind, Problem};
 use crate::http::request_context::RequestContext;
-use crate::http::router::RouteMatch;
+use crate::http::router::{Flag, RouteMatch};
 use crate::http::unread_body::{self, UnreadBody};
 use crate::http::write_request::upload_time;
 use crate::http::{compression, conditional, dispatch};
@@ -128,21 +128,6 @@ fn track_body(request: Request) -> (Request, UnreadBody) {
     (Request::from_parts(parts, body), unread_body)
 }
 
-/// These may read years of orders, or every customer, at a lower priority than sales.
-const REPORT_PATHS: [&str; 12] = [
-    "/api/v1/reports",
-    "/api/v1/events/{event}/pace",
-    "/api/v1/events/{event}/occupancy",
-    "/api/v1/events/{event}/first-timers",
-    "/api/v1/unusual-refunds",
-    "/api/v1/ledger",
-    "/api/v1/sales",
-    "/api/v1/months/{month}",
-    "/api/v1/months/{month}/download",
-    "/api/v1/customer-export",
-    "/api/v1/letters/pdf",
-    "/api/v1/packages/{package}/letters",
-];
 const REPORT_TIMEOUT: Duration = Duration::from_mins(10);
 
 /// How long a request may take, including the upload of its body.
@@ -151,7 +136,7 @@ fn request_timeout(app: &App, route: RouteMatch, request: &Request) -> Duration 
     if route.class() == Class::Cluster {
         return Duration::MAX;
     }
-    if REPORT_PATHS.contains(&route.path) {
+    if route.has(Flag::Slow) {
         return REPORT_TIMEOUT;
     }
     app.config.request_timeout + upload_time(request.body().size_hint().upper().unwrap_or(u64::MAX))

@@ -56,7 +56,7 @@ pub(crate) struct DataJson<'a> {
     responses((status = 200, description = "Your data", body = DataJson)))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
     let signed_in = request.caller.must_have_proved()?;
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let mut all_orders = Vec::new();
     let mut after: Option<OrderId> = None;
     loop {

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::outcome::CommandResultExt;
-use crate::http::pagination::{ListQuery, Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -33,9 +33,8 @@ fn operator_json(user: &booking::identity::accounts::User) -> OperatorJson {
 #[utoipa::path(get, path = "/api/v1/cluster/operators", tag = "Cluster", summary = "List operators",
     responses((status = 200, description = "A page of operators", body = Page<OperatorJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
+    let (query, NoFilter {}) = request.list()?;
     let (limit, after) = (query.limit()?, query.after::<UserId>()?);
-    query.allow_only(&[])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let operators = state.operators().filter(|user| after.is_none_or(|a| user.id > a));
     Ok(state.ok(&page(operators, limit, |user| user.id, |user| operator_json(user)))?.with_body_etag())

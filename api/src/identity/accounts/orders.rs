@@ -11,9 +11,9 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page};
+use crate::http::pagination::{NoFilter, Page};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::time::Time;
 use crate::selling::orders::view::{OrderJson, OrderViewer, view};
@@ -24,10 +24,9 @@ use crate::selling::orders::view::{OrderJson, OrderViewer, view};
     responses((status = 200, description = "A page of orders", body = Page<OrderJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let signed_in = request.caller.must_have_proved()?;
-    let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    let (query, NoFilter {}) = request.list()?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (limit, after) = (query.limit()?, query.after::<OrderId>()?);
-    query.allow_only(&[])?;
     let (orders, index) = orders_page(&app, &signed_in.user, after, limit + 1)?;
     let next_cursor = orders.get(limit).and(limit.checked_sub(1)).and_then(|last| orders.get(last));
     let next_cursor = next_cursor.map(|(_, order)| order.id.to_string());

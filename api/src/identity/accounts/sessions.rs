@@ -164,7 +164,7 @@ struct StatusJson {
     description = "For pages, whose scripts cannot read the session cookie. Guests get an answer too.",
     responses((status = 200, description = "Whether the request has a valid session", body = StatusJson)))]
 pub(crate) async fn status(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let email = request.caller.proved().map(|proved| proved.user.email.to_string());
     let json = StatusJson { signed_in: request.caller.signed_in().is_some(), email };
     Ok(ApiResponse::ok(&json)?.at_index(app.cluster.applied()))

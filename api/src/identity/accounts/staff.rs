@@ -15,9 +15,9 @@ use crate::app::App;
 use crate::catalogue::programme::base_url;
 use crate::http::caller::Caller;
 use crate::http::outcome::Written;
-use crate::http::pagination::{ListQuery, Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::people;
@@ -92,9 +92,8 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     request.caller.authorized()?.must_work_for(id)?;
-    let query: ListQuery = request.query()?;
+    let (query, NoFilter {}) = request.list()?;
     let (limit, after) = (query.limit()?, query.after::<UserId>()?);
-    query.allow_only(&[])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let members = state.staff_of(id).filter(|user| after.is_none_or(|a| user.id > a));
     Ok(state.ok(&page(members, limit, |user| user.id, |user| member(user, id)))?.with_body_etag())
@@ -211,10 +210,9 @@ pub(crate) async fn invitations(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     request.caller.authorized()?.must_work_for(id)?;
-    let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    let (query, NoFilter {}) = request.list()?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let (limit, after) = (query.limit()?, query.after::<LinkId>()?);
-    query.allow_only(&[])?;
     let (state, now_ms) = (app.cluster.state(), app.now_ms());
     let open = state.invitations_of(id).filter(|l| l.ends_at_ms > now_ms && after.is_none_or(|a| l.id > a));
     Ok(ApiResponse::ok(&page(open, limit, |link| link.id, |link| invitation(&app, &state, &request.caller, link)))?

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -139,9 +139,8 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     responses((status = 200, description = "A page of clients, without their secrets", body = Page<ClientJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
+    let (query, NoFilter {}) = request.list()?;
     let (limit, after) = (query.limit()?, query.after::<ClientId>()?);
-    query.allow_only(&[])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let clients = state.clients_of(organization).filter(|client| after.is_none_or(|a| client.id > a));
     Ok(state.ok(&page(clients, limit, |client| client.id, |client| client_json(&app, client)))?.with_body_etag())
@@ -155,7 +154,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let client = app.must_find(|s| s.client(id).filter(|client| client.organization == organization).cloned()).await?;
     Ok(ApiResponse::ok(&client_json(&app, &client))?.version(client.version))
 }

@@ -53,7 +53,7 @@ fn keys_json(app: &App) -> (SigningKeysJson, u64) {
 #[utoipa::path(get, path = "/api/v1/cluster/signing-keys", tag = "Cluster", summary = "List the keys that sign tokens",
     responses((status = 200, description = "The keys, oldest first", body = SigningKeysJson)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let (keys, index) = keys_json(&app);
     Ok(ApiResponse::ok(&keys)?.at_index(index))
 }

@@ -22,7 +22,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use view::ChangeJson;
 
@@ -90,7 +90,7 @@ async fn authorize_feed(
     consistency: Option<Consistency>,
 ) -> Result<OrganizationId, Problem> {
     let organization = request.caller.authorized()?.organization;
-    ensure_consistency(app, consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(consistency.unwrap_or(Consistency::Linearizable)).await?;
     if app.cluster.state().meta().rules_version < rules_version::CHANGE_FEED {
         return Err(Problem::upgrading("the change feed starts once every node of the cluster has been upgraded"));
     }

@@ -14,9 +14,9 @@ use utoipa::ToSchema;
 use super::target::TargetError;
 use super::{WebhookTarget, change, find, organization, secrets};
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, page};
+use crate::http::pagination::{Page, page};
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::integrations::change_feed::view::{self, ChangeJson};
@@ -75,6 +75,11 @@ fn delivery_json(state: &State, id: DeliveryId) -> Option<DeliveryJson> {
     })
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    state: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/webhooks/{webhook}/deliveries", tag = "Changes and webhooks", summary = "List a webhook's deliveries",
     description = "The newest first. Of those that succeeded the last 1,000 are kept, the others for 31 days.",
     params(("state" = Option<String>, Query, description = "`waiting`, `delivered` or `failed`")),
@@ -85,15 +90,14 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = organization(&request.caller)?;
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["state"])?;
+    let (query, ListFilter { state: wanted_state }) = request.list()?;
     let (limit, before) = (query.limit()?, query.after::<ChangeEventId>()?);
-    let wanted = STATES.iter().filter(|(_, name)| query.state.as_ref().is_none_or(|state| state == name));
+    let wanted = STATES.iter().filter(|(_, name)| wanted_state.as_ref().is_none_or(|state| state == name));
     let wanted: Vec<DeliveryState> = wanted.map(|(state, _)| *state).collect();
     if wanted.is_empty() {
         return Err(Problem::malformed("query", "state", "expected one of waiting, delivered, failed"));
     }
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     find(&app, organization, id).await?;
     let state = app.cluster.state();
     let mut newest: Vec<DeliveryId> =
@@ -113,7 +117,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = organization(&request.caller)?;
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     find(&app, organization, webhook).await?;
     let change_event = app
         .must_find(|state| {

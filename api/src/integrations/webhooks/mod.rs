@@ -24,10 +24,10 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::http::caller::Caller;
 use crate::http::outcome::CommandResultExt;
-use crate::http::pagination::{ListQuery, Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::patch;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::integrations::change_feed::check_pattern;
@@ -184,8 +184,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     responses((status = 200, description = "A page of webhooks, without their secrets", body = Page<WebhookJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = organization(&request.caller)?;
-    let query: ListQuery = request.query()?;
-    query.allow_only(&[])?;
+    let (query, NoFilter {}) = request.list()?;
     let (limit, after) = (query.limit()?, query.after::<WebhookId>()?);
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let webhooks = state.webhooks_of(organization).filter(|webhook| after.is_none_or(|after| webhook.id > after));
@@ -200,7 +199,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = organization(&request.caller)?;
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let webhook = find(&app, organization, id).await?;
     let state = app.cluster.state();
     Ok(ApiResponse::ok(&view(&state, &webhook))?.at_index(state.index()).with_body_etag())
@@ -215,7 +214,7 @@ pub(crate) async fn update(
     request: WriteRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = organization(&request.caller)?;
-    ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(Consistency::Linearizable).await?;
     let current = &find(&app, organization, id).await?.settings;
     let body = patch::merge(&request, &WebhookBody::from_settings(current))?;
     let update = WebhookChange::Update { settings: body.to_settings(&app, Some(&current.url))?, is_on: body.enabled };

@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::caller::Caller;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, Sort, SortParam, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -192,6 +192,12 @@ pub(crate) fn checklist(state: &State, own: OrganizationId) -> Vec<&'static str>
     all.into_iter().filter_map(|(item, is_used)| is_used.then_some(item)).collect()
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    state: Option<String>,
+    sort: Option<Sort>,
+}
+
 #[utoipa::path(get, path = "/api/v1/lost-changes", tag = "Holds and orders", summary = "List the changes that a restore has lost",
     description = "They come from the old cluster's log, and are kept for 90 days. Those of keys and accounts need the scope \
         `audit`, and those of the cluster an operator.",
@@ -199,16 +205,15 @@ pub(crate) fn checklist(state: &State, own: OrganizationId) -> Vec<&'static str>
     responses((status = 200, description = "A page of lost changes", body = Page<LostChangeJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let own = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["state", "sort"])?;
-    let list = match query.state.as_deref() {
+    let (query, ListFilter { state: wanted_state, sort }) = request.list()?;
+    let list = match wanted_state.as_deref() {
         None | Some("open") => StateJson::Open,
         Some("done") => StateJson::Done,
         Some("repeated") => StateJson::Repeated,
         Some(_) => return Err(Problem::malformed("query", "state", "expected open, done or repeated")),
     };
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let all = query.sorted(state.lost_changes(), |change| change.id)?;
+    let all = query.sorted(sort, state.lost_changes(), |change| change.id)?;
     let wanted = all.filter(|change| list_of(change) == list && is_visible(&request.caller, own, change));
     let found = page(wanted, query.limit()?, |change| change.id.to_string(), |change| view(&state, change));
     Ok(state.ok(&found)?.with_body_etag())

@@ -14,7 +14,7 @@ use super::authorize_door;
 use super::slots::{self, Slots};
 use crate::app::App;
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 
 /// The maximum number of gates listed. A venue has only a few, but a scanning device that sends a new gate name with
@@ -104,7 +104,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let query: AttendanceQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     authorize_door(&app, &request.caller, id).await?;
     let state = app.cluster.state();
     let json = attendance(&state, &slots::served(&state, id, query.slots));

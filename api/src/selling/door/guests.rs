@@ -10,9 +10,9 @@ use utoipa::ToSchema;
 
 use super::authorize_door;
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, SortParam, page};
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -56,12 +56,11 @@ pub(crate) async fn list(
     Id(id): Id<ShowtimeId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    query.allow_only(&["sort"])?;
+    let (query, SortParam { sort }) = request.list()?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     authorize_door(&app, &request.caller, id).await?;
     let state = app.cluster.state();
-    let orders = query.sorted(state.orders_of_showtime(id), |order| order.id)?;
+    let orders = query.sorted(sort, state.orders_of_showtime(id), |order| order.id)?;
     let orders = orders.filter(|order| comps(order, id).next().is_some());
     let guests = page(orders, query.limit()?, |order| order.id, |order| guest(&state, order, id));
     Ok(ApiResponse::ok(&guests)?.at_index(state.index()).with_body_etag())

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use super::{DirectionJson, describe_verdict};
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page};
+use crate::http::pagination::{NoFilter, Page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -71,7 +71,7 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
+    let (query, NoFilter {}) = request.list()?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let order = state.order_of_ticket(id).filter(|order| order.organization == organization);
     let order = order.ok_or_else(|| Kind::NotFound.problem())?;

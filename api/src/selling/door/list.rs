@@ -217,7 +217,7 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     let organization = authorize_door(&app, &request.caller, id).await?;
     let query: DoorListQuery = request.query()?;
-    crate::http::read_request::ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let after = query.cursor.as_deref().map(str::parse::<OrderId>).transpose();
     let after = after.map_err(|_| Problem::malformed("query", "cursor", "not a cursor of this list"))?;
     let (list, key, index, at) = {

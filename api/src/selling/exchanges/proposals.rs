@@ -16,7 +16,7 @@ use crate::app::App;
 use crate::catalogue::visibility;
 use crate::http::pagination::{Page, page};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::money::MoneyJson;
 use crate::json::time::Time;
@@ -178,7 +178,7 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let query: ProposalQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (order, _, index) = orders::find(&app, &request.caller, |state| state.order(id).cloned())?;
     let (by_staff, now_ms) = (request.caller.can_sell(order.organization), app.now_ms());
     // The searches run on a copy, so that sales do not wait for them.

@@ -119,7 +119,7 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     door::authorize_door(&app, &request.caller, id).await?;
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let copy = app.cluster.detach();
     let index = copy.index();
     let list = Box::pin(app.selling.order_pool.run(move || interval_list(copy.state(), id))).await?;

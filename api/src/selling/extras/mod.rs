@@ -17,7 +17,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::catalogue::visibility;
-use crate::http::pagination::{self, ListQuery, Page};
+use crate::http::pagination::{self, NoFilter, Page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -180,8 +180,8 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     description = "Your organization's, oldest first.",
     responses((status = 200, description = "A page of extras", body = Page<ExtraJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let (organization, query) = (request.caller.authorized()?.organization, request.query::<ListQuery>()?);
-    query.allow_only(&[])?;
+    let organization = request.caller.authorized()?.organization;
+    let (query, NoFilter {}) = request.list()?;
     let (limit, after) = (query.limit()?, query.after::<ExtraId>()?);
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let all = state.extras_of(organization).filter(|extra| after.is_none_or(|after| extra.id > after));

@@ -51,7 +51,7 @@ async fn respond<T: Serialize + Send + 'static>(
     calculate: impl FnOnce(&State, u64) -> T + Send + 'static,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let (now_ms, copy) = (app.now_ms(), app.cluster.detach());
     if !is_own(copy.state(), organization, event) {
         return Err(Kind::NotFound.problem());

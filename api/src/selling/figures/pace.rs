@@ -18,7 +18,7 @@ use super::is_own;
 use crate::app::App;
 use crate::finance::books::period::{Period, ledger_at};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::time::{Time, zone_in_query};
 
@@ -153,7 +153,7 @@ pub(crate) async fn read(
 ) -> Result<ApiResponse, Problem> {
     let (organization, query) = (request.caller.authorized()?.organization, request.query::<PaceQuery>()?);
     let asked = query.compare.as_deref().map(parse_events).transpose()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (now_ms, (state, index)) = (app.now_ms(), ledger_at(&app, None)?);
     if !asked.iter().flatten().chain([&event]).all(|id| is_own(&state, organization, *id)) {
         return Err(Kind::NotFound.problem());

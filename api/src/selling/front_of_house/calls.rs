@@ -8,6 +8,7 @@ use booking::State;
 use booking::command::SetRung;
 use booking::ids::{CustomerId, OrganizationId, ShowtimeId};
 use booking::messages::contacts::Channel;
+use booking::messages::{DeliveryStatus, NO_LONGER_RELEVANT};
 use booking::selling::calls::Party;
 use booking::selling::calls::list::{Callee, Outcome};
 use booking::selling::orders::{BookingReference, Order};
@@ -16,14 +17,14 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::time::Time;
 use crate::selling::door::authorize_door;
 
 /// `to_ring`: Usher cannot e-mail them. `no_contact`: nor is there a number or an address for staff. `by_email`: they
-/// have an address and there is a mail server. `has_chosen`: they have decided about all their tickets.
+/// have an address that the mail server has not refused. `has_chosen`: they have decided about all their tickets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = CallStatus)]
@@ -104,6 +105,14 @@ pub(crate) struct CallJson {
     rung_by: Option<String>,
 }
 
+/// Whether the latest e-mail to an order's buyer could not be sent.
+fn was_refused(state: &State, order: &Order) -> bool {
+    let mut own =
+        state.messages_of_order(order.id).filter(|message| message.to.eq_ignore_ascii_case(&order.buyer.email));
+    let latest = own.next_back().map(|message| &message.delivery);
+    matches!(latest, Some(DeliveryStatus::Failed { reason, .. }) if &**reason != NO_LONGER_RELEVANT)
+}
+
 impl CallJson {
     pub(crate) fn new(state: &State, callee: &Callee<'_>, sends_email: bool) -> Self {
         let (buyer, record) = (callee.buyer, callee.customer.and_then(|id| state.customer(id)));
@@ -113,7 +122,9 @@ impl CallJson {
         let status = match (buyer.email.is_empty(), phones.is_empty()) {
             _ if callee.rung.is_some() => StatusJson::Rung,
             _ if callee.has_chosen() => StatusJson::HasChosen,
-            (false, _) if sends_email => StatusJson::ByEmail,
+            (false, _) if sends_email && !callee.order.is_some_and(|order| was_refused(state, order)) => {
+                StatusJson::ByEmail
+            }
             (true, true) => StatusJson::NoContact,
             (false, _) | (true, false) => StatusJson::ToRing,
         };
@@ -214,7 +225,7 @@ pub(crate) async fn list(
 ) -> Result<ApiResponse, Problem> {
     let query: CallsQuery = request.query()?;
     authorize_door(&app, &request.caller, id).await?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let copy = app.cluster.detach();
     let (index, sends_email) = (copy.index(), app.config.sends(copy.state(), Channel::Email));
     let list = Box::pin(app.selling.order_pool.run(move || call_list(copy.state(), id, sends_email))).await?;

@@ -86,7 +86,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let shows_details = request.caller.can_read_orders(authorize_door(&app, &request.caller, id).await?);
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let copy = app.cluster.detach();
     let index = copy.index();
     let sheet = Box::pin(app.selling.order_pool.run(move || sheet(copy.state(), id, shows_details))).await?;

@@ -7,10 +7,11 @@ use booking::ids::{HoldId, ShowtimeId};
 use booking::selling::holds::{Hold, HoldState};
 use booking::selling::inventory::PlaceState;
 use documents::showtime_view::ShowtimeView;
+use serde::Deserialize;
 
 use super::{HoldJson, display_time_ms, hold_json};
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, SortParam, page};
+use crate::http::pagination::{Page, Sort, SortParam, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -18,6 +19,12 @@ use crate::json::places;
 
 /// Holds read per batch. This bounds how long the state is locked, during which no log entry can be applied.
 const BATCH_SIZE: usize = 250;
+
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    place: Option<String>,
+    sort: Option<Sort>,
+}
 
 #[utoipa::path(get, path = "/api/v1/showtimes/{showtime}/holds", tag = "Holds and orders",
     summary = "List active holds", description = "Holds without an order.",
@@ -30,8 +37,7 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["place", "sort"])?;
+    let (query, ListFilter { place, sort }) = request.list()?;
     let limit = query.limit()?;
     let (inventory, active, log_time_ms, index) = {
         let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
@@ -40,13 +46,13 @@ pub(crate) async fn list(
         let active = state.active_holds(showtime);
         (inventory.clone(), active.collect::<Vec<HoldId>>(), state.now_ms(), state.index())
     };
-    let seat = query.place.as_deref().map(|place| places::cell(&inventory, place)).transpose()?;
+    let seat = place.as_deref().map(|place| places::cell(&inventory, place)).transpose()?;
     let mut ids = active;
     if seat.is_some_and(|cell| cell.state() != PlaceState::Held) {
         ids.clear();
     }
     ids.sort_unstable();
-    let ids: Vec<HoldId> = query.sorted(ids.into_iter(), |id| *id)?.collect();
+    let ids: Vec<HoldId> = query.sorted(sort, ids.into_iter(), |id| *id)?.collect();
     let mut found: Vec<(ShowtimeView, Arc<Hold>)> = Vec::new();
     for batch in ids.chunks(BATCH_SIZE) {
         let state = app.cluster.state();

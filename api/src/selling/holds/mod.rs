@@ -32,7 +32,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::names;
 use crate::selling::memberships::proof::{MemberHeader, Named};
-use crate::selling::orders::new_lines::ExtraBody;
+use crate::selling::orders::new_lines::WantedExtraBody;
 use crate::selling::queues::gate::{self, HoldPermission};
 use crate::selling::queues::{ProofHeader, TicketHeader};
 
@@ -173,7 +173,7 @@ pub(crate) struct HoldBody {
     /// Held together with the places. When a hold is changed, it keeps its extras unless this is given. Not for a
     /// reservation, an exchange or a package.
     #[schema(max_items = 200)]
-    extras: Option<Vec<ExtraBody>>,
+    extras: Option<Vec<WantedExtraBody>>,
     /// A membership scheme whose benefits and presales the hold gets. It can then only be ordered together with that
     /// membership. When a hold is changed, it keeps this unless it is given; `""` removes it. Such a hold cannot be
     /// reserved or used for an exchange.
@@ -350,7 +350,7 @@ pub(crate) fn hold_command(
     // An empty list must not keep a hold from being placed during an upgrade.
     let extras =
         body.extras.as_deref().filter(|all| !all.is_empty() || app.cluster.state().follows(rules_version::ORDER_LINES));
-    let extras = Added(extras.map(|all| ExtraBody::for_hold(all, showtime)).transpose()?);
+    let extras = Added(extras.map(|all| WantedExtraBody::for_hold(all, showtime)).transpose()?);
     let hold = PlaceHold {
         id,
         showtime,

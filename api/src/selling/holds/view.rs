@@ -61,7 +61,8 @@ pub(crate) struct HoldJson<'a> {
     /// Cluster time, to compare with `expires_at`.
     #[serde(skip_serializing_if = "Option::is_none")]
     now: Option<Time>,
-    /// Those that can be had now. Read the hold again shortly before it expires: another may be possible by then.
+    /// Those that can be had now, unless the hold has lasted as long as it can. Read the hold again shortly before it
+    /// expires: another may be possible by then.
     pub(super) extensions_left: u8,
     /// The order created from this hold.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -23,7 +23,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::pagination::{self, ListQuery, Page};
+use crate::http::pagination::{self, Page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -63,6 +63,13 @@ pub(crate) async fn grant(AxumState(app): AxumState<App>, request: WriteRequest)
     written.created(&json(&app, written.reply)?)
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    scheme: Option<SchemeId>,
+    customer: Option<CustomerId>,
+    code: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/memberships", tag = "Memberships", summary = "List memberships",
     description = "Oldest first. Each renewal is a membership of its own.",
     params(("scheme" = Option<String>, Query, description = "Only in this scheme"),
@@ -71,13 +78,10 @@ pub(crate) async fn grant(AxumState(app): AxumState<App>, request: WriteRequest)
     responses((status = 200, description = "A page of memberships", body = Page<MembershipJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["scheme", "customer", "code"])?;
-    let scheme: Option<SchemeId> = ListQuery::filter("scheme", query.scheme.as_ref())?;
-    let customer: Option<CustomerId> = ListQuery::filter("customer", query.customer.as_ref())?;
+    let (query, ListFilter { scheme, customer, code }) = request.list()?;
     let (limit, after, now_ms) = (query.limit()?, query.after::<MembershipId>()?, app.now_ms());
     let state = app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
-    let numbered = query.code.as_ref().map(|code| state.memberships_numbered(organization, code).collect::<Vec<_>>());
+    let numbered = code.as_ref().map(|code| state.memberships_numbered(organization, code).collect::<Vec<_>>());
     let own = customer.map(|id| state.memberships_of_customer(id).collect::<Vec<_>>());
     let mut few: Option<Vec<_>> = match (own, numbered) {
         (Some(own), Some(numbered)) => Some(own.into_iter().filter(|one| numbered.contains(one)).collect()),

@@ -22,7 +22,7 @@ use crate::catalogue::programme::base_url;
 use crate::catalogue::visibility;
 use crate::customers::household::{self, NamedJson};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::tokens::derived::claimed_id;
 use crate::http::write_request::WriteRequest;
@@ -173,7 +173,7 @@ pub(crate) async fn benefits(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let BenefitsQuery { joining, customer, consistency } = request.query()?;
-    ensure_consistency(&app, consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(consistency.unwrap_or(Consistency::Linearizable)).await?;
     let showtime = app.must_find(|state| visibility::showtime(state, &request.caller, id).cloned()).await?;
     let (details, organization, now_ms) = (&showtime.details, showtime.organization, app.now_ms());
     let named = Named { customer: customer.as_deref(), joining: joining.as_deref() };

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::pagination::{self, ListQuery, Page};
+use crate::http::pagination::{self, OrganizationFilter, Page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -178,8 +178,8 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
         all of their own.", params(("organization" = Option<String>, Query, description = "Needed unless you are staff")),
     responses((status = 200, description = "A page of schemes", body = Page<SchemeJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    let (organization, is_own) = query.public_or_own(&request.caller)?;
+    let (query, filter) = request.list::<OrganizationFilter>()?;
+    let (organization, is_own) = filter.public_or_own(&request.caller)?;
     let (limit, after) = (query.limit()?, query.after::<SchemeId>()?);
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let all = state.schemes_of(organization).filter(|scheme| is_own || scheme.is_sold_online());

@@ -36,7 +36,7 @@ pub(super) struct BalanceJson {
     /// Refunds that have not reached the buyer yet. It also has a chargeback that the buyer repaid before it was won on
     /// appeal: reverse that payment to give it back.
     owed_to_buyer: MoneyJson,
-    /// The unpaid invoice, and chargebacks that no refund has been set off against.
+    /// The unpaid invoice, and chargebacks that have been neither repaid nor set off against a refund.
     owed_by_buyer: MoneyJson,
     /// The part of those chargebacks that had already gone back in another way, and could not be taken back.
     repaid_twice: MoneyJson,

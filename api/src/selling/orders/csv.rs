@@ -12,12 +12,13 @@ use booking::selling::orders::{Order, Payment};
 use documents::labels::payment_name;
 use documents::showtime_view::{ShowtimeView, order_showtimes};
 use futures_util::{StreamExt, stream};
+use serde::Deserialize;
 use utoipa::IntoParams;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::path::{Parameter, ParameterIn};
 
 use super::answers;
-use super::search::{OrderFilter, OrderPage};
+use super::search::{OrderFilter, OrderPage, OrderParams};
 use super::spreadsheet::OrderSpreadsheet;
 use super::view::state_name;
 use crate::app::App;
@@ -25,7 +26,7 @@ use crate::finance::merchants::method::STRIPE;
 use crate::http::headers::LOG_INDEX;
 use crate::http::pagination::ListQuery;
 use crate::http::problem::Problem;
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::json::time::Time;
 
 /// Orders fetched from the state per batch.
@@ -127,13 +128,18 @@ pub(crate) struct Export {
 }
 
 impl Export {
-    /// Starts an export of the orders that match `query`, once the state has the requested consistency.
-    pub(crate) async fn start(app: App, organization: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
+    /// Starts an export of the orders that match `filter`, once the state has the requested consistency.
+    pub(crate) async fn start(
+        app: App,
+        organization: OrganizationId,
+        query: &ListQuery,
+        filter: &OrderParams,
+    ) -> Result<Self, Problem> {
         query.reject_pagination()?;
-        ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+        app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
         let copy = app.cluster.detach();
         let (state, index) = (Box::new(copy.state().clone()), copy.index());
-        let filter = Arc::new(OrderFilter::from_query(&state, organization, query)?);
+        let filter = Arc::new(OrderFilter::from_query(&state, organization, filter)?);
         Self { app, state, organization, filter, batch: Vec::new().into_iter(), after: None, index }.read_batch().await
     }
 
@@ -198,6 +204,12 @@ impl IntoParams for Export {
     }
 }
 
+#[derive(Debug, Deserialize)]
+struct SpreadsheetQuery {
+    language: Option<String>,
+    each: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/orders.csv", tag = "Holds and orders", summary = "Export orders as CSV",
     description = "Takes the same filters as the list of orders, in UTF-8, with one line for each order. Amounts are \
         in minor units. Cells that a spreadsheet would read as a formula start with an apostrophe. Orders placed \
@@ -224,9 +236,9 @@ impl IntoParams for Export {
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let mut query: ListQuery = request.query()?;
-    let spreadsheet = OrderSpreadsheet::from_query(query.language.take().as_deref(), query.each.take().as_deref())?;
-    let export = Export::start(app, organization, &query).await?;
+    let (query, filter, SpreadsheetQuery { language, each }) = request.list_with()?;
+    let spreadsheet = OrderSpreadsheet::from_query(language.as_deref(), each.as_deref())?;
+    let export = Export::start(app, organization, &query, &filter).await?;
     let Some(spreadsheet) = spreadsheet else {
         return Ok(export.into_csv_response(
             "attachment; filename=\"orders.csv\"",

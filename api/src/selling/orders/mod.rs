@@ -64,9 +64,9 @@ use crate::finance::lost_sales;
 use crate::finance::refunds::unusual;
 use crate::http::caller::Caller;
 use crate::http::outcome::CommandResultExt;
-use crate::http::pagination::{ListQuery, Page};
+use crate::http::pagination::Page;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::people::{self, BuyerJson, IfNameDiffers};
@@ -74,7 +74,7 @@ use crate::json::time::Time;
 use crate::messages::contacts;
 use crate::selling::holds::voucher_code;
 use answers::AnswerBody;
-use new_lines::{DonationBody, ExtraBody, GiftBody, LinesBody, MembershipBody};
+use new_lines::{DonationBody, GiftBody, LinesBody, MembershipBody, WantedExtraBody};
 use paying::{PaymentBody, Seller, parse_payment};
 use search::{OrderFilter, OrderPage};
 use view::{OrderJson, OrderViewer, view};
@@ -97,7 +97,7 @@ pub(crate) struct OrderBody {
     /// Beside those of the holds. They are sold with the places, or the order is refused. Each needs a valid ticket for
     /// its showtime, and can be listed once for each variant.
     #[serde(default)]
-    extras: Vec<ExtraBody>,
+    extras: Vec<WantedExtraBody>,
     /// Each fund can be listed once. Not on invoice, and not in a complimentary order.
     #[serde(default)]
     donations: Vec<DonationBody>,
@@ -339,7 +339,7 @@ pub(crate) async fn read(
     Id(id): Id<OrderId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     // Payment tasks and the provider's dashboard name the exchange order of an exchange, which leads to its order.
     let (order, showtimes, index) = find(&app, &request.caller, |s| s.paid_order(id).cloned())
         .map_err(|problem| lost_sales::explain_missing(&app.cluster.state(), id).unwrap_or(problem))?;
@@ -380,13 +380,13 @@ pub(crate) fn find(
     responses((status = 200, description = "A page of orders", body = Page<OrderJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    let (query, filter) = request.list()?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (limit, after) = (query.limit()?, query.after::<OrderId>()?);
     let (cluster, order_index) = (app.cluster.clone(), app.selling.order_index.clone());
     let search = move || {
         let copy = cluster.detach();
-        let filter = OrderFilter::from_query(copy.state(), organization, &query);
+        let filter = OrderFilter::from_query(copy.state(), organization, &filter);
         filter.map(|filter| (filter.find(&order_index, copy.state(), organization, after, limit), copy.index()))
     };
     let (OrderPage { orders, next }, index) = Box::pin(app.selling.order_pool.run(search)).await??;

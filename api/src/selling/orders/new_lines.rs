@@ -18,7 +18,7 @@ use crate::http::write_request::WriteRequest;
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = WantedExtra)]
-pub(crate) struct ExtraBody {
+pub(crate) struct WantedExtraBody {
     #[schema(value_type = String)]
     id: ExtraId,
     /// The name of a variant, if the extra has any.
@@ -31,7 +31,7 @@ pub(crate) struct ExtraBody {
     showtime: Option<ShowtimeId>,
 }
 
-impl ExtraBody {
+impl WantedExtraBody {
     /// `only` is the showtime of the tickets, if they have just one.
     fn parse(&self, nth: usize, only: Option<ShowtimeId>) -> Result<(ShowtimeId, ExtraQuantity), Problem> {
         let missing = || Problem::malformed("body", &format!("/extras/{nth}"), "missing field `showtime`");
@@ -68,6 +68,8 @@ pub(super) struct GiftBody {
     #[serde(default)]
     #[schema(max_length = 500)]
     message: String,
+    /// Only for staff: the code, if it is already printed on a card. Random by default.
+    code: Option<String>,
 }
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -91,7 +93,7 @@ pub(super) struct MembershipBody {
 
 pub(super) struct LinesBody {
     pub(super) memberships: Vec<MembershipBody>,
-    pub(super) extras: Vec<ExtraBody>,
+    pub(super) extras: Vec<WantedExtraBody>,
     pub(super) donations: Vec<DonationBody>,
     pub(super) gift: Option<GiftBody>,
     pub(super) adds_to: Option<OrderId>,
@@ -152,11 +154,21 @@ impl LinesBody {
                 (Seller::Known(organization, currency), Some(currency))
             }
         };
+        if gift.as_ref().is_some_and(|gift| gift.code.is_some()) {
+            // Whoever can choose a code could also find out which codes exist.
+            let organization = match seller {
+                Seller::OfHold(hold) => hold.and_then(|id| Some(state.hold(id)?.organization)),
+                Seller::OfOrder(id) => state.order(id).map(|order| order.organization),
+                Seller::Known(organization, _) => Some(organization),
+            };
+            let staff = request.caller.staff(Scope::Sell)?;
+            organization.map_or(Ok(()), |organization| staff.must_work_for(organization))?;
+        }
         // Joining must go on during an upgrade.
         let has_terminations = state.follows(booking::rules_version::TERMINATIONS);
         drop(state);
         let purchase = |body: &GiftBody| GiftPurchase {
-            gift: gift_vouchers::new_gift(app, None),
+            gift: gift_vouchers::new_gift(app, body.code.as_deref()),
             message: body.message.trim().into(),
         };
         let gift = gift.map(|body| (purchase(&body), body.amount));

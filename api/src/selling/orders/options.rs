@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::lines::LineJson;
-use super::new_lines::{DonationBody, ExtraBody, GiftBody, LinesBody, MembershipBody};
+use super::new_lines::{DonationBody, GiftBody, LinesBody, MembershipBody, WantedExtraBody};
 use super::paying::OfferedTransfer;
 use super::waiver::WaiverJson;
 use crate::app::App;
@@ -33,7 +33,7 @@ pub(crate) struct PaymentOptionsBody {
     holds: Vec<HoldId>,
     /// Beside those of the holds. They are sold with the places, or the order is refused.
     #[serde(default)]
-    extras: Vec<ExtraBody>,
+    extras: Vec<WantedExtraBody>,
     #[serde(default)]
     donations: Vec<DonationBody>,
     #[serde(default)]

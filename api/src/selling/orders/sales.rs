@@ -15,7 +15,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::json::money::MoneyJson;
 use crate::json::time::{date_in_query, zone_in_query};
@@ -131,7 +131,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     let organization = request.caller.authorized()?.organization;
     let query: SalesQuery = request.query()?;
     let mut days = query.days()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Local)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     let span = days.first().zip(days.last()).map(|(first, last)| [first.span_ms.start, last.span_ms.end]);
     let [from_ms, until_ms] = span.unwrap_or_default().map(|at_ms| at_ms.max(0).cast_unsigned());
     let copy = app.cluster.detach();

@@ -9,11 +9,13 @@ use booking::ids::{CustomerId, EventId, OrderId, OrganizationId, ShowtimeId};
 use booking::selling::orders::{BookingReference, Order, OrderState, TicketPlace, order_ids_around};
 use search::names::NameQuery;
 use search::orders::{OrderQuery, old_number};
+use serde::Deserialize;
 
 use super::index::{BACKLOG_MAX, SharedOrderIndex};
 use super::view::state_name;
-use crate::http::pagination::{ListQuery, Sort};
+use crate::http::pagination::Sort;
 use crate::http::problem::Problem;
+use crate::json::time::Time;
 use crate::json::{people, places};
 
 /// The most orders scanned for one page, which bounds the cost of a request. At the limit, the page ends early with a
@@ -21,21 +23,22 @@ use crate::json::{people, places};
 const SCAN_MAX: usize = 5_000;
 
 /// The query parameters that the list of orders supports.
-pub(super) const FILTERS: [&str; 13] = [
-    "customer",
-    "booking_reference",
-    "showtime",
-    "place",
-    "event",
-    "state",
-    "buyer",
-    "email",
-    "note",
-    "placed_from",
-    "placed_until",
-    "changed_since",
-    "sort",
-];
+#[derive(Debug, Deserialize)]
+pub(crate) struct OrderParams {
+    customer: Option<CustomerId>,
+    booking_reference: Option<String>,
+    showtime: Option<ShowtimeId>,
+    pub(crate) place: Option<String>,
+    event: Option<EventId>,
+    state: Option<String>,
+    buyer: Option<String>,
+    email: Option<String>,
+    note: Option<String>,
+    placed_from: Option<Time>,
+    placed_until: Option<Time>,
+    changed_since: Option<Time>,
+    sort: Option<Sort>,
+}
 
 const STATES: [OrderState; 6] = [
     OrderState::Pending,
@@ -115,9 +118,12 @@ fn orders_of_customer(state: &State, organization: OrganizationId, id: CustomerI
 }
 
 impl OrderFilter {
-    pub(super) fn from_query(state: &State, organization: OrganizationId, query: &ListQuery) -> Result<Self, Problem> {
-        query.allow_only(&FILTERS)?;
-        let showtime = ListQuery::filter("showtime", query.showtime.as_ref())?;
+    pub(super) fn from_query(
+        state: &State,
+        organization: OrganizationId,
+        query: &OrderParams,
+    ) -> Result<Self, Problem> {
+        let OrderParams { showtime, event, .. } = *query;
         let lookup = |typed: &str| referenced_orders(state, organization, typed);
         let by_reference = query.booking_reference.as_deref().map(lookup);
         // Staff have one search field, so `buyer` may hold a booking reference instead of a name.
@@ -129,9 +135,8 @@ impl OrderFilter {
             .as_deref()
             .filter(|_| by_buyer.is_none())
             .map(|typed| if typed.contains('@') { people::email_for_lookup(typed) } else { typed.into() });
-        let event: Option<EventId> = ListQuery::filter("event", query.event.as_ref())?;
         let mut referenced = by_reference.or(by_buyer);
-        if let Some(customer) = ListQuery::filter("customer", query.customer.as_ref())? {
+        if let Some(customer) = query.customer {
             let is_wanted = |id: &OrderId| referenced.as_ref().is_none_or(|ids| ids.contains(id));
             referenced =
                 Some(orders_of_customer(state, organization, customer).into_iter().filter(is_wanted).collect());

@@ -26,7 +26,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::http::caller::Caller;
-use crate::http::pagination::{ListQuery, Page};
+use crate::http::pagination::Page;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -204,6 +204,12 @@ pub(crate) async fn preview(AxumState(app): AxumState<App>, request: WriteReques
     state.ok(&view(&state, &package, true, app.now_ms()))
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    organization: Option<OrganizationId>,
+    event: Option<EventId>,
+}
+
 #[utoipa::path(get, path = "/api/v1/packages", tag = "Packages", summary = "List packages",
     description = "Those that are on sale or will be. Staff who name no `organization` get all of their own instead, \
         drafts too. Oldest first.",
@@ -211,10 +217,7 @@ pub(crate) async fn preview(AxumState(app): AxumState<App>, request: WriteReques
         ("event" = Option<String>, Query, description = "Only with a showtime of this event")),
     responses((status = 200, description = "A page of packages", body = Page<PackageJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["organization", "event"])?;
-    let named: Option<OrganizationId> = ListQuery::filter("organization", query.organization.as_ref())?;
-    let event: Option<EventId> = ListQuery::filter("event", query.event.as_ref())?;
+    let (query, ListFilter { organization: named, event }) = request.list()?;
     let own = request.caller.organization().filter(|own| named.is_none() && request.caller.can_see_unpublished(*own));
     let (limit, after, now_ms) = (query.limit()?, query.after::<PackageId>()?, app.now_ms());
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;

@@ -20,9 +20,9 @@ use utoipa::ToSchema;
 use super::evenings::{self, EveningJson};
 use crate::app::App;
 use crate::http::caller::Caller;
-use crate::http::pagination::{self, ListQuery, Page};
+use crate::http::pagination::{self, Page};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
@@ -272,11 +272,12 @@ fn respond(app: &App, caller: &Caller, id: SeasonTicketId) -> Result<ApiResponse
     Ok(ApiResponse::ok(&loaded.json_for(app, &state, caller))?.at_index(state.index()))
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Deserialize)]
 struct Filter {
     package: Option<PackageId>,
     customer: Option<CustomerId>,
     order: Option<OrderId>,
+    #[serde(skip)]
     after: Option<SeasonTicketId>,
 }
 
@@ -343,16 +344,10 @@ async fn cards_of_order(app: &App, caller: &Caller, id: OrderId) -> Result<ApiRe
     responses((status = 200, description = "A page of season tickets",
         content((Page<SeasonTicketJson> = "application/json"), (String = "application/pdf")))))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
-    query.allow_only(&["package", "customer", "order"])?;
-    let filter = Filter {
-        package: ListQuery::filter("package", query.package.as_ref())?,
-        customer: ListQuery::filter("customer", query.customer.as_ref())?,
-        order: ListQuery::filter("order", query.order.as_ref())?,
-        after: query.after()?,
-    };
+    let (query, filter) = request.list()?;
+    let filter = Filter { after: query.after()?, ..filter };
     let (limit, caller) = (query.limit()?, &request.caller);
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let organization = match filter.order {
         Some(id) => orders::find(&app, caller, |state| state.order(id).cloned())?.0.organization,
         None => caller.staff_with_any(&[Scope::Read, Scope::Sell])?.organization,
@@ -379,7 +374,7 @@ pub(crate) async fn read(
     Id(id): Id<SeasonTicketId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     if !request.prefers(PDF) && !request.prefers(SVG) {
         return Ok(respond(&app, &request.caller, id)?.with_body_etag());
     }

@@ -1,5 +1,6 @@
 //! What staff should know about a row of a subscriber import, judged by the state before the request.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -7,7 +8,7 @@ use booking::State;
 use booking::catalogue::plans::Plan;
 use booking::customers::importing::RowOutcome;
 use booking::customers::is_same_name;
-use booking::ids::{CustomerId, PackageId, TicketId};
+use booking::ids::{CustomerId, TicketId};
 use booking::selling::orders::{Buyer, Order, Ticket, TicketPlace};
 use booking::selling::packages::renewal::ImportedSubscriber;
 use booking::selling::packages::{Package, PackageDates, SeasonSeat, SeasonTicketState};
@@ -49,11 +50,12 @@ pub(super) struct NotesJson {
 
 pub(super) struct Notes<'a> {
     state: &'a State,
-    package: PackageId,
+    package: &'a Package,
     plan: &'a Plan,
-    /// The single tickets for the dates to come, by their seat's label.
-    singles: BTreeMap<String, Vec<Single<'a>>>,
+    /// The single tickets for the dates to come, by their seat's label. Only paid rows need them.
+    singles: OnceCell<BTreeMap<String, Vec<Single<'a>>>>,
     replaces_unnamed: bool,
+    now_ms: u64,
 }
 
 impl<'a> Notes<'a> {
@@ -64,28 +66,30 @@ impl<'a> Notes<'a> {
         replaces_unnamed: bool,
         now_ms: u64,
     ) -> Self {
+        Self { state, package, plan, singles: OnceCell::new(), replaces_unnamed, now_ms }
+    }
+
+    fn find_singles(&self) -> BTreeMap<String, Vec<Single<'a>>> {
+        let Self { state, package, plan, now_ms, .. } = *self;
         let mut singles: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (_, date) in PackageDates::for_renewal(state, package, now_ms).included() {
             let Some(own_plan) = state.plan(date.details.plan).filter(|own| own.venue == plan.venue) else { continue };
             for order in state.orders_of_showtime(date.id) {
                 for ticket in order.valid_tickets_at(date.id).filter(|one| order.season_ticket_of(one).is_none()) {
                     if let TicketPlace::Seat(seat) = ticket.place {
-                        singles.entry(own_plan.label(seat)).or_default().push(Single {
-                            starts_at_ms: date.details.starts_at_ms,
-                            order,
-                            ticket,
-                        });
+                        let single = Single { starts_at_ms: date.details.starts_at_ms, order, ticket };
+                        singles.entry(own_plan.label(seat)).or_default().push(single);
                     }
                 }
             }
         }
-        Self { state, package: package.id, plan, singles, replaces_unnamed }
+        singles
     }
 
     fn singles_of(&self, row: &ImportedSubscriber) -> &[Single<'a>] {
         match row.place {
             TicketPlace::Seat(seat) if row.is_paid.is_some() => {
-                self.singles.get(&self.plan.label(seat)).map_or(&[], Vec::as_slice)
+                self.singles.get_or_init(|| self.find_singles()).get(&self.plan.label(seat)).map_or(&[], Vec::as_slice)
             }
             TicketPlace::Seat(_) | TicketPlace::Area(_) => &[],
         }
@@ -116,15 +120,14 @@ impl<'a> Notes<'a> {
         let tickets =
             self.state.season_tickets_of_customer(customer).filter(|one| one.state == SeasonTicketState::Active);
         let seats = rights.flat_map(|right| &right.seats).chain(tickets.map(|one| &one.seat));
-        seats.filter(|seat| seat.package == self.package)
+        seats.filter(|seat| seat.package == self.package.id)
     }
 
     fn kept_type(&self, row: &ImportedSubscriber, customer: CustomerId) -> Option<String> {
-        let wanted = Some(row.ticket_type.trim().to_lowercase()).filter(|wanted| !wanted.is_empty())?;
         let seats = self.seats_of(customer).filter(|seat| seat.is_at(self.plan, row.place));
         let mut types = seats.map(|seat| &seat.ticket_type).peekable();
         let kept = types.peek()?.1.to_string();
-        types.all(|(id, name)| id.to_lowercase() != wanted && name.to_lowercase() != wanted).then_some(kept)
+        types.all(|(id, name)| !row.allows_type(id, name)).then_some(kept)
     }
 
     /// `outcome` is `None` for a row that was refused before it was proposed.

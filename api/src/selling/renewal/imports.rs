@@ -250,8 +250,12 @@ pub(crate) async fn create(
         let json =
             |(outcome, row)| NotedRowJson { row: RowJson::new(outcome, preview), notes: notes.of(row, Some(outcome)) };
         let mut outcomes = outcomes.iter().zip(&rows).map(json);
-        let booked =
-            MoneyJson::new((booked(copy, package) - booked(before.state(), package)).max(0), own.details.currency);
+        let mut without = State::clone(before.state());
+        if preview {
+            // The preview has also finished the work of any import that was still running.
+            renewal::preview(&mut without, at, package, []);
+        }
+        let booked = MoneyJson::new((booked(copy, package) - booked(&without, package)).max(0), own.details.currency);
         let rows = refusals.into_iter().filter_map(|refusal| refusal.or_else(|| outcomes.next())).collect();
         let seats = seats_without_tickets(copy, package);
         let (issuing, not_issued) = if more || copy.is_renewal_busy(package) { (seats, 0) } else { (0, seats) };

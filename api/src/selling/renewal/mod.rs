@@ -103,7 +103,7 @@ struct ListJson {
     responses((status = 200, description = "The renewals", body = ListJson)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let (copy, now_ms) = (app.cluster.detach(), app.now_ms());
     let (index, sends_email) = (copy.index(), app.config.sends(copy.state(), Channel::Email));
     let items = app.selling.order_pool.run(move || {

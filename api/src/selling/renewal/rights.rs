@@ -7,13 +7,14 @@ use booking::State;
 use booking::identity::api_keys::Scope;
 use booking::ids::{CustomerId, PackageId, RightId};
 use booking::selling::packages::renewal::{Rank, SeatRight};
+use serde::Deserialize;
 
 use super::view::{RightJson, RightViews, StateJson};
 use crate::app::App;
 use crate::http::caller::Caller;
-use crate::http::pagination::{self, ListQuery, Page};
+use crate::http::pagination::{self, Page};
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 
 /// The right that the caller has the code of, or may read as staff.
@@ -39,6 +40,13 @@ fn parse_cursor(text: &str) -> Result<Rank, Problem> {
     rank.ok_or_else(|| Problem::malformed("query", "cursor", "this is not a cursor of this list"))
 }
 
+#[derive(Debug, Deserialize)]
+struct ListFilter {
+    package: Option<PackageId>,
+    customer: Option<CustomerId>,
+    state: Option<String>,
+}
+
 #[utoipa::path(get, path = "/api/v1/seat-rights", tag = "Packages", summary = "List seat rights",
     description = "With a right's code as `Authorization: Bearer urt_CODE`, that right. Staff get their \
         organization's, the most senior first.",
@@ -47,14 +55,12 @@ fn parse_cursor(text: &str) -> Result<Rank, Problem> {
         ("state" = Option<String>, Query, description = "Only in this state")),
     responses((status = 200, description = "A page of seat rights", body = Page<RightJson>)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
-    let (query, caller): (ListQuery, _) = (request.query()?, &request.caller);
-    query.allow_only(&["package", "customer", "state"])?;
-    let package: Option<PackageId> = ListQuery::filter("package", query.package.as_ref())?;
-    let customer: Option<CustomerId> = ListQuery::filter("customer", query.customer.as_ref())?;
-    let wanted = query.state.as_deref().map(|name| serde_json::from_value::<StateJson>(name.into())).transpose();
+    let (query, ListFilter { package, customer, state: wanted_state }) = request.list()?;
+    let caller = &request.caller;
+    let wanted = wanted_state.as_deref().map(|name| serde_json::from_value::<StateJson>(name.into())).transpose();
     let wanted = wanted.map_err(|error| Problem::malformed("query", "state", &error.to_string()))?;
     let (limit, after) = (query.limit()?, query.after::<String>()?.as_deref().map(parse_cursor).transpose()?);
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     if let Some(id) = caller.seat_right().filter(|_| package.is_none() && customer.is_none()) {
         return ApiResponse::ok(&Page { items: vec![json(&app, caller, id)?], next_cursor: None });
     }
@@ -97,6 +103,6 @@ pub(crate) async fn read(
     Id(id): Id<RightId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     Ok(ApiResponse::ok(&json(&app, &request.caller, id)?)?.with_body_etag())
 }

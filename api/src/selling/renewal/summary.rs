@@ -114,7 +114,7 @@ pub(crate) struct RenewalJson {
     overdue: usize,
     uninvoiced: usize,
     unsold: usize,
-    /// What the rights that are kept have cost.
+    /// What the rights that are kept have cost, before any refunds.
     renewed: MoneyJson,
     #[serde(skip_serializing_if = "Option::is_none")]
     home: Option<HomeJson>,

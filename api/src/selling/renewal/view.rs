@@ -240,7 +240,7 @@ pub(crate) struct RightJson {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     on_hold: bool,
-    /// What a continuing subscriber has paid so far, if `price` is higher. Then `continues` is false.
+    /// What a continuing subscriber has paid so far, if a whole season now costs more. Then `continues` is false.
     #[serde(skip_serializing_if = "Option::is_none")]
     former_price: Option<MoneyJson>,
     /// Its offer has not gone out by e-mail or by post. Until it has, the right neither lapses nor is invoiced.

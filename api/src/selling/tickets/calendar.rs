@@ -9,7 +9,7 @@ use super::ShowtimeQuery;
 use crate::app::App;
 use crate::catalogue::programme::base_url;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::selling::orders;
 
@@ -24,7 +24,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let query: ShowtimeQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (order, mut views, index) = orders::find(&app, &request.caller, |state| state.order(id).cloned())?;
     query.check(&order)?;
     // The entry of a date that was exchanged away removes it from the buyer's calendar.

@@ -9,7 +9,6 @@ use documents::ticket::Printable;
 
 use super::{TicketJson, check_code_access, sign, signing_key, view};
 use crate::app::App;
-use crate::http::pagination::ListQuery;
 use crate::http::problem::Problem;
 use crate::http::read_request::ReadRequest;
 use crate::json::time::Time;
@@ -57,9 +56,9 @@ fn line(order: &Order, ticket: &Ticket, title: &str, json: &TicketJson) -> Strin
     responses((status = 200, description = "The CSV file", body = String, content_type = "text/csv")))]
 pub(crate) async fn export(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let query: ListQuery = request.query()?;
-    let export = Export::start(app, organization, &query).await?;
-    let (filter, place, caller) = (export.filter.clone(), query.place, request.caller);
+    let (query, asked) = request.list()?;
+    let export = Export::start(app, organization, &query, &asked).await?;
+    let (filter, place, caller) = (export.filter.clone(), asked.place, request.caller);
     Ok(export.into_csv_response("attachment; filename=\"tickets.csv\"", COLUMNS.to_owned(), move |app, order| {
         let (views, key) = {
             let state = app.cluster.state();

@@ -60,7 +60,7 @@ pub(crate) async fn list(
     Id(id): Id<OrganizationId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     app.must_find(|state| state.organization(id).map(|_| ())).await?;
     let (json, index) = keys(&app, id).ok_or_else(|| Kind::Internal.problem())?;
     Ok(ApiResponse::ok(&json)?.at_index(index).with_body_etag())

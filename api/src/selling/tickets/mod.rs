@@ -34,7 +34,7 @@ use crate::http::caller::Caller;
 use crate::http::idempotency::hash_parts;
 use crate::http::pagination::Page;
 use crate::http::problem::{Kind, Problem};
-use crate::http::read_request::{Consistency, Id, ReadRequest, ensure_consistency};
+use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::tokens::Tokens;
 use crate::json::time::Time;
@@ -396,7 +396,7 @@ pub(crate) async fn list(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let query: ShowtimeQuery = request.query()?;
-    ensure_consistency(&app, query.consistency.unwrap_or(Consistency::Linearizable)).await?;
+    app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (order, showtime_views, index) = orders::find(&app, &request.caller, |s| s.order(id).cloned())?;
     query.check(&order)?;
     let is_selected = |ticket: &&Ticket| order.part_of(ticket).is_some_and(|part| query.selects(part.showtime));
@@ -444,7 +444,7 @@ pub(crate) async fn read(
     Id(id): Id<TicketId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let lookup = find(&app, &request.caller, id)
         .map_err(|problem| lost_sales::explain_missing_ticket(&app.cluster.state(), id).unwrap_or(problem))?;
     let ticket = lookup.ticket().ok_or_else(|| Kind::NotFound.problem())?;

@@ -112,7 +112,7 @@ pub(crate) async fn read(
     Id(id): Id<OrderId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     let (order, _, index) = orders::find(&app, &request.caller, |state| state.order(id).cloned())?;
     let (by_staff, now_ms) = (request.caller.can_sell(order.organization), app.now_ms());
     let valid = order.tickets.iter().filter(|ticket| ticket.is_valid());

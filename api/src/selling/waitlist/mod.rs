@@ -352,7 +352,7 @@ pub(crate) async fn read(
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
     let staff_organization = authorize_entry(&request.caller, id, Scope::Read)?;
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     find(&app, id, staff_organization).await?;
     let state = app.cluster.state();
     let entry = state.entry(id).ok_or_else(|| Kind::NotFound.problem())?;

@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 
 use super::{EntryJson, EntryStateJson, view, written_entry};
 use crate::app::App;
-use crate::http::pagination::{ListQuery, Page, page};
+use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::patch;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
@@ -166,9 +166,8 @@ pub(crate) async fn list(
     Id(id): Id<ShowtimeId>,
     request: ReadRequest,
 ) -> Result<ApiResponse, Problem> {
-    let query: ListQuery = request.query()?;
+    let (query, NoFilter {}) = request.list()?;
     let (limit, after) = (query.limit()?, query.after::<EntryId>()?);
-    query.allow_only(&[])?;
     let state = app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
     require_own_showtime(&state, &request, id)?;
     let entries = state.entries_of(id, after);

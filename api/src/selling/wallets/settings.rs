@@ -109,7 +109,7 @@ async fn change(app: &App, request: &WriteRequest, id: WalletId, change: WalletC
     responses((status = 200, description = "The settings, without any key", body = WalletsJson)))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(&app, Consistency::Linearizable).await?;
+    app.read(request.consistency(Consistency::Linearizable)?).await?;
     view(&app, organization)
 }
 

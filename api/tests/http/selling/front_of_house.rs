@@ -128,3 +128,25 @@ async fn the_pages_do_not_delete_a_performance_whose_callers_have_not_been_rung(
     manager.request(&node, "PUT", &format!("{path}/calls/{hold}"), &json!({"rung": true})).await.expect(204);
     manager.request(&node, "DELETE", &path, &Value::Null).await.expect(204);
 }
+
+#[tokio::test]
+async fn somebody_whose_notice_was_refused_is_to_be_rung() {
+    let node =
+        Node::start_with_config(std::sync::Arc::new(raft::SystemClock), |config| config.sends_email = true).await;
+    let fixture = Fixture::build(&node).await;
+    let buyer = json!({"name": "Ada", "email": "ada@example.org", "phone": "+43 1 555 01"});
+    let order = id(&sell(&node, &fixture, json!(["1-1"]), buyer, Value::Null).await).parse().unwrap();
+    let (showtime, mut feed) = (format!("showtimes/{}", fixture.showtime), node.cluster.subscribe());
+    call(&node, "PATCH", &showtime, &json!({"state": "postponed"})).await.expect(200);
+    let notice = loop {
+        if let Some(notice) = node.cluster.state().messages_of_order(order).nth(1) {
+            break notice.id;
+        }
+        tokio::time::timeout(std::time::Duration::from_mins(1), feed.recv()).await.unwrap().unwrap();
+    };
+    let statuses = async || column(&get(&node, &format!("{showtime}/calls")).await["items"], "status");
+    assert_eq!(statuses().await, json!(["by_email"]));
+    let refusal = booking::command::ReportMessage { id: notice, error: Some("550 no such mailbox".into()) };
+    node.cluster.propose(None, booking::Request::from_node(booking::Command::ReportMessage(refusal))).await.unwrap();
+    assert_eq!(statuses().await, json!(["to_ring"]));
+}

@@ -189,6 +189,21 @@ async fn the_desk_sells_a_gift_voucher_together_with_tickets() {
 }
 
 #[tokio::test]
+async fn only_staff_sell_a_gift_voucher_with_a_printed_code() {
+    let bar = Bar::start().await;
+    let node = &bar.shop.node;
+    let hold = node.buyer("POST", &bar.shop.fixture.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
+    let gift = json!({"amount": 2_000, "code": "card 1234 abcd"});
+    let asked = json!({"holds": [id(&hold)], "gift": gift});
+    let refused = node.with_token(hold["token"].as_str().unwrap(), "POST", "/api/v1/payment-options", &asked).await;
+    assert!(matches!(refused.status.as_u16(), 401 | 403), "{}", refused.status);
+    let body = json!({"gift": gift, "payment": {"method": "box_office", "kind": "cash"}});
+    let order = call(node, "POST", "orders", &body).await.expect(201);
+    assert_eq!(order["lines"][0]["gift"]["code"], "CARD-1234-ABCD");
+    call(node, "POST", "orders", &body).await.expect(409);
+}
+
+#[tokio::test]
 async fn only_staff_see_the_extras_of_an_archived_event() {
     let Bar { shop: Shop { node, fixture, .. }, .. } = &Bar::start().await;
     let offered = format!("/api/v1/showtimes/{}/extras", fixture.showtime);

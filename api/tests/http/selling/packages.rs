@@ -180,6 +180,9 @@ async fn a_card_follows_an_exchange_and_loses_a_cancelled_date() {
     assert!(refunds.status.is_success(), "{}", refunds.json());
     tick(&node).await;
     assert_eq!(get(&node, &format!("orders/{}", id(&order))).await["refunds"][0]["amount"]["amount"], 3_000);
+    let messages: Vec<_> = node.cluster.state().messages_before(None).cloned().collect();
+    let texts: Vec<_> = messages.iter().filter_map(|message| node.email(message)).map(|email| email.text).collect();
+    assert!(texts.iter().any(|text| text.contains("Your card stays valid for your other dates.")), "{texts:?}");
     let evenings = get(&node, &format!("season-tickets/{}", id(&own))).await["evenings"].take();
     let statuses: Vec<_> = evenings.as_array().unwrap().iter().map(|one| &one["status"]).collect();
     assert_eq!(statuses, ["used", "cancelled", "upcoming"]);

@@ -93,7 +93,7 @@ pub(super) fn of_organization(app: &App, organization: OrganizationId) -> BTreeM
     responses((status = 200, description = "The changes, oldest first", body = ListJson)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    request.ensure_consistency(&app, Consistency::Local).await?;
+    app.read(request.consistency(Consistency::Local)?).await?;
     let (index, changes) = (app.cluster.applied(), of_organization(&app, organization).into_values().collect());
     Ok(ApiResponse::ok(&ListJson { now: Time(app.now_ms()), changes })?.at_index(index))
 }
