@@ -169,13 +169,25 @@ export const desk = (demo) => ({
     const customer = await api(house, 'POST', '/api/v1/customers', { name: 'Helga Stein', emails: ['helga@example.org'] });
     const page = await clerk(demo, `/admin/desk/${date}?customer=${customer.id}`, owner);
     await page.locator('.pay').getByText('Helga Stein').waitFor();
-    await hold(page, 2);
+    await hold(page, 3);
+    await button(page, 'Card').click();
+    await page.getByLabel('Terminal receipt number').fill('T-4711');
     await page.locator('[data-add-lines]').click();
     await page.getByRole('dialog').getByLabel('Donation: New roof').fill('5');
     await page.keyboard.press('Enter');
-    await page.locator('[data-total]').getByText('€25.00').waitFor();
-    await page.getByLabel(/^Telephone|^Phone/).fill('0664 123456');
+    await page.locator('[data-total]').getByText('€35.00').waitFor();
+    assert.equal(await page.getByLabel('Terminal receipt number').inputValue(), 'T-4711');
+    await button(page, 'Split payment').click();
+    await page.getByLabel('Amount for this part').fill('30');
+    await button(page, 'Add').click();
+    await page.locator('[data-cell]').first().fill('2');
+    await page.keyboard.press('Enter');
+    await page.getByText('The parts now add up to more than the total').waitFor();
+    await look(page, 'desk-overpaid');
+    await button(page, 'Remove: Card').click();
     await button(page, 'Card').click();
+    await page.getByLabel('Terminal receipt number').fill('T-4712');
+    await page.getByLabel(/^Telephone|^Phone/).fill('0664 123456');
     await page.reload();
     await page.locator('[data-total]').getByText('€25.00').waitFor();
     assert.equal(await page.getByLabel(/^Telephone|^Phone/).inputValue(), '0664 123456');
@@ -196,6 +208,7 @@ export const desk = (demo) => ({
     await page.locator(`[data-sold=${placed.order.id}]`).waitFor();
     assert.deepEqual([placed.order.customer, placed.order.total.amount], [customer.id, 2500]);
     assert.equal(placed.order.payments[0].kind, 'card');
+    assert.match(JSON.stringify(placed.order.payments), /T-4712/);
     assert.equal(await page.locator('[data-held]').count(), 0);
   },
 

@@ -12,6 +12,7 @@
   const amount = $derived(parts.reduce((sum, part) => sum + part.amount, 0));
 
   function use(): void {
+    payment.credit = [...payment.credit, ...parts.map(({ reference }) => reference)];
     payment.parts = [...payment.parts, ...parts];
     payment.splitting = false;
     // A code that was typed by hand may be one of these.

@@ -10,10 +10,8 @@ import type { Sale } from './sale.svelte';
 export const forCustomer = (id: string | null | undefined): string => (id ? `?customer=${encodeURIComponent(id)}` : '');
 
 export function setBuyer(sale: Sale, buyer: Caller): void {
-  // One customer's credit must not pay for another.
-  if (sale.buyer.customer && sale.buyer.customer !== buyer.customer) sale.payment.reset();
   if (sale.buyer.customer !== buyer.customer) sale.refused = undefined;
-  sale.buyer = buyer;
+  sale.changeBuyer(buyer);
 }
 
 export const setCustomer = (sale: Sale, customer?: Customer): void =>

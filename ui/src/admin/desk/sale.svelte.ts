@@ -36,6 +36,8 @@ export class Sale extends Choice {
   buyer = $state(nobody());
   /** The note that could not be added to the last sale. */
   lostNote = $state('');
+  /** Whether credit was taken out of the payment because the customer changed. */
+  hasLostCredit = $state(false);
   /** Another date whose seats were released because time ran out. */
   expired: SaleItem | undefined = $state.raw();
   /** This date's hold as it was when it last got another customer's prices. */
@@ -55,7 +57,9 @@ export class Sale extends Choice {
 
   constructor(desk: Desk) {
     super(desk);
-    this.payment = new Payment({ due: () => this.total ?? { amount: 0, currency: this.currency }, ways: () => WAYS, till: desk.till });
+    // While the total is on its way, the parts that are settled must not look like too much.
+    const due = (): Schemas['Money'] => this.total ?? { amount: sumOf(this.payment.parts.map(({ amount }) => amount)), currency: this.currency };
+    this.payment = new Payment({ due, ways: () => WAYS, till: desk.till });
     this.member = new SaleMember(this);
     this.#contents = $derived(JSON.stringify([this.#newWaiver, this.lines, this.items.map(({ hold }) => [hold.id, hold.receipt]), this.#stale.length]));
     $effect(() => {
@@ -171,9 +175,10 @@ export class Sale extends Choice {
   get needsName(): boolean {
     return this.hasSubscription || this.isJoining || this.payment.way === 'free' || !!this.waived?.free_places || this.payment.tenders.some(({ method }) => method === 'invoice');
   }
-  override edit(): void {
-    super.edit();
-    this.payment.reset();
+  changeBuyer(buyer: Caller): void {
+    // One customer's credit must not pay for another.
+    if (this.buyer.customer !== buyer.customer && this.payment.removeCredit()) this.hasLostCredit = true;
+    this.buyer = buyer;
   }
 
   async swap({ offer, counts, seats }: Alternative): Promise<void> {
@@ -289,7 +294,8 @@ export class Sale extends Choice {
     wholeSale.isOnlyOpened = !this.others.length;
     if (wholeSale.isOnlyOpened || reservation.waiver) wholeSale.terms = undefined;
     if (this.held && this.held.id !== reservation.hold.id) this.remove(this.#item(this.held));
-    this.buyer = callerOf(reservation, reservation.language || language());
+    if (wholeSale.isOnlyOpened && !this.held) this.#resetPayment();
+    this.changeBuyer(callerOf(reservation, reservation.language || language()));
     this.#load(reservation.hold, reservation);
     for (const item of together) {
       // A sale has one hold for each performance.
@@ -348,6 +354,7 @@ export class Sale extends Choice {
     else dropItem(showtime.id);
     this.refused = undefined;
     this.#itemsChanged();
+    if (!this.items.length && !this.tickets) this.#resetPayment();
     // It takes its free places with it, so they must not be given a second time.
     if (reservation?.waiver) wholeSale.terms = undefined;
     if (reservation) return;
@@ -372,6 +379,7 @@ export class Sale extends Choice {
     [this.lostNote, this.buyer] = ['', nobody()];
     [wholeSale.terms, wholeSale.isOnlyOpened, wholeSale.lines] = [undefined, false, []];
     this.#itemsChanged();
+    this.#resetPayment();
   }
 
   /** Selling early or late stays allowed, but each group is a new decision. */
@@ -420,7 +428,12 @@ export class Sale extends Choice {
 
   #itemsChanged(): void {
     [this.left, this.#once] = [timeLeft(this.items), new Once()];
+  }
+
+  /** Only for the next customer: a card may have been charged already when the sale changes. */
+  #resetPayment(): void {
     this.payment.reset();
+    this.hasLostCredit = false;
   }
 
   async #quote(): Promise<void> {

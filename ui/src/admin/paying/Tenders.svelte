@@ -16,18 +16,19 @@
       `isRestLarge` is false where the page itself shows in large type what is left to take. */
   let { payment, keys = {}, change = true, isRestLarge = true }: { payment: Payment; keys?: Partial<Record<Way, string>>; change?: boolean; isRestLarge?: boolean } = $props();
   let box: HTMLElement | undefined = $state();
-  let part = $state('');
 
   const out = $derived(payment.terms.out);
   const show = (amount: number) => money({ amount, currency: payment.currency });
-  const partAmount = $derived(amountOf(part, payment.currency) ?? 0);
+  const partAmount = $derived(amountOf(payment.part, payment.currency) ?? 0);
   const partMax = $derived(payment.way === 'gift' && !out ? Math.min(payment.gift?.balance ?? 0, payment.rest - 1) : payment.rest - 1);
   const partFits = $derived(partAmount > 0 && partAmount <= partMax && (payment.way !== 'register' || !!payment.reference.trim()));
 
   /** Moves the focus to the field that is needed next, or else to the form's button. */
   export async function focus(): Promise<void> {
     await tick();
-    const field = box?.querySelector<HTMLElement>(payment.gift && payment.splitting ? '[data-part]' : '[data-first], [data-part]');
+    const field = box?.querySelector<HTMLInputElement>(payment.gift && payment.splitting ? '[data-part]' : '[data-first], [data-part]');
+    // Typing replaces what was entered before the sale changed.
+    if (field !== document.activeElement) field?.setSelectionRange(0, field.value.length);
     ((payment.gift && !payment.splitting ? undefined : field) ?? box?.closest('form')?.querySelector<HTMLElement>('button:not([type])'))?.focus();
   }
   export function choose(way: Way): void {
@@ -35,7 +36,7 @@
     void focus();
   }
   function split(): void {
-    [payment.splitting, part] = [!payment.splitting, ''];
+    [payment.splitting, payment.part] = [!payment.splitting, ''];
     void focus();
   }
   function add(event: Event): void {
@@ -75,7 +76,7 @@
   {#if payment.splitting}
     <div class="part">
       <label class="field"><span>{word('tender.part', { way: word(`tender.${payment.way}`) })}</span>
-        <input data-part inputmode="decimal" autocomplete="off" aria-invalid={!!part && !partFits} bind:value={part} onkeydown={(e) => e.key === 'Enter' && add(e)} /></label>
+        <input data-part inputmode="decimal" autocomplete="off" aria-invalid={!!payment.part && !partFits} bind:value={payment.part} onkeydown={(e) => e.key === 'Enter' && add(e)} /></label>
       <button class="button" type="button" disabled={!partFits} onclick={add}>{word('tender.part.add')}</button>
     </div>
   {:else if payment.cash}
@@ -93,7 +94,8 @@
       </div>
     {/if}
   {/if}
-  {#if payment.missing}<p class="dim small">{word(`tender.missing.${payment.missing}`)}</p>{/if}
+  {#if payment.missing === 'over' || payment.missing === 'gift_short'}<p class="note warn" role="alert">{word(`tender.missing.${payment.missing}`)}</p>
+  {:else if payment.missing}<p class="dim small">{word(`tender.missing.${payment.missing}`)}</p>{/if}
 </div>
 
 <style>

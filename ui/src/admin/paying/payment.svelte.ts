@@ -6,10 +6,10 @@ import { may, usesOtherRegister } from '../session.svelte';
 import { cashOf, isOpen, type Part, restOf, type Way, withOtherRegister, withRest } from './tenders';
 import type { OwnTill } from './till.svelte';
 
-export type Missing = 'gift' | 'given' | 'part' | 'receipt';
+export type Missing = 'gift' | 'gift_short' | 'given' | 'over' | 'part' | 'receipt';
 type Terms = { due: () => Money; ways: () => readonly Way[]; till: OwnTill; out?: boolean };
 
-export type Entered = Pick<Payment, 'parts' | 'way' | 'reference' | 'given' | 'gift'>;
+export type Entered = Pick<Payment, 'parts' | 'way' | 'reference' | 'given' | 'gift' | 'splitting' | 'part' | 'credit'>;
 
 /** The accountant has no till and no terminal. */
 export const recordsOnlyTransfers = (): boolean => may('bank') && !may('sell');
@@ -23,6 +23,10 @@ export class Payment {
   given = $state('');
   /** Whether the amount of a part is being entered. */
   splitting = $state(false);
+  /** That amount, as typed. */
+  part = $state('');
+  /** The codes of the parts that came from the customer's credit. */
+  credit: (string | undefined)[] = [];
   /** The gift voucher that `reference` was found to be. */
   gift: Schemas['GiftVoucher'] | undefined = $state.raw();
 
@@ -33,8 +37,8 @@ export class Payment {
     return usesOtherRegister() ? withOtherRegister(this.terms.ways(), !!this.terms.out) : this.terms.ways();
   }
   get entered(): Entered {
-    const { parts, way, reference, given, gift } = this;
-    return { parts, way, reference, given, gift };
+    const { parts, way, reference, given, gift, splitting, part, credit } = this;
+    return { parts, way, reference, given, gift, splitting, part, credit };
   }
   get currency(): string {
     return this.terms.due().currency;
@@ -59,9 +63,10 @@ export class Payment {
   }
   /** Why it cannot be sent yet. */
   get missing(): Missing | undefined {
-    if (this.splitting || this.rest < 0) return 'part';
+    if (this.rest < 0) return 'over';
+    if (this.splitting) return 'part';
     if (this.way === 'register' && this.rest > 0 && !this.reference.trim()) return 'receipt';
-    if (this.way === 'gift' && !this.terms.out && this.rest > 0 && (this.gift?.balance ?? 0) < this.rest) return 'gift';
+    if (this.way === 'gift' && !this.terms.out && this.rest > 0 && (this.gift?.balance ?? 0) < this.rest) return this.gift ? 'gift_short' : 'gift';
     return this.cash && this.given.trim() && (this.change ?? -1) < 0 ? 'given' : undefined;
   }
 
@@ -96,8 +101,16 @@ export class Payment {
     this.parts = this.parts.filter((other) => other !== part);
   }
 
+  /** Returns whether there was any to remove. */
+  removeCredit(): boolean {
+    const { parts, credit } = this;
+    this.parts = parts.filter(({ method, reference }) => method !== 'gift' || !credit.includes(reference));
+    this.credit = [];
+    return this.parts.length < parts.length;
+  }
+
   reset(): void {
-    [this.parts, this.given, this.splitting] = [[], '', false];
+    [this.parts, this.given, this.splitting, this.credit] = [[], '', false, []];
     this.choose('cash');
   }
 }
