@@ -210,6 +210,11 @@ export const desk = (demo) => ({
     assert.equal(placed.order.payments[0].kind, 'card');
     assert.match(JSON.stringify(placed.order.payments), /T-4712/);
     assert.equal(await page.locator('[data-held]').count(), 0);
+
+    await hold(page, 4);
+    await button(page, 'Sign out').click();
+    await page.waitForURL(/\/account/);
+    assert.equal((await places(house, date)).held, 0, 'signing out releases the seats');
   },
 
   'desk: three of four reserved come and one is a child, after sales have closed': async () => {

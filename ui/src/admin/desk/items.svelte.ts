@@ -36,6 +36,9 @@ export const wholeSale: {
   payment?: Entered;
 } = $state({ terms: undefined, isOnlyOpened: false, lines: [] });
 
+/** The desk that is on the screen has a hold which is not among the items. */
+export const openDesk: { release?: () => Promise<unknown> } = {};
+
 let items: SaleItem[] = $state.raw([]);
 /** Whether the clerk has left the sale since it was last shown, other than to add a performance. */
 let isLeft = $state(false);

@@ -6,7 +6,17 @@ import { store, stored, visit } from '../../api/storage';
 import { language } from '../../i18n/words.svelte';
 import { type Caller, unknownCaller } from '../customers/caller';
 import { organization, who } from '../session.svelte';
-import { keepItem, leaveSale, leftItems, type SaleItem, saleItems, skew, wholeSale } from './items.svelte';
+import {
+  discardSale,
+  keepItem,
+  leaveSale,
+  leftItems,
+  openDesk,
+  type SaleItem,
+  saleItems,
+  skew,
+  wholeSale,
+} from './items.svelte';
 import { rememberSale } from './last-sale';
 import { readReserved } from './together';
 
@@ -67,4 +77,11 @@ export async function restoreSale(): Promise<void> {
   } finally {
     visit.set(key());
   }
+}
+
+/** Gives back the seats of this tab's sale, whether it is on the screen, was left, or is stored since a reload. */
+export async function releaseSale(): Promise<void> {
+  await openDesk.release?.();
+  await restoreSale();
+  await discardSale();
 }

@@ -18,7 +18,7 @@ import { Choice, type Desk } from './choice.svelte';
 import { spacesFor } from './companions';
 import { type Alternative, chosenAt } from './finding';
 import { orderOf, samePlaces } from './holds';
-import { dropItem, extendItems, keepBuyer, keepItem, linesWith, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
+import { dropItem, extendItems, keepBuyer, keepItem, linesWith, openDesk, type SaleItem, saleItem, saleItems, skew, type Terms, timeLeft, wholeSale } from './items.svelte';
 import type { Sold } from './last-sale';
 import { SaleMember } from './member.svelte';
 import { lifting, needed } from './overrides';
@@ -76,6 +76,7 @@ export class Sale extends Choice {
       }
       if (saleItems().length) Object.assign(this.payment, wholeSale.payment);
       const clock = setInterval(() => this.#tick(), TICK_MS);
+      openDesk.release = () => this.#release();
       return () => {
         clearInterval(clock);
         this.#gone = true;
@@ -369,6 +370,13 @@ export class Sale extends Choice {
     this.#clearDate();
     for (const item of items) this.remove(item);
     this.finish();
+  }
+
+  async #release(): Promise<void> {
+    // An order that is under way still needs its holds.
+    if (this.#gone || this.busy) return;
+    this.startOver();
+    await this.#releasing;
   }
 
   /** The holds have become an order or reservations, so there is nothing to release. */

@@ -13,6 +13,8 @@
   import { tell } from 'texts:admin-frame';
 
   let { address, onfind }: { address: string; onfind: () => void } = $props();
+  // Seats can only be released while the session lasts.
+  const leave = () => import('../desk/reload').then((desk) => desk.releaseSale()).then(signOut, signOut);
   const THUMB = ['today', 'door', 'orders'];
   const UNGROUPED_MAX = 6;
   const DENSITIES = ['auto', 'compact', 'comfortable'] as const;
@@ -67,7 +69,7 @@
   {/each}
   <div class="who">
     <span class="small dim" title={who()}>{ownName()}{#if ownRole}<br />{tellStaff(`member.${ownRole}`)}{/if}</span>
-    <button class="button quiet" type="button" onclick={signOut}>{tellStaff('sign.out')}</button>
+    <button class="button quiet" type="button" onclick={leave}>{tellStaff('sign.out')}</button>
     <a href="/">{tellStaff('nav.public')}</a>
     <details>
       <summary>{tell('menu.display')}</summary>
