@@ -38,7 +38,11 @@ async function missTheCutOff(staff, cluster, house, event) {
   const starts_at = new Date(Date.now() + 86_400_000).toISOString();
   const { id } = await api(house, 'POST', path, { plan, zone, price_tiers, starts_at, state: 'on_sale' });
   await staff.reload();
-  await staff.locator('[data-need=too_soon]').getByText('1 performance').waitFor();
+  await staff
+    .locator('[data-need=too_soon]')
+    .getByText(/^The Winter Garden on .*\d.* is too soon/)
+    .waitFor();
+  await look(staff, 'today-too-soon');
   await staff.goto(`${cluster.url}/admin/event/${event}`);
   await staff.locator('[data-too-soon]').getByText('10 days before').waitFor();
 
@@ -50,6 +54,14 @@ async function missTheCutOff(staff, cluster, house, event) {
   assert.equal(await page.locator('#order').count(), 0);
   await look(page, 'basket-too-soon');
   await api(house, 'PATCH', `/api/v1/showtimes/${id}`, { state: 'closed' });
+
+  const month = new Date(starts_at).toLocaleDateString('sv', { timeZone: zone }).slice(0, 7);
+  await staff.goto(`${cluster.url}/admin/programme?month=${month}`);
+  await staff.locator(`tr[data-date=${id}]`).getByRole('checkbox').check();
+  await button(staff, /^Put on sale/).click();
+  await staff.getByRole('dialog').locator('[data-too-soon]').waitFor();
+  await look(staff, 'programme-too-soon');
+  await staff.keyboard.press('Escape');
 }
 
 async function goLive(cluster, folder, emails) {

@@ -3,8 +3,10 @@
   import type { Schemas } from '../../api/client';
   import { cluster } from '../../api/clock';
   import { money } from '../../i18n/format';
+  import { costsMoney } from '../../show/sale';
   import { LIMITS } from '../dates/patches';
   import { word as datesWord } from 'texts:admin-dates';
+  import Unpayable from '../event/Unpayable.svelte';
   import PresaleFields from '../presales/Fields.svelte';
   import Capacity from './Capacity.svelte';
   import { choiceOf, newChoice } from './choice';
@@ -195,6 +197,9 @@
       </div>
     {:else}
       <p>{word(`change.hint.${form.toDraft ? 'draft' : kind}`)}</p>
+      {#if kind === 'on_sale' || kind === 'reinstate'}
+        <Unpayable dates={showtimes.filter(costsMoney).map((one) => ({ ...one, state: 'on_sale' }))} />
+      {/if}
       {#if kind === 'closed'}<label class="check">
           <input type="checkbox" bind:checked={form.toDraft} />{word('change.draft')}
         </label>{/if}

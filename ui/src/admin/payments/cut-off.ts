@@ -1,6 +1,7 @@
 // A house that takes only bank transfers sells nothing online in the last days before a performance.
 import { client, given, type Schemas } from '../../api/client';
 import { cluster } from '../../api/clock';
+import { dayShort } from '../../i18n/format';
 import { costsMoney } from '../../show/sale';
 import { every } from '../programme';
 import { paymentsOf, readPaymentMethod } from './standing';
@@ -21,9 +22,13 @@ export function countTooSoon(dates: Pick<Schemas['Showtime'], 'starts_at' | 'sta
   ).length;
 }
 
-export async function readTooSoon(): Promise<number> {
+/** How many performances are on sale but too soon, and which is the first. */
+export async function readTooSoon(): Promise<{ n: number; title: string; when: string } | undefined> {
   const [days, now] = [await readCutOff(), cluster.now()];
-  if (!days) return 0;
+  if (!days) return undefined;
   const [from, until] = [new Date(now).toISOString(), new Date(now + days * DAY_MS).toISOString()];
-  return countTooSoon((await every({ from, until, state: 'on_sale' })).filter(costsMoney), days, now);
+  const onSale = await every({ from, until, state: 'on_sale' });
+  const dates = onSale.filter((date) => costsMoney(date) && countTooSoon([date], days, now));
+  const [first] = dates;
+  return first && { n: dates.length, title: first.title, when: dayShort(first.starts_at, first.zone ?? 'UTC') };
 }

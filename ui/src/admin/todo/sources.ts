@@ -45,8 +45,8 @@ async function selling(): Promise<Chore[]> {
 }
 
 async function tooSoon(): Promise<Chore[]> {
-  const n = await (await import('../payments/cut-off')).readTooSoon();
-  return n ? [{ kind: 'too_soon', href: '/admin/bank/settings', values: { n } }] : [];
+  const values = await (await import('../payments/cut-off')).readTooSoon();
+  return values ? [{ kind: 'too_soon', href: '/admin/bank/settings', values }] : [];
 }
 
 async function sending(): Promise<Chore[]> {
