@@ -246,7 +246,7 @@ export const desk = (demo) => ({
     const opened = await page.request.post(`${demo.url}/api/v1/tills`, { headers: { origin: demo.url }, data: { desk: 'Foyer', currency: 'EUR', float: 10_000, cash_step: 5 } });
     assert.ok(opened.ok(), await opened.text());
     await button(page, 'Sell a gift voucher').click();
-    await page.getByLabel('Value').fill('12.52');
+    await page.getByRole('dialog').getByLabel('Gift voucher').fill('12.52');
     await button(page, 'Card').click();
     await clean(page);
     await button(page, 'Sell for €12.52').click();

@@ -5,11 +5,12 @@ import { api } from './demo.mjs';
 import { eventWithDates } from './programme.mjs';
 import { newHouse } from './season.mjs';
 
-async function changeGift(page, action, reason) {
+async function changeGift(page, action, reason, finish = undefined) {
   await button(page, action).click();
   await page.getByRole('dialog').getByLabel('Reason').fill(reason);
   await look(page, `gift-${action}`);
   await button(page, `${action} voucher`).click();
+  await finish?.();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
 
@@ -31,6 +32,32 @@ export const receipts = (demo) => ({
     await button(page, 'Print receipt').click();
     assert.match((await printed(page, 0)).text, /I have received €1,000.00 in cash/);
     await look(page, 'gift-voided');
+
+    // Programs sell a voucher as above. Pages sell it as an order.
+    const dialog = page.getByRole('dialog');
+    const data = { desk: 'Stalls', currency: 'EUR', float: 0 };
+    const opened = await page.request.post(`${demo.url}/api/v1/tills`, { headers: { origin: demo.url }, data });
+    const ownTill = `/api/v1/tills/${(await opened.json()).id}`;
+    const cash = async () => (await api(house, 'GET', `${ownTill}?consistency=linearizable`)).expected_cash;
+    await page.goto(`${demo.url}/admin/desk`);
+    await button(page, 'Sell a gift voucher').click();
+    await dialog.getByLabel('Gift voucher').fill('30');
+    await dialog.getByLabel('Code on a pre-printed card').fill(sale.code);
+    await button(page, 'Sell for €30.00').click();
+    await dialog.getByRole('alert').getByText(/code/).waitFor();
+    await dialog.getByLabel('Code on a pre-printed card').fill('spring 7305 mx');
+    await dialog.getByLabel('Message').fill('Happy birthday');
+    await look(page, 'gift-sell');
+    await button(page, 'Sell for €30.00').click();
+    await button(page, 'Print voucher').click();
+    assert.match((await printed(page, 0)).text, /€30.*Happy birthday.*SPRING-7305-MX/s);
+    await button(page, 'Print receipt').click();
+    assert.match((await printed(page, 1)).text, /Gift voucher.*30\.00/s);
+    await look(page, 'gift-sold');
+    assert.equal(await cash(), 3_000);
+    await changeGift(page, 'Void', 'Changed their mind', () => button(page, 'Pay out €30.00').click());
+    assert.equal(await cash(), 0);
+    await api(house, 'POST', `${ownTill}/close`, { counted: [] });
 
     await page.goto(`${demo.url}/admin/till/${till.id}`);
     await page.locator('[data-postings]').getByText('Typed 1000 for 100').waitFor();

@@ -210,11 +210,12 @@ export const staffExtras = (demo) => ({
     await page.getByLabel('Programme', { exact: true }).fill('1');
     await page.getByLabel('Donation: New roof').fill('1');
     await dialog(page).getByLabel('Gift voucher').fill('25');
+    await dialog(page).getByLabel('Code on a pre-printed card').fill('JAZZ-4821-KD');
     await page.keyboard.press('Enter');
     await shows(page.locator('[data-total]'), '€40.00');
     await focused(page, '.given input');
     await page.keyboard.press('Enter');
-    await page.getByRole('link', { name: /^Gift voucher \w/ }).waitFor();
+    await page.getByRole('link', { name: 'Gift voucher JAZZ-4821-KD' }).waitFor();
     await look(page, 'desk-sold-lines');
     assert.equal(await cash(), 5_000 + 1_000 + 4_000);
     await button(page, /^Undo/).click();

@@ -12,6 +12,7 @@
   import { startOf } from '../days';
   import { has } from '../fold';
   import Head from '../frame/Head.svelte';
+  import SellGift from '../gifts/Sell.svelte';
   import { Query } from '../kit/query.svelte';
   import TakeDonation from '../lines/TakeDonation.svelte';
   import { readSchemes } from '../memberships/read';
@@ -55,7 +56,7 @@
   const schemes = readSchemes().catch(() => []);
 </script>
 
-<Head title={tell('nav.desk')} sub={word('desk.which')}>{#await schemes then schemes}<SellMembership {schemes} />{/await}<TakeDonation /><a class="button" href="/admin/till">{paying('tender.till')}</a></Head>
+<Head title={tell('nav.desk')} sub={word('desk.which')}>{#await schemes then schemes}<SellMembership {schemes} />{/await}<TakeDonation /><SellGift /><a class="button" href="/admin/till">{paying('tender.till')}</a></Head>
 {#if customer}<div class="note sale"><Chosen id={customer} onremove={() => go(here.path, true)} /></div>{/if}
 {#if saleItems().length}
   <section class="note sale">

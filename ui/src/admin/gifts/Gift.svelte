@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { money } from '../../i18n/format';
+  import { giftLineOf } from '../../lines/lines';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { Work } from '../../parts/work.svelte';
@@ -24,6 +25,7 @@
   let asks: 'block' | 'unblock' | 'replace' | 'void' | undefined = $state();
   const work = new Work();
   let gift: Schemas['GiftVoucher'] | undefined = $state.raw();
+  const boughtBy = $derived(gift?.customer ? undefined : (gift?.voiding?.order ?? gift?.uses?.find(({ kind }) => kind === 'issued')?.order));
 
   const load = () => work.do(async () => (gift = await given(client.GET('/api/v1/gift-vouchers/{gift}', { params: { path: { gift: id } } }))));
   onMount(load);
@@ -33,10 +35,13 @@
     if (next === id) void load();
     onchange(next);
   }
-  function print(): void {
+  async function print(): Promise<void> {
+    // The message is kept on the order. The voucher is valid without it.
+    const order = boughtBy ? await given(client.GET('/api/v1/orders/{order}', { params: { path: { order: boughtBy } } })).catch(() => undefined) : undefined;
+    const message = order && (order.gift ?? giftLineOf(order)?.gift)?.message;
     // Ticket stock is laid out for tickets, so it gets an ordinary page.
     const paper = printer().paper === 'roll' ? 'roll' : 'a4';
-    if (gift) void printOut(Printed, { gift, paper }, { ...printer(), paper });
+    if (gift) void printOut(Printed, { gift, message, paper }, { ...printer(), paper });
   }
 </script>
 
@@ -49,7 +54,6 @@
     <p><span class="dim">{word('gifts.balance')}</span><br /><b class="num" data-balance><Exact text={money({ amount: gift.balance, currency })} /></b></p>
     {#if gift.reserved && gift.state === 'active'}<p data-reserved><Filled text={word('gifts.reserved.more')} amount={money({ amount: gift.reserved, currency })} left={money({ amount: spendable(gift), currency })} /></p>{/if}
     {#if gift.withheld}
-      {@const boughtBy = gift.customer ? undefined : (gift.voiding?.order ?? gift.uses?.find(({ kind }) => kind === 'issued')?.order)}
       <p data-withheld><Filled text={word(boughtBy ? 'gifts.withheld.bought' : 'gifts.withheld.more')} amount={money({ amount: gift.withheld, currency })} /> {#if boughtBy}<a href="/admin/order/{boughtBy}">{word('gifts.withheld.order')}</a>{/if}</p>
     {/if}
     {#if gift.customer}<p>{word('gifts.credit')} {#if may('sell')}<a href="/admin/customer/{gift.customer}">{word('gifts.customer')}</a>{/if}</p>{/if}
@@ -73,7 +77,7 @@
         <li><span>{#if entry.href}<a href={entry.href}>{what}</a>{:else}{what}{/if}{#if entry.detail}<br /><span class="small">{entry.detail}</span>{/if}<br /><span class="dim small">{dateTime(entry.at)}</span></span>{#if entry.amount}<span class="num"><Exact text={money({ amount: entry.amount, currency })} /></span>{/if}</li>
       {/each}
     </ol>
-    {#key gift}<Receipts source={{ gift: id }} />{/key}
+    {#key gift}<Receipts source={boughtBy ? { order: boughtBy } : { gift: id }} />{/key}
     <GiftPayment gift={id} />
   </div>
   {#if asks === 'void'}{#if gift.voiding}<VoidGift {gift} voiding={gift.voiding} ondone={() => changed()} onno={() => (asks = undefined)} />{/if}

@@ -20,7 +20,6 @@
   const list = new Paged<Schemas['GiftVoucher']>();
   const code = $derived(new URLSearchParams(here.query).get('code') ?? '');
   let search = $derived(code);
-  let selling = $state(false);
   const shown = $derived(id || (code && list.items?.length === 1 ? list.items[0]?.id : undefined));
 
   $effect(() => {
@@ -33,7 +32,7 @@
   }
 </script>
 
-<Head title={tell('nav.gifts')}>{#if may('manage')}<a class="button" href="/admin/gifts/shop">{word('gifts.shop')}</a>{/if}{#if may('sell')}<button class="button main" type="button" onclick={() => (selling = true)}>{word('gifts.sell')}</button>{/if}</Head>
+<Head title={tell('nav.gifts')}>{#if may('manage')}<a class="button" href="/admin/gifts/shop">{word('gifts.shop')}</a>{/if}{#if may('sell')}<Sell isMain />{/if}</Head>
 <form class="above" role="search" onsubmit={find}>
   <label class="field"><span>{word('gifts.code')}</span><input type="search" autocomplete="off" autocapitalize="characters" spellcheck="false" maxlength="64" bind:value={search} /></label>
   <button class="button">{word('gifts.find')}</button>
@@ -66,7 +65,6 @@
     {/if}
   </div>
 </div>
-{#if selling}<Sell ondone={(gift) => go(`/admin/gifts/${gift.id}`)} onno={() => (selling = false)} />{/if}
 
 <style>
   .more { margin-block-start: var(--s4); }

@@ -7,13 +7,14 @@
   import { usesOtherRegister } from '../session.svelte';
   import { word } from 'texts:admin-gifts';
 
-  let { gift, paper }: { gift: Schemas['GiftVoucher']; paper: string } = $props();
+  let { gift, message, paper }: { gift: Schemas['GiftVoucher']; message: string | undefined; paper: string } = $props();
 </script>
 
 <article class={paper} translate="no">
   <div>{houseName()}</div>
   <div class="title">{word('gifts.one')}</div>
   <div class="value" translate="no">{money({ amount: gift.balance, currency: gift.currency }, true)}</div>
+  {#if message}<div>{message}</div>{/if}
   <div class="code">{gift.code}</div>
   <div>{word(usesOtherRegister() ? 'gifts.how.online' : 'gifts.how')}</div>
   <div class="issued">{word('gifts.issued')}: {date(gift.issued_at, houseZone, { dateStyle: 'long' })}</div>

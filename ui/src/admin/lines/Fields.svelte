@@ -7,7 +7,7 @@
   import Amount from '../books/Amount.svelte';
   import { calendarDay } from '../books/format';
   import { textOf } from '../prices/amounts';
-  import { GIFT, keyOf, MESSAGE, mostOf, type Offer, rowsOf, schemeRowsOf, type Typed } from './form';
+  import { CODE, GIFT, keyOf, MESSAGE, mostOf, type Offer, rowsOf, schemeRowsOf, type Typed } from './form';
   import { word } from 'texts:admin-lines';
 
   let { offer, typed = $bindable(), wrong }: { offer: Offer; typed: Typed; wrong: string[] } = $props();
@@ -115,6 +115,12 @@
 {/each}
 {#if offer.hasGift}
   <Amount label={say('gift')} {currency} bind:text={() => typed[GIFT] ?? '', (text) => (typed[GIFT] = text)} />
+{/if}
+{#if typed[GIFT]?.trim()}
+  <label class="field">
+    <span>{word('sell.gift.code')} <span class="dim">{say('optional')}</span></span>
+    <input maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" bind:value={typed[CODE]} />
+  </label>
 {/if}
 {#if typed[GIFT]?.trim() || offer.schemes?.flatMap(schemeRowsOf).some((row) => row.isGift && typed[keyOf(row)])}
   <label class="field">

@@ -1,4 +1,4 @@
-<!-- Sells without new tickets: extras for the tickets of an order, or a donation or a membership by itself. -->
+<!-- Sells without new tickets: extras for the tickets of an order, or a donation, membership or gift voucher by itself. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
@@ -37,18 +37,24 @@
   let typed: Typed = $state({});
   let donor = $state(untrack(() => callerFor(customer, language())));
   let badges = $state.raw(untrack(() => customer?.memberships));
-  const kind = $derived(addsTo ? 'extra' : offer.schemes ? 'membership' : 'donation');
-  const TITLES = { extra: 'sell.later', donation: 'sell.donation', membership: 'sell.membership' } as const;
+  const kind = $derived(addsTo ? 'extra' : offer.schemes ? 'membership' : offer.hasGift ? 'gift_voucher' : 'donation');
+  const TITLES = {
+    extra: 'sell.later',
+    donation: 'sell.donation',
+    membership: 'sell.membership',
+    gift_voucher: 'sell.gift',
+  } as const;
+  const WAYS = {
+    extra: ['cash', 'card', 'gift', 'invoice', 'free'],
+    donation: ['cash', 'card'],
+    membership: ['cash', 'card', 'gift'],
+    gift_voucher: ['cash', 'card', 'transfer'],
+  } as const;
   let reason = $state('');
   const { lines, wrong } = $derived(readTyped(offer, typed));
   const payment = new Payment({
     due: () => ({ amount: totalOf(lines), currency: offer.currency }),
-    ways: () =>
-      addsTo
-        ? ['cash', 'card', 'gift', 'invoice', 'free']
-        : kind === 'membership'
-          ? ['cash', 'card', 'gift']
-          : ['cash', 'card'],
+    ways: () => WAYS[kind],
     till,
   });
   const isJoining = $derived(joinedIn(lines).length > 0);
@@ -91,7 +97,7 @@
   <Fields offer={{ ...offer, badges }} {wrong} bind:typed />
   {#if donor.customer && kind === 'membership'}
     <Chosen id={donor.customer} onremove={customer ? undefined : () => pick()} />
-  {:else if !addsTo}
+  {:else if !addsTo && kind !== 'gift_voucher'}
     <NameField
       label={say('form.name')}
       required={isJoining}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { GIFT, MESSAGE, mostOf, type Offer, readTyped, typedOf } from './form';
+import { CODE, GIFT, MESSAGE, mostOf, type Offer, readTyped, typedOf } from './form';
 import { bodyOf, obstacleOf, totalOf } from './wanted';
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
@@ -18,6 +18,7 @@ test('what is typed becomes the lines of an order, and can be edited again', () 
     's/book/': '0',
     roof: '2,5',
     [GIFT]: '20',
+    [CODE]: ' CARD-4821 ',
     [MESSAGE]: 'Hi',
   };
   const { lines, wrong } = readTyped(offer, typed);
@@ -28,7 +29,7 @@ test('what is typed becomes the lines of an order, and can be edited again', () 
       { id: 'wine', showtime: 's', variant: 'sparkling', quantity: 1 },
     ],
     donations: [{ fund: 'roof', amount: 250 }],
-    gift: { amount: 2000, message: 'Hi' },
+    gift: { amount: 2000, message: 'Hi', code: 'CARD-4821' },
   });
   expect(readTyped(offer, typedOf(lines, 'EUR')).lines).toEqual(lines);
   expect(bodyOf([])).toEqual({});

@@ -4,7 +4,7 @@ import { EXTRA_QUANTITY_MAX } from '../limits';
 import { amountOf, textOf } from '../prices/amounts';
 import type { WantedLine } from './wanted';
 
-export const [GIFT, MESSAGE] = ['gift', 'message'];
+export const [GIFT, CODE, MESSAGE] = ['gift', 'code', 'message'];
 
 export type Performance = {
   id: string;
@@ -24,7 +24,7 @@ export type Offer = {
   badges?: Schemas['MemberBadge'][];
   hasGift: boolean;
 };
-/** By the key of an extra's or a scheme's row, the id of a fund, `GIFT` or `MESSAGE`. */
+/** By the key of an extra's or a scheme's row, the id of a fund, `GIFT`, `CODE` or `MESSAGE`. */
 export type Typed = Record<string, string | undefined>;
 type ExtraLine = Extract<WantedLine, { kind: 'extra' }>;
 
@@ -89,7 +89,8 @@ export function readTyped(offer: Offer, typed: Typed): { lines: WantedLine[]; wr
     quantity: 1,
     price: 0,
   }));
-  if (offer.hasGift) amounts.push({ kind: 'gift_voucher', name: '', message, quantity: 1, price: 0 });
+  const code = typed[CODE]?.trim() || undefined;
+  if (offer.hasGift) amounts.push({ kind: 'gift_voucher', name: '', message, code, quantity: 1, price: 0 });
   for (const line of amounts) {
     const price = amountOf(typed[keyOf(line)]?.trim() || '0', offer.currency);
     if (price === undefined) wrong.push(keyOf(line));
@@ -104,6 +105,7 @@ export function typedOf(lines: WantedLine[], currency: string): Typed {
     typed[keyOf(line)] =
       line.kind === 'extra' || line.kind === 'membership' ? String(line.quantity) : textOf(line.price, currency);
     if ('message' in line) typed[MESSAGE] = line.message;
+    if ('code' in line) typed[CODE] = line.code;
   }
   return typed;
 }

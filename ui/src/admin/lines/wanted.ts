@@ -6,7 +6,7 @@ export type WantedLine = { name: string; quantity: number; price: number } & (
   | { kind: 'extra'; id: string; showtime: string; variant: string | undefined }
   | { kind: 'donation'; id: string }
   | { kind: 'membership'; id: string; isGift: boolean; message?: string | undefined }
-  | { kind: 'gift_voucher'; message: string }
+  | { kind: 'gift_voucher'; message: string; code?: string | undefined }
 );
 export type LinesBody = Pick<Schemas['OrderBody'], 'extras' | 'donations' | 'memberships' | 'gift'>;
 export type Obstacle = 'free' | 'invoice' | 'gift' | 'member';
@@ -24,7 +24,7 @@ export const joinedIn = (lines: WantedLine[]): string[] =>
 export function bodyOf(lines: WantedLine[]): LinesBody {
   const body: LinesBody = {};
   for (const line of lines) {
-    if (line.kind === 'gift_voucher') body.gift = { amount: line.price, message: line.message };
+    if (line.kind === 'gift_voucher') body.gift = { amount: line.price, message: line.message, code: line.code };
     else if (line.kind === 'donation') (body.donations ??= []).push({ fund: line.id, amount: line.price });
     else if (line.kind === 'membership')
       (body.memberships ??= []).push({ scheme: line.id, gift: line.isGift, message: line.message });
