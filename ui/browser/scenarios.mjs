@@ -38,6 +38,7 @@ const FILES = {
   'account.mjs': 'account',
   'booking-references.mjs': 'bookingReferences',
   'staff.mjs': 'staff',
+  'staff-door.mjs': 'staffDoor',
   'staff-pages.mjs': 'staffPages',
   'manual.mjs': 'manual',
   'programme.mjs': 'programme',
