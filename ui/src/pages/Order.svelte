@@ -3,6 +3,7 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import type { Schemas } from '../api/client';
+  import { cluster } from '../api/clock';
   import { follow } from '../api/follow';
   import { ofOrder, ticketTokenIn, tokenIn } from '../api/kept';
   import { lostReason } from '../api/problem';
@@ -17,7 +18,7 @@
   import Title from '../parts/Title.svelte';
   import { go, here, rename, seatsLink } from '../router.svelte';
   import { forgetsSites } from './keep-offline';
-  import { headingOf, isJustPaid } from './order/heading';
+  import { headingOf, isEmailCheckDue, isJustPaid } from './order/heading';
   import { packagesIn } from './order/items';
   import Notices from './order/Notices.svelte';
   import OneTicket from './order/OneTicket.svelte';
@@ -39,6 +40,7 @@
   const open = untrack(() => new OpenOrder(id, id.startsWith('ticket:') ? id.slice('ticket:'.length) : undefined));
   const { ticketId } = open;
   let isTransferred = $state(false);
+  let readAt = 0;
   let mainHeading: HTMLElement | undefined = $state();
   const { order, problem, paying, changes, options, performances } = $derived(open);
   const query = $derived(new URLSearchParams(here.query));
@@ -68,6 +70,7 @@
 
   async function load(): Promise<void> {
     if (isTransferred) return;
+    readAt = cluster.now();
     const linked = tokenIn(here.hash);
     open.token = linked ?? ofOrder(id)?.token ?? open.token;
     await open.load(ticketTokenIn(here.hash) ?? tokenByAddress(ticketId) ?? '');
@@ -80,7 +83,8 @@
       else if (query.has('added')) void focusOn('lines');
     });
     const lookLast = () => (order?.state === 'pending' && order.transfer ? LOOK_TRANSFER_MS : LOOK_LAST_MS);
-    return follow(load, () => open.isUnsettled, LOOK_FIRST_MS, lookLast);
+    const awaitsEmail = () => !!order && !ticketId && hasMailServer() && isEmailCheckDue(order, readAt, cluster.now());
+    return follow(load, () => open.isUnsettled || awaitsEmail(), LOOK_FIRST_MS, lookLast);
   });
 
   async function showExchanged(exchanged: Schemas['Order'], link: string): Promise<void> {

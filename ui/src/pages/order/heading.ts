@@ -13,10 +13,21 @@ function whilePending(payment: Schemas['OrderPayment'] | undefined): string {
 
 /** For so long after its payment, an order is greeted as new. */
 const NEW_MS = 3_600_000;
+/** The server calls an e-mail delayed once it has waited for a minute. */
+const DELAY_KNOWN_MS = 90_000;
+const CHECK_AFTER_MS = 35_000;
 
-export function isJustPaid({ history, placed_at }: Pick<Schemas['Order'], 'history' | 'placed_at'>): boolean {
-  const paidAt = history.find(({ step }) => step === 'paid')?.at ?? placed_at;
-  return now() - Date.parse(paidAt) < NEW_MS;
+type Paid = Pick<Schemas['Order'], 'history' | 'placed_at'>;
+const paidAt = ({ history, placed_at }: Paid) =>
+  Date.parse(history.find(({ step }) => step === 'paid')?.at ?? placed_at);
+
+export const isJustPaid = (order: Paid, at = now()): boolean => at - paidAt(order) < NEW_MS;
+
+/** Whether to read an order again, to learn that its e-mail is held up or is so no longer. The pauses grow. */
+export function isEmailCheckDue(order: Schemas['Order'], readAt: number, at: number): boolean {
+  const ageWhenRead = readAt - paidAt(order);
+  const mayChange = order.state === 'paid' && (order.email_delayed || ageWhenRead < DELAY_KNOWN_MS);
+  return mayChange && isJustPaid(order, at) && at - readAt >= Math.max(CHECK_AFTER_MS, ageWhenRead / 2);
 }
 
 /** `headline` is what an exchange or a choice has to say. */
