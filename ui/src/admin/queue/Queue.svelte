@@ -71,7 +71,7 @@
   <p class="lead" role="status">{word(`queue.is.${queue?.state ?? 'off'}`, { when: moment(queue?.state === 'early' ? queue.gathers_at : queue?.opens_at) })}</p>
   {#if queue}
     {#if control.provider_pace}<p class="note">{word('queue.provider', { n: control.provider_pace })}</p>{/if}
-    {#if control.health < 100 && queue.waiting && queue.state === 'moving'}<p class="note">{word('queue.slowed', { n: control.health })}</p>{/if}
+    {#if control.health < 100 && queue.waiting && queue.state === 'moving'}<p class="note">{word('queue.slowed', { n: Math.max(1, Math.floor((control.settings.pace * control.health) / 100)) })}</p>{/if}
     {#if control.email_delay_minutes}<p class="note warn">{word('queue.mail', { time: roughly(control.email_delay_minutes) })}</p>{/if}
     {#if control.under_attack}<p class="note warn">{word('queue.attack')}</p>{/if}
     <dl class="figures">
