@@ -72,6 +72,29 @@ export const staffSubscriptions = (demo) => ({
       await page.context().setOffline(false);
       await until('the scan is uploaded', async () => (await read(`/showtimes/${showtime}/attendance`)).came === 1);
 
+      const young = { tier: 'all', ticket_type: 'young', name: 'Under 30', price: { amount: 5_000, currency: 'EUR' } };
+      const dates = first.evenings.map((evening) => evening.showtime);
+      const own = await house.call('POST', '/packages', {
+        name: 'Young',
+        showtimes: dates,
+        prices: [young],
+        state: 'on_sale',
+      });
+      const held = await house.call('POST', `/packages/${own.id}/holds`, {
+        places: [{ id: 'r1s0', ticket_type: 'young' }],
+      });
+      const sold = await house.call('POST', '/orders', {
+        holds: [held.id],
+        buyer: { name: 'Kim Lee' },
+        payment: { method: 'box_office', tenders: [{ method: 'cash' }] },
+      });
+      await page.goto(`${demo.url}/admin/order/${sold.id}`);
+      await page.locator('[data-ticket]').last().getByRole('checkbox').check();
+      await button(page, 'Exchange…').click();
+      await page.getByRole('dialog').getByText('1 × Under 30').waitFor();
+      await page.getByText(/own ticket type is kept.*Under 30/).waitFor();
+      await look(page, 'subscription-exchange');
+
       const showtimes = [{ id: last, patch: { state: 'cancelled' }, include: true }];
       const { fingerprint } = await house.call('POST', '/showtime-changes/preview', { showtimes });
       await house.call('POST', '/showtime-changes', { showtimes, fingerprint });

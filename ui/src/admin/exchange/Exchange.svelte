@@ -2,10 +2,10 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { Schemas } from '../../api/client';
-  import { dayShort, time } from '../../i18n/format';
+  import { dayShort, list, time } from '../../i18n/format';
   import Exact from '../../parts/Exact.svelte';
   import { seatsIn, ticketsIn } from '../desk/places';
-  import { type Bands, groupBy, namesOf, type Ticket } from '../orders/groups';
+  import { type Bands, groupBy, namesOf, type Ticket, withSeasonTypes } from '../orders/groups';
   import Dialog from './Dialog.svelte';
   import { NewHold } from './new-hold.svelte';
   import NewSeats from './NewSeats.svelte';
@@ -33,7 +33,10 @@
 
   const itemOf = (ticket?: Ticket) => order.items.find(({ showtime }) => showtime === ticket?.showtime);
   const zoneOf = (ticket?: Ticket) => itemOf(ticket)?.zone ?? 'UTC';
-  const typeOf = (ticket: Ticket) => namesOf(bands, ticket).type;
+  const allBands = $derived(withSeasonTypes(bands, order));
+  const typeOf = (ticket: Ticket) => namesOf(allBands, ticket).type;
+  /** The types that only a subscription has. */
+  const keptTypes = $derived(tickets.filter((ticket) => typeOf(ticket) !== namesOf(bands, ticket).type).map(typeOf));
   const describe = (group: Ticket[]) =>
     [
       ...new Set(seatsIn(group.map(({ label }) => label))),
@@ -79,6 +82,7 @@
   </div>
   <div class="stack">
     <h3>{word('swap.seats')}</h3>
+    {#if keptTypes.length}<p class="note">{word('swap.keeps_type', { names: list([...new Set(keptTypes)]) })}</p>{/if}
     {#if target}{#key target}<NewSeats bind:target oldTypes={tickets.map(typeOf)} />{/key}
     {:else}<p class="dim">{word('swap.seats.hint')}</p>{/if}
   </div>
