@@ -75,9 +75,17 @@ export const unpaidOrder = (demo) => ({
   },
 
   'unpaid order: the warning leads to fresh time, and the end and its way back come into view': async () => {
-    const { call, showtime, hold } = await theatre(demo);
-    await call('PATCH', `/showtimes/${showtime}`, { payment_time_seconds: 18 });
-    const page = await leaveUnpaid(demo, await hold(2));
+    const { call, showtime } = await theatre(demo);
+    const ticket_types = [
+      { id: 'full', name: 'Full', price: { amount: 2_500, currency: 'EUR' } },
+      { id: 'reduced', name: 'Reduced', price: { amount: 1_500, currency: 'EUR' } },
+    ];
+    const price_tiers = [{ id: 'stalls', name: 'Stalls', categories: ['Stalls'], ticket_types }];
+    const { plan } = await call('PATCH', `/showtimes/${showtime}`, { price_tiers, payment_time_seconds: 18 });
+    const seats = (await call('GET', `/plans/${plan}/geometry`)).places;
+    // The total stays €40 only if each ticket keeps its type.
+    const places = ticket_types.map(({ id }, n) => ({ id: seats[n].id, ticket_type: id }));
+    const page = await leaveUnpaid(demo, await call('POST', `/showtimes/${showtime}/holds`, { places }));
     const dialog = page.getByRole('dialog');
     await hasFocus(dialog.getByRole('heading'));
     await checkOnScreen(dialog.getByRole('link', { name: 'Pay €40.00' }));
