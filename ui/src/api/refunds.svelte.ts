@@ -8,7 +8,7 @@ const previewOf = ({ order, body, headers = {} }: Asked): Promise<Schemas['Refun
   given(client.POST('/api/v1/orders/{order}/refunds/preview', { params: { path: { order } }, headers, body: body as Schemas['RefundBody'] }));
 
 /** Refused where the refund itself would be. */
-export const wouldGoBack = async (asked: Asked): Promise<Schemas['Money']> => (await previewOf(asked)).amount;
+export const previewRefundAmount = async (asked: Asked): Promise<Schemas['Money']> => (await previewOf(asked)).amount;
 
 /** What would go back for what is chosen: asked again whenever that changes. To be made while a page is. */
 export class Preview {

@@ -4,7 +4,7 @@ import { allKept, bearer, forget, holdToken, keep, knownAs, noteCredit, ofHold, 
 import { now } from '../../api/now.svelte';
 import { codeOf } from '../../api/pictures';
 import { lostReason, type Problem, problemOf, read } from '../../api/problem';
-import { wouldGoBack } from '../../api/refunds.svelte';
+import { previewRefundAmount } from '../../api/refunds.svelte';
 import { dayShort, time } from '../../i18n/format';
 import { hasOnlyLines, lineName, linesOf, showsLines } from '../../lines/lines';
 import { Offers } from '../../lines/offers.svelte';
@@ -406,7 +406,7 @@ export class OpenOrder {
     for (const { id } of this.performances.filter(({ state, moved_from }) => state === 'postponed' || moved_from)) {
       const tickets = this.valid.filter(({ showtime }) => showtime === id).map((ticket) => ticket.id);
       const asked = { order, body: { tickets }, headers: this.headers };
-      this.instead[id] = tickets.length ? await wouldGoBack(asked).catch(() => undefined) : undefined;
+      this.instead[id] = tickets.length ? await previewRefundAmount(asked).catch(() => undefined) : undefined;
     }
   }
 }
