@@ -50,7 +50,7 @@ async function missTheCutOff(staff, cluster, house, event) {
   await page.goto(`${cluster.url}/s/${id}`);
   await findBest(page);
   await addToBasket(page);
-  await page.locator('h1 + .note').getByText('can’t be paid for online').waitFor();
+  await page.locator('h1 + .note').getByText('wouldn’t arrive in time').waitFor();
   assert.equal(await page.locator('#order').count(), 0);
   await look(page, 'basket-too-soon');
   await api(house, 'PATCH', `/api/v1/showtimes/${id}`, { state: 'closed' });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import jsQR from 'jsqr';
 import { api } from './demo.mjs';
 import { house } from './odd-browsers.mjs';
-import { barriers, DESK, fillIn, PHONE, state, takeBest, tooWide, visitor } from './visitor.mjs';
+import { barriers, DESK, fillIn, PHONE, showPlan, state, takeBest, tooWide, visitor } from './visitor.mjs';
 
 const IBAN = 'DE89370400440532013000';
 
@@ -79,11 +79,11 @@ export const transfer = (demo) => ({
   },
 
   'without a card provider a bank transfer is the way to pay, and its order can be cancelled': async () => {
-    const { url } = await houseWithAccount(demo, 'Kellerbühne');
+    const { id, staff, url } = await houseWithAccount(demo, 'Kellerbühne');
     const page = await visitor({ ...DESK, serviceWorkers: 'block' });
     // The page of a cluster without one names none.
     await page.addInitScript(() => new MutationObserver(() => document.querySelector('meta[name=usher-payment]')?.remove()).observe(document, { childList: true, subtree: true }));
-    await page.route('**/payment-method', (route) => route.fulfill({ json: { test: false } }));
+    await page.route('**/payment-method', async (route) => route.fulfill({ json: { ...(await api(staff, 'GET', `/api/v1/organizations/${id}/payment-method`)), method: undefined } }));
     await page.goto(url);
     await takeBest(page);
     await fillIn(page, 'Ada Lovelace', 'ada.cellar@example.org');
@@ -96,6 +96,31 @@ export const transfer = (demo) => ({
     await page.getByRole('button', { name: 'Yes, cancel it' }).click();
     await state(page, 'cancelled');
     await page.getByText('Please don’t transfer anything for this order').waitFor();
+
+    // A date that is too near for a transfer says so before seats are chosen, and the basket names it.
+    const call = (method, path, body) => api(staff, method, `/api/v1${path}`, body);
+    await call('PATCH', `/organizations/${id}`, { email: 'kasse@example.org', phone: '+49 30 1234567' });
+    const { event, plan, zone, price_tiers } = await call('GET', `/showtimes/${url.split('/').at(-1)}`);
+    const starts_at = new Date(Date.now() + 9 * 86_400_000).toISOString();
+    const near = await call('POST', `/events/${event}/showtimes`, { plan, zone, price_tiers, starts_at, state: 'on_sale' });
+    async function isTold(hasText, name) {
+      await page.locator('[data-unpayable]', { hasText }).getByRole('link', { name: 'kasse@example.org' }).waitFor();
+      await isSound(page, name);
+    }
+    await page.setViewportSize(PHONE.viewport);
+    await page.goto(url);
+    await takeBest(page);
+    await order.waitFor();
+    await page.goto(`${demo.url}/e/${event}`);
+    await isTold('less than 10 days away', 'too-near-event');
+    assert.deepEqual(await page.locator('.showtime .more > span').allInnerTexts(), ['Box office only', 'Available']);
+    await page.locator('.next-date').getByText('Box office only').waitFor();
+    await page.goto(`${demo.url}/s/${near.id}`);
+    await showPlan(page);
+    await isTold('wouldn’t arrive in time', 'too-near-seats');
+    await takeBest(page);
+    const day = new Date(starts_at).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', timeZone: zone });
+    await isTold(new RegExp(`${day}, [\\d:]+\\)\\. Please.*To order the rest`, 's'), 'too-near-basket');
     assert.deepEqual(page.complaints, []);
   },
 });

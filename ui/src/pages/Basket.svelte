@@ -129,7 +129,9 @@
     <div class="wrap page columns">
       <div class="items">
         <h1>{tell('basket.title')}</h1>
-        {#if contents.isUnpayable && active.length}<p class="note warn" role="status">{say('no.payment')}</p>{/if}
+        {#if contents.isUnpayable && active.length}
+          {#await import('../basket/Unpayable.svelte') then { default: Unpayable }}<Unpayable lines={active} />{/await}
+        {/if}
         {#if contents.problem}<ProblemBox problem={contents.problem} retry={start} />{/if}
         {#if contents.hasDeadLink}<p class="note warn">{tell('basket.dead')}</p>{/if}
         {#if lines.some(({ item }) => item.hold === substitute.hold)}

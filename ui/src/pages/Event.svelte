@@ -30,6 +30,7 @@
   import { PaymentMethod } from '../show/payment-method.svelte';
   import * as sale from '../show/sale';
   import { asDay, dayOf, type Days, readDates } from '../show/slots';
+  import { isBoxOfficeOnly, stateOnline } from '../show/too-near';
   import { reminder } from './calendar';
   import { inAddress, keepInAddress } from './event/address';
   import { runningTime } from './event/length';
@@ -54,6 +55,7 @@
   /** Staff look how it will be. */
   let preview: typeof import('../show/preview') | undefined = $state.raw();
   const payment = new PaymentMethod();
+  const { cutOffDays } = $derived(payment);
   const { lowest, opening, zone } = sale;
   const opensIn = (s: Showtime) => sale.opensIn(s, now());
   const buyable = (s: Showtime) => sale.buyable(s, now());
@@ -146,7 +148,7 @@
       <div class="hero-text">
         <h1 class="show-title" style:--letters={letters(event.title)}>{event.title}</h1>
         {#if summary}<p class="say" class:long={summary.length > SHORT_SUMMARY_MAX}>{summary}</p>{/if}
-        {#if chosenSlots[0]}<NextDate coming={chosenSlots} wantedDay={dayOf(chosenSlots[0])} />{:else}<NextDate {coming} {wantedDay} />{/if}
+        {#if chosenSlots[0]}<NextDate coming={chosenSlots} wantedDay={dayOf(chosenSlots[0])} {cutOffDays} />{:else}<NextDate {coming} {wantedDay} {cutOffDays} />{/if}
         <p class="small hero-facts"><strong>{houses.map(({ name, city }) => (city ? `${name}, ${city}` : name)).join(' · ')}</strong><br />{facts.join(' · ')}</p>
       </div>
     </div>
@@ -154,7 +156,9 @@
 
   <div class="wrap columns">
     <section id="showtimes" tabindex="-1" aria-label={say('showtimes')}>
-      {#if payment.isMissing && coming.some(sale.costsMoney)}<p class="note warn" role="status">{say('no.payment')}</p>{/if}
+      {#if coming.some((s) => (payment.isMissing ? sale.costsMoney(s) : isBoxOfficeOnly(s, now(), cutOffDays)))}
+        {#await import('../show/Unpayable.svelte') then { default: Unpayable }}<Unpayable days={cutOffDays} />{/await}
+      {/if}
       {#if coming.length > 3 && !week}
         <div class="chips" role="group" aria-label={say('view')}>
           <button class="chip" type="button" aria-pressed={!asMonth} onclick={() => keepInAddress(id, { view: '', month: '' })}>{say('view.list')}</button>
@@ -197,7 +201,7 @@
 {/if}
 
 {#snippet showtime(s: Showtime)}
-  {@const state = sale.stateOf(s, now())}
+  {@const state = stateOnline(s, now(), cutOffDays)}
   {@const left = countdown(s)}
   {@const price = lowest(s)}
   {@const sells = hasTickets(s)}

@@ -8,6 +8,8 @@ export class PaymentMethod {
   takesTransfers = $state(false);
   /** Whether it is known that nothing can be paid for online. */
   isMissing = $state(false);
+  /** Where bank transfers are the only way to pay, how many days before a date they end. Otherwise 0. */
+  cutOffDays = $state(0);
   isClosed = $state(meta('closed').length > 0);
 
   /** A failure leaves things as they were: the server checks the method of every order anyway. */
@@ -19,5 +21,6 @@ export class PaymentMethod {
   learn(found: Schemas['PaymentMethod']): void {
     [this.name, this.test, this.takesTransfers] = [found.method ?? undefined, found.test, found.transfer];
     [this.isMissing, this.isClosed] = [!found.method && !found.transfer, found.sales_closed];
+    this.cutOffDays = found.method ? 0 : (found.transfer_days ?? 0);
   }
 }

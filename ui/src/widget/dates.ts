@@ -3,8 +3,9 @@ import { client, given, type Schemas } from '../api/client';
 import { cluster } from '../api/clock';
 import { date, day, money, time, yourTime } from '../i18n/format';
 import { say } from '../i18n/words.svelte';
-import { buyable, isSoldOut, lowest, opensIn, stateOf, upcoming, zone } from '../show/sale';
+import { buyable, isSoldOut, lowest, opensIn, upcoming, zone } from '../show/sale';
 import type { SlotPicker } from '../show/slot-picker';
+import { stateOnline } from '../show/too-near';
 import { type Child, exact, h } from './dom';
 import { isHolding } from './kept';
 import { link, whenSoldOut } from './parts';
@@ -57,11 +58,11 @@ export class Dates {
     return isComing && to(`/e/${s.event}`, word('date.details'));
   }
 
-  private row(s: Showtime): Child {
+  private row(s: Showtime, cutOffDays: number): Child {
     const now = cluster.now();
     const part = (shown: Intl.DateTimeFormatOptions) => date(s.starts_at, zone(s), shown);
     const year = part({ year: 'numeric' });
-    const state = isHolding(s.id) ? { word: word('basket.in'), kind: 'ok' } : stateOf(s, now);
+    const state = isHolding(s.id) ? { word: word('basket.in'), kind: 'ok' } : stateOnline(s, now, cutOffDays);
     const price = this.sells(s) && lowest(s);
     const facts = [price && (price.amount ? say('price.from', { price: money(price, true) }) : say('price.free')), this.venueOf(s), s.moved_from && say('moved', { from: day(s.moved_from, zone(s)) }), s.reason];
     return h('li.date', { key: s.id, 'data-showtime': s.id },
@@ -73,7 +74,7 @@ export class Dates {
       this.action(s));
   }
 
-  view(): Child {
+  view(cutOffDays: number): Child {
     const { coming } = this;
     const more = ({ currentTarget }: Event) => {
       const list = (currentTarget as Element).previousElementSibling;
@@ -84,7 +85,7 @@ export class Dates {
     if (!coming.length) return h('p', {}, say('showtimes.none'));
     if (this.picker) return slotsView(this.picker, (s) => this.opens(s), this.open);
     return h('div', {},
-      h('ol.plain', { 'aria-label': say('showtimes') }, ...coming.slice(0, this.shown).map((s) => this.row(s))),
+      h('ol.plain', { 'aria-label': say('showtimes') }, ...coming.slice(0, this.shown).map((s) => this.row(s, cutOffDays))),
       coming.length > this.shown && h('button.button.quiet.small', { onclick: more }, say('more')),
       h('p.small.dim', {}, say('prices.whole'), coming.some((s) => yourTime(s.starts_at, zone(s))) && ` ${say('times.local')}`));
   }

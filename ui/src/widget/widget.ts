@@ -1,5 +1,6 @@
 //! The widget for one event: loads it, and shows its dates or the seats of one of them.
 import { answering, type Schemas } from '../api/client';
+import { cluster } from '../api/clock';
 import { type Problem, problemOf } from '../api/problem';
 import { day, time } from '../i18n/format';
 import { language, say } from '../i18n/words.svelte';
@@ -7,6 +8,7 @@ import { accentTokens } from '../parts/colour';
 import { costsMoney, zone } from '../show/sale';
 import { SlotPicker } from '../show/slot-picker';
 import { dayOf, readDates } from '../show/slots';
+import { isBoxOfficeOnly } from '../show/too-near';
 import { Basket } from './basket';
 import { Choice } from './choice';
 import { Dates } from './dates';
@@ -148,6 +150,9 @@ export class Widget {
     const hasOthers = !!dates && (dates.coming.length > 1 || !!open?.timed_entry);
     const { payment } = event ?? {};
     const cannotPay = !!payment && !payment.method && !payment.transfer && !!dates?.coming.some(costsMoney);
+    const cutOffDays = payment?.method ? 0 : (payment?.transfer_days ?? 0);
+    const isTooLate = (open ? [open] : (dates?.coming ?? [])).some((s) => isBoxOfficeOnly(s, cluster.now(), cutOffDays));
+    const phone = event?.seller?.phone;
     this.frame.lang = language();
     patch(this.frame, [
       event && dates && h('div.head', {},
@@ -156,8 +161,9 @@ export class Widget {
           h('h2', { tabindex: -1 }, event.title),
           open && h('p.small.dim', {}, exact([`${day(open.starts_at, zone(open))}, ${time(open.starts_at, zone(open))}`, dates.venueOf(open)].filter(Boolean).join(' · '))))),
       problem ? this.trouble(problem) : !dates && h('p.dim', { role: 'status' }, word('loading')),
-      cannotPay && h('p.note.warn', { role: 'status' }, say('no.payment')),
-      payment?.sales_closed ? h('p.note.warn', { role: 'status' }, word('closed')) : h(seats ? 'div.choice' : 'div', {}, seats ? seats.view() : dates?.view(), ...(showtime ? this.basket.view(showtime, seats?.choice, hasOthers ? back : undefined) : [])),
+      cannotPay && h('p.note.warn', { role: 'status' }, word('unpayable.none')),
+      isTooLate && h('p.note.warn', { role: 'status' }, word('unpayable.near', { n: cutOffDays }), phone && ' ', phone && exact(phone)),
+      payment?.sales_closed ? h('p.note.warn', { role: 'status' }, word('closed')) : h(seats ? 'div.choice' : 'div', {}, seats ? seats.view() : dates?.view(cutOffDays), ...(showtime ? this.basket.view(showtime, seats?.choice, hasOthers ? back : undefined) : [])),
       !!event?.seller && dates && h('p.small.dim', {}, `${word('seller', { name: event.seller.name })} · `,
         h('a', { href: `${answering()}/legal?of=${event.organization}`, target: '_blank' }, word('seller.legal'))),
       this.warning.view(),

@@ -6,15 +6,18 @@
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
-  import { buyable, isSoldOut, lowest, opensIn, stateOf, zone } from '../../show/sale';
+  import { buyable, isSoldOut, lowest, opensIn, zone } from '../../show/sale';
   import { dayOf } from '../../show/slots';
+  import { isBoxOfficeOnly, stateOnline } from '../../show/too-near';
   import { nextDate } from './next';
 
-  const { coming, wantedDay }: { coming: Schemas['Showtime'][]; wantedDay?: string } = $props();
+  type Props = { coming: Schemas['Showtime'][]; wantedDay?: string; cutOffDays: number };
+  const { coming, wantedDay, cutOffDays }: Props = $props();
   const wanted = $derived(coming.filter((showtime) => dayOf(showtime) === wantedDay));
   const next = $derived(nextDate(wanted.length ? wanted : coming, now()));
 
   function mainLink(showtime: Schemas['Showtime']): { href: string; text: string } | undefined {
+    if (isBoxOfficeOnly(showtime, now(), cutOffDays)) return undefined;
     const isOpen = buyable(showtime, now());
     if (isOpen && isSoldOut(showtime)) {
       return showtime.waitlist.open ? { href: `/w/${showtime.id}`, text: say('waitlist') } : undefined;
@@ -35,7 +38,7 @@
 
 {#if next}
   {@const sells = buyable(next, now()) && !isSoldOut(next)}
-  {@const price = sells ? lowest(next) : undefined}
+  {@const price = sells && !isBoxOfficeOnly(next, now(), cutOffDays) ? lowest(next) : undefined}
   {@const link = mainLink(next)}
   {@const label = sells && next !== coming[0] ? 'next.available' : 'next.date'}
   <div class="next-date">
@@ -45,7 +48,7 @@
       {#if price}
         <Filled text={say(price.amount ? 'next.price' : 'price.free')} price={money(price, true)} />
       {:else}
-        {stateOf(next, now()).word}
+        {stateOnline(next, now(), cutOffDays).word}
       {/if}
     </p>
     <div class="row">
