@@ -7,7 +7,7 @@
   import { type Problem, problemOf } from '../api/problem';
   import { waitingFor } from '../api/waitlist';
   import { date, day, dayKey, languageName, money, time, yourTime } from '../i18n/format';
-  import { language, say } from '../i18n/words.svelte';
+  import { language } from '../i18n/words.svelte';
   import { mayBeMember } from '../members/proof';
   import { addressLine } from '../parts/address';
   import { brand, inLanguage, wear } from '../parts/brand.svelte';
@@ -37,6 +37,7 @@
   import NextDate from './event/NextDate.svelte';
   import Similar from './event/Similar.svelte';
   import Slots from './event/Slots.svelte';
+  import { say } from 'texts:event';
 
   type Showtime = Schemas['Showtime'];
   let { id }: { id: string } = $props();

@@ -3,13 +3,13 @@
   import type { Schemas } from '../../api/client';
   import { now } from '../../api/now.svelte';
   import { dayAndTime, money } from '../../i18n/format';
-  import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
   import { buyable, isSoldOut, lowest, opensIn, zone } from '../../show/sale';
   import { dayOf } from '../../show/slots';
   import { isBoxOfficeOnly, stateOnline } from '../../show/too-near';
   import { nextDate } from './next';
+  import { say } from 'texts:event';
 
   type Props = { coming: Schemas['Showtime'][]; wantedDay?: string; cutOffDays: number };
   const { coming, wantedDay, cutOffDays }: Props = $props();
