@@ -51,7 +51,7 @@ export const customers = (demo) => ({
     await shows(page.locator('[data-rest]'), '€70.00');
     await look(page, 'customer-desk');
     await page.keyboard.press('k');
-    await focused(page, '.next button');
+    await focused(page, '.tenders [data-first]');
     const [response] = await Promise.all([page.waitForResponse('**/api/v1/orders'), page.keyboard.press('Enter')]);
     const order = await response.json();
     const seats = (all) => all.map(({ label }) => label);

@@ -39,7 +39,11 @@ export const desk = (demo) => ({
     await page.locator('.got:has(.tag)').getByText(other).waitFor();
     await focused(page, '.given input');
     await page.keyboard.type('k');
-    await focused(page, '.button.main');
+    // The letters of a receipt number are not shortcuts, and the number outlasts a look at another way to pay.
+    await page.keyboard.type('C4711');
+    await button(page, 'Cash').click();
+    await button(page, 'Card').click();
+    assert.equal(await page.locator('input:focus').inputValue(), 'C4711');
     await page.route('**/api/v1/orders', async (route) => {
       await route.fetch();
       await route.fulfill({ status: 500, body: '' });

@@ -78,7 +78,7 @@ async function sell(page) {
   const inCash = await page.locator('[data-sold]').getAttribute('data-sold');
   await hold(page, 2);
   await page.keyboard.type('k');
-  await focused(page, '.button.main');
+  await focused(page, '.tenders [data-first]');
   await page.keyboard.press('Enter');
   await printed(page, 1);
   return inCash;

@@ -69,7 +69,7 @@
   {:else if payment.way === 'register'}
     <label class="field"><span>{word('tender.register.reference')}</span><input data-first maxlength="64" autocomplete="off" spellcheck="false" bind:value={payment.reference} /></label>
   {:else if payment.way === 'gift' || payment.way === 'card' || payment.way === 'transfer'}
-    <label class="field"><span>{word(`tender.${payment.way}.reference`)} <span class="dim">{say('optional')}</span></span><input maxlength="64" autocomplete="off" spellcheck="false" bind:value={payment.reference} />
+    <label class="field"><span>{word(`tender.${payment.way}.reference`)} <span class="dim">{say('optional')}</span></span><input data-first={payment.splitting ? undefined : ''} maxlength="64" autocomplete="off" spellcheck="false" bind:value={payment.reference} />
       {#if payment.way !== 'transfer'}<span class="hint">{word(payment.way === 'gift' ? 'tender.gift.new' : out ? 'tender.card.hint.out' : 'tender.card.hint')}</span>{/if}</label>
   {/if}
 

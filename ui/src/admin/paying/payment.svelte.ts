@@ -29,6 +29,8 @@ export class Payment {
   credit: (string | undefined)[] = [];
   /** The gift voucher that `reference` was found to be. */
   gift: Schemas['GiftVoucher'] | undefined = $state.raw();
+  /** The terminal's receipt number, while another way is chosen. */
+  #receipt = '';
 
   constructor(readonly terms: Terms) {}
 
@@ -73,7 +75,8 @@ export class Payment {
   choose(wanted: Way): void {
     const [way] = recordsOnlyTransfers() ? this.ways : usesOtherRegister() ? withOtherRegister([wanted], !!this.terms.out) : [wanted];
     if (!way || !isOpen(way, this.parts)) return;
-    [this.way, this.reference, this.gift] = [way, '', undefined];
+    if (this.way === 'card') this.#receipt = this.reference;
+    [this.way, this.reference, this.gift] = [way, way === 'card' ? this.#receipt : '', undefined];
     if (way === 'free') this.splitting = false;
   }
 
@@ -111,6 +114,7 @@ export class Payment {
 
   reset(): void {
     [this.parts, this.given, this.splitting, this.credit] = [[], '', false, []];
+    [this.reference, this.#receipt] = ['', ''];
     this.choose('cash');
   }
 }
