@@ -165,10 +165,10 @@ export const queues = (demo) => ({
     await page.getByRole('link', { name: 'Queue', exact: true }).click();
     await page.getByLabel('People per minute').fill('1');
     await page.getByLabel('People from one network address').fill('1000');
-    await button(page, 'Save settings').click();
-    await page.getByText('Saved').waitFor();
     await button(page, 'Turn the queue on').click();
     await page.locator('h1[data-state=moving]').waitFor();
+    await page.reload();
+    assert.equal(await page.getByLabel('People per minute').inputValue(), '1');
     await crowd(demo, id, 30);
     await button(page, 'Pause').click();
     await page.locator('h1[data-state=paused]').waitFor();

@@ -21,6 +21,7 @@
 
   let about: About | undefined = $state.raw();
   let isEnding = $state(false);
+  let form: ReturnType<typeof Settings> | undefined = $state();
   const work = new Work();
   const path = $derived({ params: { path: { showtime: id } } });
   const room = Query.of(read, { everyMs: READ_EVERY_MS });
@@ -51,7 +52,7 @@
     isEnding = false;
     room.set(await given(client.PUT('/api/v1/showtimes/{showtime}/queue/settings', { ...path, body })));
   });
-  const turnOff = () => (queue?.waiting ? (isEnding = true) : set({ enabled: false }));
+  const turnOff = () => (queue?.waiting ? (isEnding = !!form?.isValid()) : form?.save({ enabled: false }));
 </script>
 
 {#if problem && !control}
@@ -62,9 +63,9 @@
     {#snippet sub()}<a href="/admin/house/{id}">{about?.title}</a>, <Exact text={about?.date ?? ''} />{/snippet}
     {#if queue}
       <button class="button" type="button" disabled={work.busy} onclick={turnOff}>{word('queue.turn.off')}</button>
-      <button class="button main" type="button" disabled={work.busy} onclick={() => set({ paused: !control?.settings.paused })}>{word(control.settings.paused ? 'queue.resume' : 'queue.pause')}</button>
+      <button class="button main" type="button" disabled={work.busy} onclick={() => form?.save({ paused: !control?.settings.paused })}>{word(control.settings.paused ? 'queue.resume' : 'queue.pause')}</button>
     {:else}
-      <button class="button main" type="button" disabled={work.busy} onclick={() => set({ enabled: true })}>{word('queue.turn.on')}</button>
+      <button class="button main" type="button" disabled={work.busy} onclick={() => form?.save({ enabled: true })}>{word('queue.turn.on')}</button>
     {/if}
   </Head>
   {#if work.problem ?? problem}<Refusal problem={(work.problem ?? problem) as Problem} />{/if}
@@ -90,9 +91,9 @@
       <div class="row"><code class="small"><Exact text={queue.draw.seed_hash} /></code><Copy text={queue.draw.seed_hash} label={word('queue.hash.copy')} /><a class="button push" href="/q/{id}?draw" target="_blank">{word('queue.check')}</a></div>
     </section>
   {/if}
-  <Settings settings={control.settings} busy={work.busy} onsave={(change) => set(change).then(() => !work.problem)} />
+  <Settings bind:this={form} settings={control.settings} busy={work.busy} onsave={(change) => set(change).then(() => !work.problem)} />
   {#if isEnding}
-    <Confirm title={word('queue.end')} does={word('queue.turn.off')} busy={work.busy} onyes={() => set({ enabled: false })} onno={() => (isEnding = false)}>
+    <Confirm title={word('queue.end')} does={word('queue.turn.off')} busy={work.busy} onyes={() => form?.save({ enabled: false })} onno={() => (isEnding = false)}>
       <p>{word('queue.end.more', { n: queue?.waiting ?? 0 })}</p>
     </Confirm>
   {/if}

@@ -14,15 +14,25 @@
   // The figures are read again every few seconds, which must not undo what is being typed.
   let form = $state(untrack(() => ({ ...settings })));
   let isSaved = $state(false);
+  let isEdited = false;
+  let element: HTMLFormElement | undefined = $state();
 
-  async function save(event: SubmitEvent): Promise<void> {
-    event.preventDefault();
-    const { enabled: _enabled, paused: _paused, ...change } = form;
-    isSaved = await onsave(change);
+  /** Points out a wrong setting, if there is one. */
+  export const isValid = () => !!element?.reportValidity();
+
+  /** Saves what was edited, along with a change of the queue's state. */
+  export async function save(change: Partial<Settings> = {}): Promise<void> {
+    if (!isValid()) return;
+    const { enabled: _enabled, paused: _paused, ...edited } = form;
+    const hasSettings = isEdited || !Object.keys(change).length;
+    isEdited = false;
+    const worked = await onsave(hasSettings ? { ...edited, ...change } : change);
+    isEdited ||= hasSettings && !worked;
+    isSaved = hasSettings && !isEdited;
   }
 </script>
 
-<form class="card" onsubmit={save} oninput={() => (isSaved = false)}>
+<form class="card" bind:this={element} onsubmit={(e) => { e.preventDefault(); void save(); }} oninput={() => ([isSaved, isEdited] = [false, true])}>
   <header><h2>{word('queue.settings')}</h2></header>
   <div class="in grid">
     {#each NUMBERS as [name, min, max] (name)}
