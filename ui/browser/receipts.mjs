@@ -42,10 +42,13 @@ export const receipts = (demo) => ({
     await page.goto(`${demo.url}/admin/desk`);
     await button(page, 'Sell a gift voucher').click();
     await dialog.getByLabel('Gift voucher').fill('30');
+    await dialog.getByLabel('Code on a pre-printed card').fill('123-456-789');
+    await dialog.getByText('easy to guess').waitFor();
     await dialog.getByLabel('Code on a pre-printed card').fill(sale.code);
     await button(page, 'Sell for €30.00').click();
-    await dialog.getByRole('alert').getByText(/code/).waitFor();
+    await dialog.getByRole('alert').getByRole('heading', { name: 'This code is taken' }).waitFor();
     await dialog.getByLabel('Code on a pre-printed card').fill('spring 7305 mx');
+    await dialog.getByText('easy to guess').waitFor({ state: 'detached' });
     await dialog.getByLabel('Message').fill('Happy birthday');
     await look(page, 'gift-sell');
     await button(page, 'Sell for €30.00').click();

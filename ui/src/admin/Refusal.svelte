@@ -6,10 +6,12 @@
   import Exact from '../parts/Exact.svelte';
 
   let { problem, advice, retry }: { problem: Problem; advice?: string | undefined; retry?: () => void } = $props();
-  const title = $derived(problem.reason === 'password-required' ? tell('refused.unchanged') : problem.status === 403 ? tell('refused.role') : (titleOf(problem) ?? tell('refused')));
+  /** This reason's first sentence is a better heading than its code's. */
+  const own = $derived(problem.reason === 'gift-code-taken' ? toldInParts(problem) : []);
+  const title = $derived(own[0] ?? (problem.reason === 'password-required' ? tell('refused.unchanged') : problem.status === 403 ? tell('refused.role') : (titleOf(problem) ?? tell('refused'))));
   /** Where the title already says what is wrong, the server's sentence is only worth showing in its own language. */
   const isTitleEnough = $derived(!problem.reason && problem.code !== 'conflict' && language() !== 'en' && (problem.status === 403 || !!titleOf(problem)));
-  const detail = $derived(advice ?? (isTitleEnough ? toldInParts(problem)[1] : problem.reason || problem.detail ? toldStaff(problem) : ''));
+  const detail = $derived(advice ?? own[1] ?? (isTitleEnough ? toldInParts(problem)[1] : problem.reason || problem.detail ? toldStaff(problem) : ''));
   /** The general rules name their field only by its name in the API, so their texts cannot say which one is meant. */
   const namesField = $derived(!!(problem.values?.member ?? problem.values?.of));
   const fieldName = (pointer = '') => pointer.replace(/[#/_]+/g, ' ').replace(/\b\d+\b/g, (index) => String(Number(index) + 1)).trim();

@@ -5,6 +5,7 @@
   import Filled from '../../parts/Filled.svelte';
   import ActionDialog from '../kit/ActionDialog.svelte';
   import Field from '../kit/Field.svelte';
+  import ShortCode from './ShortCode.svelte';
   import { word } from 'texts:admin-gifts';
 
   type Props = {
@@ -51,5 +52,6 @@
       spellcheck="false"
       bind:value={code}
     />
+    <ShortCode {code} />
   {/if}
 </ActionDialog>

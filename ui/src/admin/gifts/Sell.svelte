@@ -12,6 +12,8 @@
   let { isMain = false }: { isMain?: boolean } = $props();
   const work = new Work();
   let offer: Offer | undefined = $state.raw();
+  /** The only rule without a reason that the quote below can break. */
+  const lacksCurrency = $derived(work.problem?.code === 'rule-violated' && !work.problem.reason);
 
   /** The server decides the currency of an order without tickets, and a quote tells which it is. */
   async function open(): Promise<void> {
@@ -25,5 +27,5 @@
 </script>
 
 <button class="button" class:main={isMain} type="button" onclick={() => work.do(open)}>{word('sell.gift')}</button>
-{#if work.problem}<Refusal problem={work.problem} />{/if}
+{#if work.problem}<Refusal problem={work.problem} advice={lacksCurrency ? word('sell.gift.no_currency') : undefined} />{/if}
 {#if offer}<SellAlone {offer} ondone={show} onno={() => (offer = undefined)} />{/if}

@@ -8,6 +8,7 @@
   import { calendarDay } from '../books/format';
   import { textOf } from '../prices/amounts';
   import { CODE, GIFT, keyOf, MESSAGE, mostOf, type Offer, rowsOf, schemeRowsOf, type Typed } from './form';
+  import ShortCode from '../gifts/ShortCode.svelte';
   import { word } from 'texts:admin-lines';
 
   let { offer, typed = $bindable(), wrong }: { offer: Offer; typed: Typed; wrong: string[] } = $props();
@@ -121,6 +122,7 @@
     <span>{word('sell.gift.code')} <span class="dim">{say('optional')}</span></span>
     <input maxlength="32" autocomplete="off" autocapitalize="characters" spellcheck="false" bind:value={typed[CODE]} />
   </label>
+  <ShortCode code={typed[CODE]} />
 {/if}
 {#if typed[GIFT]?.trim() || offer.schemes?.flatMap(schemeRowsOf).some((row) => row.isGift && typed[keyOf(row)])}
   <label class="field">
