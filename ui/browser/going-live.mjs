@@ -44,7 +44,10 @@ async function missTheCutOff(staff, cluster, house, event) {
     .waitFor();
   await look(staff, 'today-too-soon');
   await staff.goto(`${cluster.url}/admin/event/${event}`);
-  await staff.locator('[data-too-soon]').getByText('10 days before').waitFor();
+  await staff
+    .locator('[data-too-soon]')
+    .getByText(/on .*\d:\d\d.*10 days before/)
+    .waitFor();
 
   const page = await visitor(DESK);
   await page.goto(`${cluster.url}/s/${id}`);

@@ -104,7 +104,7 @@ export const transfer = (demo) => ({
     const starts_at = new Date(Date.now() + 9 * 86_400_000).toISOString();
     const near = await call('POST', `/events/${event}/showtimes`, { plan, zone, price_tiers, starts_at, state: 'on_sale' });
     async function isTold(hasText, name) {
-      await page.locator('[data-unpayable]', { hasText }).getByRole('link', { name: 'kasse@example.org' }).waitFor();
+      await page.locator('[data-unpayable]:visible', { hasText }).getByRole('link', { name: 'kasse@example.org' }).waitFor();
       await isSound(page, name);
     }
     await page.setViewportSize(PHONE.viewport);
@@ -116,6 +116,7 @@ export const transfer = (demo) => ({
     assert.deepEqual(await page.locator('.showtime .more > span').allInnerTexts(), ['Box office only', 'Available']);
     await page.locator('.next-date').getByText('Box office only').waitFor();
     await page.goto(`${demo.url}/s/${near.id}`);
+    await isTold('Only a gift voucher', 'too-near-party');
     await showPlan(page);
     await isTold('wouldn’t arrive in time', 'too-near-seats');
     await takeBest(page);

@@ -21,6 +21,7 @@
     {#if dates.length}
       {tell('unpayable.late', { dates: list(dates) })}
       {#if hasRest}{tell('unpayable.rest')}{/if}
+      {tell('unpayable.gift')}
     {:else}{days ? tell('unpayable.near', { n: days }) : tell('unpayable.none')}{/if}
   </p>
   {#if number || email}

@@ -6,7 +6,7 @@
   import { sells } from '../../api/sells.svelte';
   import { ticketCount } from '../../basket/store.svelte';
   import { problemOf } from '../../api/problem';
-  import { day, dayAndTime, time } from '../../i18n/format';
+  import { day, time } from '../../i18n/format';
   import { say } from '../../i18n/words.svelte';
   import Exact from '../../parts/Exact.svelte';
   import Filled from '../../parts/Filled.svelte';
@@ -15,8 +15,7 @@
   import { placesOf } from '../../seats/party';
   import type { PaymentMethod } from '../../show/payment-method.svelte';
   import { inWords } from '../../show/rows';
-  import { costsMoney } from '../../show/sale';
-  import { isTooNear } from '../../show/too-near';
+  import CannotPay from './CannotPay.svelte';
   import { findBest } from './finding';
   import NoSpace from './NoSpace.svelte';
   import type { Selection } from './selection.svelte';
@@ -32,7 +31,6 @@
   let { selection, payment, selling, soldOut, onadd }: Props = $props();
   const { showtime, hold, unpaid, lost, refusal, most, season, access } = $derived(selection);
   const zone = $derived(showtime.zone ?? 'UTC');
-  const isLate = $derived(isTooNear(showtime, now(), payment.cutOffDays));
   const opens = $derived(
     showtime.state === 'on_sale' && Date.parse(showtime.on_sale_from ?? '') > now() && showtime.on_sale_from,
   );
@@ -89,10 +87,8 @@
     <h2>{say('state.soldout')}</h2>
     <WaitlistLink {showtime} others={!season} />
   </div>
-{:else if (payment.isMissing || isLate) && costsMoney(showtime)}
-  {#await import('../../show/Unpayable.svelte') then { default: Unpayable }}
-    <Unpayable dates={isLate ? [dayAndTime(showtime.starts_at, zone)] : []} />
-  {/await}
+{:else}
+  <CannotPay {showtime} {payment} />
 {/if}
 {#if access}<access.Notice {selection} {access} />{/if}
 {#each unpaid as ordered (ordered.id)}

@@ -202,6 +202,7 @@
   <div class="pick-who">
     {#if canChoose}
       <h2 tabindex="-1" bind:this={question}>{tell('pick.who')}</h2>
+      {#if later && house.count}<div class="pick-early"><later.CannotPay {showtime} {payment} /></div>{/if}
       <Party {selection} />
       {#if hasSpaces(house) || (house.count && selection.spaces)}
         <label class="check small">

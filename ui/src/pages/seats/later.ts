@@ -1,4 +1,5 @@
 //! What the seat page does not need for its first picture. It is one file, which the page fetches straight afterwards.
+export { default as CannotPay } from './CannotPay.svelte';
 export { default as Areas } from './Areas.svelte';
 export { default as Chosen } from './Chosen.svelte';
 export { chooseArea, findBest, frame, setFilter, setNeed, toggleSeat } from './finding';
