@@ -236,7 +236,7 @@ async fn an_exchange_is_exported_with_its_new_ticket_and_without_its_payment_pag
         node.request("POST", &format!("{path}/exchanges"), &both, &body).await.expect(201)["exchange_payment"].take();
     let export = async || unzip(node.staff("GET", &path_of(&organization(node).await), &Value::Null).await.body);
     let seats = |files: &Files| {
-        Vec::from_iter(rows(files, "single-tickets.csv").iter().map(|row| row["Seat ID"].replace('\'', "")))
+        rows(files, "single-tickets.csv").iter().map(|row| row["Seat ID"].replace('\'', "")).collect::<Vec<_>>()
     };
     let (exchange, total) = (id(&payment).replace("exc_", "ord_"), json!({"amount": 800}));
     let paid = json!({"id": exchange, "organization": order["organization"], "total": total});

@@ -146,8 +146,8 @@ impl RetryPolicy {
     };
 
     /// For a provider whose client paces its calls. Each of the four kinds of task may have enough calls waiting or
-    /// running to keep up with the limit while the provider takes 2.5 s. Scans become rare, because Stripe allows an idle
-    /// account only 10,000 reads a month.
+    /// running to keep up with the limit while the provider takes 2.5 s. Scans become rare, because Stripe allows an
+    /// idle account only 10,000 reads a month.
     pub fn paced(rates: pacing::Rates) -> Self {
         let calls = (rates.per_endpoint as usize * 5).div_ceil(2);
         Self {

@@ -155,7 +155,7 @@ impl LinesBody {
             }
         };
         if gift.as_ref().is_some_and(|gift| gift.code.is_some()) {
-            // Whoever can choose a code could also find out which codes exist.
+            // A buyer who could choose a code could also find out which codes exist.
             let organization = match seller {
                 Seller::OfHold(hold) => hold.and_then(|id| Some(state.hold(id)?.organization)),
                 Seller::OfOrder(id) => state.order(id).map(|order| order.organization),

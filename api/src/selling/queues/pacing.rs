@@ -23,7 +23,7 @@ const TICK_INTERVAL: Duration = Duration::from_secs(1);
 /// A step of a purchase takes several requests, so buyers would notice if each took longer than this.
 const SLOW_NODE: Duration = Duration::from_millis(250);
 /// Work piles up if the nodes take this much longer than at their quickest.
-const BUSY_NODE: Duration = Duration::from_millis(25);
+const BUSY_NODE: Duration = Duration::from_millis(20);
 /// The provider is slow if this many buyers have waited this long for its page. A few may be stuck for other reasons.
 const SLOW_PAGES: (usize, u64) = (10, 2_000);
 /// Only the latest tasks are looked at, because a cancelled performance leaves thousands of refunds.

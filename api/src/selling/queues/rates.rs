@@ -106,8 +106,8 @@ impl Rates {
         self.trouble.extend(trouble_at.map(|at| (showtime, (at, false))));
         let percent = match trouble_at {
             _ if demand < rate => 0,
-            Some(at) if rate >= at / 2 => 4,
-            Some(_) | None => 40,
+            Some(at) if rate >= at / 2 => 3,
+            Some(_) | None => 25,
         };
         let grown = rate + (rate * percent).div_ceil(100);
         if trouble_at.is_some() { grown } else { grown.max(START_RATE) }

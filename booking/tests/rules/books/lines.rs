@@ -492,7 +492,7 @@ fn a_basket_is_paid_at_the_desk_in_parts_in_rounded_cash_or_at_another_register(
         let (hold, lines) = (office.hold(SHOW, 1), office.full_basket());
         let order = office.order_with(vec![hold], lines, Pay::Desk(way.into())).unwrap();
         let Payment::Desk(paid) = &order.payment else { panic!("{order:?}") };
-        assert_eq!((order.total.amount, Vec::from_iter(paid.tenders.iter().map(|one| one.amount))), (TOTAL, taken));
+        assert_eq!((order.total.amount, paid.tenders.iter().map(|one| one.amount).collect()), (TOTAL, taken));
         office.refund_line(order.id, 0, Some(1)).unwrap();
         assert_eq!(office.order_balance(order.id).owed_to_buyer, WINE_PRICE);
     }

@@ -30,7 +30,7 @@ fn the_rate_finds_what_the_nodes_can_serve_and_nobody_waits_long() {
             load.rate = next(&mut rates, load);
             load.service = match backlog / capacity {
                 0.25.. => Service::Slow,
-                0.025.. => Service::Busy,
+                0.02.. => Service::Busy,
                 _ => Service::Quick,
             };
             let people = f64::from(load.rate) / 60.0;
@@ -83,7 +83,7 @@ fn queues_share_their_account_and_leave_what_they_do_not_need() {
     assert_eq!(rates_of(vec![queue(1, 9_000), queue(2, 9_000)]), [662, 662]);
     assert_eq!(rates_of(vec![queue(1, 9_000), queue(2, 24), queue(3, 0)]), [1_300, 662, 1_324]);
     assert_eq!(rates_of(vec![queue(1, 9_000), QueueLoad { configured_rate: 100, ..queue(2, 9_000) }]), [1_224, 100]);
-    assert_eq!(rates_of(vec![queue(1, 9_000), QueueLoad { provider: None, ..queue(2, 9_000) }]), [1_324, 8_400]);
+    assert_eq!(rates_of(vec![queue(1, 9_000), QueueLoad { provider: None, ..queue(2, 9_000) }]), [1_324, 7_500]);
 }
 
 #[test]
