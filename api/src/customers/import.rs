@@ -17,9 +17,8 @@ use super::view::DetailsJson;
 use crate::app::App;
 use crate::http::problem::Problem;
 use crate::http::response::ApiResponse;
+use crate::http::rows::{self, ROWS_MAX};
 use crate::http::write_request::LargeWriteRequest;
-
-pub(crate) const PREVIEWED_MAX: usize = 20_000;
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -36,6 +35,7 @@ struct RowBody {
 #[schema(as = CustomerImport)]
 pub(super) struct ImportBody {
     /// Up to 500, or 20,000 for a preview.
+    #[serde(deserialize_with = "rows::deserialize")]
     customers: Vec<RowBody>,
     #[serde(default)]
     preview: bool,
@@ -188,7 +188,7 @@ pub(crate) async fn create(
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
     let ImportBody { customers, preview, households } = request.json()?;
-    let max = if preview { PREVIEWED_MAX } else { limits::IMPORTED_CUSTOMERS_MAX };
+    let max = if preview { ROWS_MAX } else { limits::IMPORTED_CUSTOMERS_MAX };
     if !(1..=max).contains(&customers.len()) {
         return Err(Problem::malformed("body", "/customers", &format!("expected 1 to {max} customers")));
     }

@@ -4,7 +4,8 @@
 //! A request passes `server` (with `tls`), `traces`, `middleware`, `router` and `dispatch`, in that order.
 //!
 //! - Who calls: `caller`, `cookies`, `tokens`, `key_usage`, `permissions`, `client_address`, `rate_limits`.
-//! - What handlers extract: `read_request`, `write_request`, `request_context`, `idempotency`, `patch`, `pagination`.
+//! - What handlers extract: `read_request`, `write_request`, `request_context`, `idempotency`, `patch`, `pagination`,
+//!   `rows`.
 //! - What they return: `response`, `problem`, `outcome`, `masking`, `reasons`, `serde_errors`, `headers`.
 //! - Steps of the middleware: `compression`, `conditional`, `unread_body`, `metrics`.
 //! - Tools for handlers: `blocking_pool`, `public_cache`, `scan`, `ids`, `secrets`.
@@ -38,6 +39,7 @@ pub(crate) mod reasons;
 pub(crate) mod request_context;
 pub(crate) mod response;
 pub(crate) mod router;
+pub(crate) mod rows;
 pub(crate) mod scan;
 pub(crate) mod secrets;
 pub(crate) mod serde_errors;

@@ -195,6 +195,16 @@ async fn an_import_counts_the_answers_and_keeps_the_refusal_of_a_row_that_it_can
 }
 
 #[tokio::test]
+async fn an_import_with_too_many_rows_is_refused_without_reading_them_all() {
+    let node = Node::start().await;
+    let mut rows = vec![json!({"details": {}}); 20_001];
+    rows.push(json!("not a row"));
+    let body = json!({"customers": rows, "preview": true});
+    let problem = node.staff("POST", "/api/v1/customer-imports", &body).await.expect(400);
+    assert!(problem["detail"].as_str().unwrap().contains("expected 1 to 20000 customers"), "{problem}");
+}
+
+#[tokio::test]
 async fn each_of_two_numbers_in_the_phone_field_is_found() {
     let node = Node::start().await;
     create(&node, json!({"name": "Bea Noll", "phone": "030 23125010 / 0171 3920099"})).await;

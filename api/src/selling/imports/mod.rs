@@ -35,11 +35,13 @@ use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
+use crate::http::rows;
 use crate::http::write_request::{LargeWriteRequest, WriteRequest};
 use crate::json::money::MoneyJson;
 
 /// The most findings listed in a response. Further errors are only counted.
 const FINDINGS_MAX: usize = 1_000;
+const _: () = assert!(IMPORTED_TICKETS_MAX <= rows::ROWS_MAX, "lines would be left out silently");
 
 /// A ticket sold in another ticket system. Only its showtime and its seat or area are required.
 #[derive(Debug, Default, Deserialize, ToSchema)]
@@ -105,6 +107,7 @@ pub(crate) struct ImportBody {
     #[schema(value_type = String, max_length = 200)]
     source: Box<str>,
     #[schema(max_items = 20_000)]
+    #[serde(deserialize_with = "rows::deserialize")]
     tickets: Vec<LineBody>,
 }
 

@@ -13,11 +13,12 @@ use utoipa::ToSchema;
 
 use super::view::end_of_day;
 use crate::app::App;
-use crate::customers::import::{PREVIEWED_MAX, RowJson};
+use crate::customers::import::RowJson;
 use crate::customers::view::DetailsJson;
 use crate::http::problem::Problem;
 use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
+use crate::http::rows::{self, ROWS_MAX};
 use crate::http::write_request::LargeWriteRequest;
 
 #[derive(Debug, Deserialize, ToSchema)]
@@ -52,6 +53,7 @@ impl RowBody {
 #[schema(as = MemberImport)]
 pub(crate) struct ImportBody {
     /// Up to 500, or 20,000 for a preview.
+    #[serde(deserialize_with = "rows::deserialize")]
     members: Vec<RowBody>,
     #[serde(default)]
     preview: bool,
@@ -79,7 +81,7 @@ pub(crate) async fn create(
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
     let ImportBody { members, preview, households } = request.json()?;
-    let max = if preview { PREVIEWED_MAX } else { limits::IMPORTED_MEMBERS_MAX };
+    let max = if preview { ROWS_MAX } else { limits::IMPORTED_MEMBERS_MAX };
     if !(1..=max).contains(&members.len()) {
         return Err(Problem::malformed("body", "/members", &format!("expected 1 to {max} rows")));
     }

@@ -22,13 +22,14 @@ use super::import_notes::{Notes, NotesJson};
 use super::rollover::OutcomeJson;
 use super::{WORK_AWAITED, await_work_for, home_plan, on_copy, own_package, refused};
 use crate::app::App;
-use crate::customers::import::{PREVIEWED_MAX, RowJson};
+use crate::customers::import::RowJson;
 use crate::customers::view::DetailsJson;
 use crate::http::idempotency;
 use crate::http::outcome::Written;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
+use crate::http::rows::{self, ROWS_MAX};
 use crate::http::write_request::LargeWriteRequest;
 use crate::json::money::MoneyJson;
 use crate::selling::imports::seats::SeatIndex;
@@ -69,6 +70,7 @@ struct RowBody {
 #[expect(clippy::struct_excessive_bools, reason = "they are independent options of a request")]
 pub(crate) struct ImportBody {
     /// Up to 500, or 20,000 for a preview.
+    #[serde(deserialize_with = "rows::deserialize")]
     subscribers: Vec<RowBody>,
     #[serde(default)]
     preview: bool,
@@ -205,7 +207,7 @@ pub(crate) async fn create(
     for row in &mut subscribers {
         row.paid.get_or_insert(paid);
     }
-    let max = if preview { PREVIEWED_MAX } else { limits::IMPORTED_CUSTOMERS_MAX };
+    let max = if preview { ROWS_MAX } else { limits::IMPORTED_CUSTOMERS_MAX };
     if !(1..=max).contains(&subscribers.len()) {
         return Err(Problem::malformed("body", "/subscribers", &format!("expected 1 to {max} rows")));
     }
