@@ -87,6 +87,14 @@ export const subscribing = (demo) => ({
     await page.locator('[data-season-terms]', { hasText: 'Subscriptions aren’t refundable' }).waitFor();
     await page.locator('[data-refund-rule]', { hasText: /^\s*Single tickets:/ }).waitFor();
     await checkAllViews(page, 'subscription-mixed-basket');
+
+    await fillIn(page);
+    await button(page, /^Pay €/).click();
+    await pay(page);
+    await link(page, /^Change date: Moth/).click();
+    await button(page, /Friday, 19:30 Same seat/).click();
+    await page.locator('[data-new-seats]').waitFor();
+    assert.equal(await page.getByText('Change ticket type').count(), 0, 'the ticket stays Under 30');
     assert.deepEqual(page.complaints, []);
   },
 

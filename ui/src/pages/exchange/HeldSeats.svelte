@@ -56,6 +56,8 @@
   const ids = $derived(booking.tickets.map(({ id }) => id).join());
   const body = $derived({ tickets: ids.split(','), holds: [hold.id] });
   const hidden = $derived(hiddenTickets(booking));
+  /** A ticket type that only a subscription has stays, whichever type the hold has. */
+  const keepsType = $derived(hidden.some((ticket) => ticket.season_ticket));
   const ignore = () => undefined;
 
   async function holdAgain(wanted: Place[]): Promise<void> {
@@ -100,7 +102,7 @@
       {tell(house.count ? 'change.other' : 'change.other.tickets')}
     </a>
   {/if}
-  {#if selection.types.length > 1 || hidden.length}
+  {#if !keepsType && (selection.types.length > 1 || hidden.length)}
     <details>
       <summary class="small">{tell('change.types')}</summary>
       <Types showtime={show.showtime} {places} {hasSpace} {hidden} onchange={holdAgain} />
