@@ -23,7 +23,7 @@ const MOVING: &str = "<h2>Moving to another Usher</h2>\n\
     <p>To move a whole installation with its history, your operator restores a backup. To move one organisation:</p>\n<ol>\n\
     <li>Stop selling here before you make the export that you move with.</li>\n\
     <li>Under Venues, add each venue with its old name, and import its files from the folder plans.</li>\n\
-    <li>Open Settings › Move in, and import customers.csv as customers.</li>\n\
+    <li>Open Settings › Import and export, and import customers.csv as customers.</li>\n\
     <li>Import single-tickets.csv as sold tickets. This creates their events and performances as drafts, and the \
     tickets’ codes stay valid at the door.</li>\n\
     <li>Create and publish the subscriptions with their performances, and create the membership schemes. Then import \
