@@ -31,7 +31,8 @@ export function filled(file) {
     if (!text.includes(placeholder)) throw new Error(`public/${file} lacks ${placeholder}`);
     text = text.replaceAll(placeholder, () => value);
   }
-  return text;
+  // Nothing minifies these scripts, and every page waits for `theme.js`.
+  return file.endsWith('.js') ? text.replaceAll(/^ *(\/\/.*\n)?/gm, '') : text;
 }
 
 export const notices = () => ({
