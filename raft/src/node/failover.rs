@@ -18,7 +18,9 @@ const PROBE_DELAY: Duration = Duration::from_millis(10);
 
 /// Runs when the stream of log entries from `peer` has ended.
 pub(crate) async fn check_leader(node: Arc<Node>, peer: u64) {
-    let (Ok(core), Some(member)) = (node.core(), node.peer(peer)) else { return };
+    // A node that has not yet read its own admission in the log may know only a former address of the leader.
+    let me = node.own_ids().node_id;
+    let (Ok(core), Some(_), Some(member)) = (node.core(), node.peer(me), node.peer(peer)) else { return };
     let current_vote = || core.raft.server_metrics().borrow_watched().vote;
     let (vote, timings) = (current_vote(), node.options.timings);
     if vote.leader_id.node_id != peer {
@@ -33,7 +35,6 @@ pub(crate) async fn check_leader(node: Arc<Node>, peer: u64) {
     // Heartbeats do not renew it, so a refusal by a firewall can cause a needless election, though it loses no data.
     drop(core.raft.handle_transfer_leader(TransferLeaderRequest::new(vote, peer, None)).await);
     // The voters take turns, so that they do not unseat each other.
-    let me = node.own_ids().node_id;
     let turn = node.members().iter().filter(|other| other.voter && other.id != peer && other.id < me).count() as u64;
     sleep(Duration::from_millis(timings.heartbeat_ms / 2 + 2 * turn * timings.heartbeat_ms)).await;
     // The trigger ignores the switch that keeps a node with a torn log tail from campaigning.

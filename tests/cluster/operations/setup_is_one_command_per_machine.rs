@@ -139,6 +139,10 @@ async fn machines_join_with_one_line_and_a_dead_one_is_replaced() {
     assert_eq!(fs::read_to_string(file(third, "mail.password")).unwrap().trim(), "the mail server's password");
     let secrets = async |node: &Node| node.call(&Call::get("/readyz")).await.unwrap().expect(200)["secrets"].clone();
     assert_eq!((secrets(third).await, secrets(third).await.as_array().unwrap().len()), (secrets(first).await, 2));
+    // Their logs begin with the leader's former address, at which nothing answers.
+    for node in [&*second, &*third] {
+        assert!(!node.log_text().contains("the leader has stopped"), "{}", node.log_text());
+    }
 
     let (before, actions) = (files(third), audited_actions(first).await);
     let count = |action: &str| actions.iter().filter(|audited| *audited == action).count();
