@@ -192,11 +192,12 @@ impl SimProvider {
             if ours != theirs {
                 violation(format!("{} has {ours} refunded, the bank {theirs}", order.id));
             }
-            // Money that was captured and is not being refunded must correspond to tickets or to retained fees.
+            // Money that was captured and is not being refunded must correspond to tickets, lines or retained fees.
             let left = captured + order.total.amount - order.first_total() - order.refunded_amount();
-            if (left > 0)
-                != (order.place_state() == Some(PlaceState::Sold) || order.refunds.iter().any(|r| r.keeps_fees))
-            {
+            let has_tickets = order.place_state() == Some(PlaceState::Sold);
+            let has_lines = (0..order.lines().len() as u16).any(|nth| order.left_of_line(nth) > 0);
+            let keeps_fees = order.refunds.iter().any(|refund| refund.keeps_fees);
+            if (left > 0) != (has_tickets || has_lines || keeps_fees) {
                 violation(format!("{} has places and money that do not agree: {order:?}", order.id));
             }
         }
