@@ -55,8 +55,9 @@ export const moneyRoles = (demo) => ({
     await button(page, 'Change ticket type…').click();
     await dialog.getByLabel(order.tickets[0].label).selectOption('child');
     await button(dialog, 'Cash').click();
-    await button(dialog, 'Exchange and return €25.00').click();
-    await dialog.getByLabel('Reason').and(page.locator(':focus')).fill('Terminal is down');
+    await dialog.getByText('isn’t going back the way it was paid').waitFor();
+    assert.ok(await button(dialog, 'Exchange and return €25.00').isDisabled());
+    await dialog.getByLabel('Reason').fill('Terminal is down');
     await button(dialog, 'Exchange and return €25.00').click();
     await dialog.waitFor({ state: 'detached' });
   },

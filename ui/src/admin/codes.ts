@@ -5,7 +5,7 @@ const OLD_CODE_MAX = 200;
 /** What the code on a ticket from another ticket system may be: any text. */
 export const oldCodeOf = (text: string): string | undefined => (text.trim() && text.length <= OLD_CODE_MAX && !scanOf(text) ? text.trim() : undefined);
 
-/** The hash that a door's list knows such a code by, as the server reckons it (`api/src/selling/imports/codes.rs`). */
+/** The hash that a door's list knows such a code by, as the server computes it (`api/src/selling/imports/codes.rs`). */
 export async function oldCodeHash(organization: string, text: string): Promise<string> {
   const plain = text.replace(/\s/g, '').replace(/[A-Z]/g, (letter) => letter.toLowerCase());
   const code = /^\d*[1-9]\d*$/.test(plain) ? plain.replace(/^0+/, '') : plain;
