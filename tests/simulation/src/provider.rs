@@ -373,14 +373,24 @@ impl SimProvider {
         self.send_payment_webhook(machines, &now);
     }
 
+    fn is_for_tickets(&self, machines: &Machines, payment: PaymentId) -> bool {
+        let order = self.ledger().intents.get(&payment).and_then(|stored| stored.intent.order);
+        let has_parts = |state: &State| Some(!state.order(order?.1)?.parts.is_empty());
+        Self::with_newest_state(machines, has_parts).flatten().unwrap_or(true)
+    }
+
     /// Simulates the buyer on the provider's payment page.
     async fn simulate_buyer(self: Arc<Self>, machines: Arc<Machines>, payment: PaymentId) {
-        use IntentStatus::{Authorised, Awaiting, Captured};
+        use IntentStatus::{Authorised, Awaiting, Cancelled, Captured};
         let (kind, more) = {
             let mut rng = self.rng();
             (rng.below(10), rng.below(5_000))
         };
         let wait = match kind {
+            // Only a showtime can shorten the time to pay, so an order without tickets would outlast the run.
+            0 if !self.is_for_tickets(&machines, payment) => {
+                return self.transition(&machines, payment, &[Awaiting], Cancelled);
+            }
             0 => return,
             1 | 2 => 9_000 + more,
             _ => more,
