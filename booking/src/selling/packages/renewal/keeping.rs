@@ -56,8 +56,12 @@ fn prepare(
     }
     seating.set_aside(right);
     let members = seating.members(right)?;
-    // A restore may have given its seats to a lost sale.
-    seating.check_free(&members)?;
+    // A restore may have given its seats to a lost sale. An offer stands however many substitutes it has come to need.
+    if state.follows(rules_version::KEPT_SEATS) {
+        seating.check_unclaimed(&members)?;
+    } else {
+        seating.check_free(&members)?;
+    }
     let party = seating.party(&members)?;
     let with_id = |(nth, seat)| SeasonSeat { id: SeasonTicketId(id.0 ^ nth), right: Some(right.id), ..seat };
     let seats: Vec<_> = (0..).zip(seating.season_seats(&party)).map(with_id).collect();

@@ -167,7 +167,7 @@ impl<'a> Seating<'a> {
     }
 
     pub(super) fn check_free(&self, members: &[Member<'_>]) -> Result<(), Obstacle> {
-        let (seats, areas) = seats_and_areas(&members.iter().map(|(place, _)| *place).collect_vec());
+        let (seats, _) = seats_and_areas(&members.iter().map(|(place, _)| *place).collect_vec());
         let dates = || self.seats.in_home_venue();
         for seat in seats {
             let states = dates().map(|date| self.seats.state_on(date, seat)).filter(|one| *one != PlaceState::Free);
@@ -179,9 +179,16 @@ impl<'a> Seating<'a> {
                 return Err(if is_blocked { Obstacle::OutOfUse } else { Obstacle::Taken });
             }
         }
+        self.check_unclaimed(members)
+    }
+
+    /// Like `check_free`, but a seat may be blocked or sold singly on any number of dates.
+    pub(super) fn check_unclaimed(&self, members: &[Member<'_>]) -> Result<(), Obstacle> {
+        let (seats, areas) = seats_and_areas(&members.iter().map(|(place, _)| *place).collect_vec());
+        let is_claimed = seats.iter().any(|seat| self.seats.claim_to(*seat).is_some());
         let has_room =
             |one: &AreaQuantity| self.seats.free_in_area(one.area).is_some_and(|(free, _)| free >= one.quantity);
-        if areas.iter().all(has_room) { Ok(()) } else { Err(Obstacle::Taken) }
+        if !is_claimed && areas.iter().all(has_room) { Ok(()) } else { Err(Obstacle::Taken) }
     }
 
     pub(super) fn season_seats(&self, party: &[Chosen<'_>]) -> Box<[SeasonSeat]> {

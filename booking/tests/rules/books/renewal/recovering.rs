@@ -49,6 +49,19 @@ fn a_postponed_date_is_renewed_with_the_rest() {
 }
 
 #[test]
+fn an_offer_stands_when_it_comes_to_need_substitutes_on_most_dates() {
+    let mut theatre = between_seasons(false);
+    theatre.block(0, &[11]).unwrap();
+    theatre.block(1, &[11]).unwrap();
+    theatre.set_date(1, ShowtimeState::Cancelled);
+    theatre.roll_over();
+    theatre.open();
+    theatre.set_date(1, ShowtimeState::OnSale);
+    assert_eq!(theatre.keep("ada", theatre.right("ada").id).unwrap().tickets.len(), 6);
+    assert_eq!(theatre.on_each_date(11), [Blocked, Blocked, Sold]);
+}
+
+#[test]
 fn a_cancelled_date_that_goes_ahead_has_seats_for_those_who_renewed_or_still_may() {
     let mut theatre = between_seasons(false);
     theatre.block(1, &[11]).unwrap();
