@@ -69,7 +69,7 @@ export const today = (demo) => ({
     await answerWith(customer, {});
     for (const path of [`e/${event}`, `s/${showtime}`]) {
       await customer.goto(`${demo.url}/${path}`);
-      await customer.getByText('These tickets can’t be paid for online.').waitFor();
+      await customer.getByText('These tickets can’t be paid for online.').filter({ visible: true }).waitFor();
     }
     await look(customer, 'seats-no-way-to-pay');
     await answerWith(customer, { method: 'mock', sales_closed: true });
