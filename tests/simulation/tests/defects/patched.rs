@@ -46,6 +46,11 @@ fn build() -> PathBuf {
         assert!(manifest.contains(INHERITED), "{krate} has a version of its own");
         copies.insert(Path::new(krate).join("Cargo.toml"), manifest.replace(INHERITED, VERSION));
         read_all(root, &Path::new(krate).join("src"), &mut copies);
+        std::fs::create_dir_all(workspace.join(krate)).unwrap();
+        let inside = std::fs::read_dir(root.join(krate)).unwrap().map(|entry| entry.unwrap().path());
+        for nested in inside.filter(|folder| folder.join("Cargo.toml").exists()) {
+            link(&nested, &workspace.join(nested.strip_prefix(root).unwrap()));
+        }
     }
     let failures = patching::apply(&patching::patches(root), &mut copies);
     assert!(failures.is_empty(), "{}", failures.join("\n"));
