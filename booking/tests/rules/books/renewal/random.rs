@@ -169,7 +169,7 @@ impl Story {
             let new = self.theatre.state().seat_right(old.id).unwrap();
             let seats = self.theatre.seats(new).into_iter().sorted().collect_vec();
             let is_met = |one: &Wish| match one {
-                Wish::Seats(_) => *one == wish(&seats),
+                Wish::Seats(ids) => ids.iter().sorted().eq(new.seats.iter().map(|seat| &seat.place).sorted()),
                 Wish::Within { tier, .. } => new.seats.iter().all(|seat| Some(&seat.tier.0) == tier.as_ref()),
             };
             let is_wished = matches!(&old.state, RightState::Moving(wishes) if wishes.iter().any(is_met));
