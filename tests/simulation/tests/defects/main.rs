@@ -98,7 +98,7 @@ found! {
     finds_reply_before_commit: "reply_before_commit" by 1,
     finds_acknowledgement_before_sync: "append_unsynced" by 5,
     finds_skipped_sync: "sync_skipped" by 1,
-    finds_vote_acknowledged_before_sync: "vote_unsynced" by 108,
+    finds_vote_acknowledged_before_sync: "vote_unsynced" by 153,
     finds_vote_lost_on_restart: "vote_not_restored" by 1,
     finds_accepted_corrupt_record: "corrupt_record_accepted" by 4,
     finds_snapshot_ahead_of_log: "snapshot_ahead" by 25,
