@@ -111,7 +111,7 @@ spec:
       containers:
         - name: usher
           # CHANGE: your image.
-          image: registry.example/usher:0.6.0-dev
+          image: registry.example/usher:0.7.0-dev
           command: [usher, node, --config, /etc/usher/config.toml]
           env:
             - name: POD

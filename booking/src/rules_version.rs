@@ -5,7 +5,7 @@
 //! member supports it.
 
 /// The newest rules version that this binary supports.
-pub const RULES_VERSION: u32 = 12;
+pub const RULES_VERSION: u32 = 13;
 /// Every log starts under this version, whichever binary reads it.
 pub const FIRST_RULES_VERSION: u32 = 1;
 

@@ -13,7 +13,7 @@ use crate::records::assert_equal_digests;
 use crate::{old_binary, replace_binary, wait_for_newest_rules};
 
 /// The orders of a showtime that is archived in the release's data.
-const ORDERS: &str = "/api/v1/orders?showtime=sht_01m9z78a3r000fk81g2ykcscx6&limit=100&consistency=linearizable";
+const ORDERS: &str = "/api/v1/orders?showtime=sht_01ma4jsvbn000aveznrxaaepye&limit=100&consistency=linearizable";
 
 /// Edits an archived order through one node, waits until the leader has archived it again, and compares all nodes.
 async fn edit_and_archive(cluster: &Cluster, released: &ReleaseFixture, through: usize, day: i64) {

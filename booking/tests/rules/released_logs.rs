@@ -73,3 +73,8 @@ fn rules_10_give_the_digests_of_0_4_0() {
 fn rules_11_give_the_digests_of_0_5_0() {
     replay(include_bytes!("../../../tests/released/1e59bf3f/commands.txt.gz"), 11);
 }
+
+#[test]
+fn rules_12_give_the_digests_of_0_6_0() {
+    replay(include_bytes!("../../../tests/released/fe45ef17/commands.txt.gz"), 12);
+}

@@ -8,7 +8,7 @@ use storage::archive::{read_block, read_entries, read_segment};
 use storage::{Disk, MemDisk};
 
 /// The commits of the releases that have an archive.
-const RELEASES: [&str; 2] = ["cece8745", "1e59bf3f"];
+const RELEASES: [&str; 3] = ["cece8745", "1e59bf3f", "fe45ef17"];
 
 /// The paths of the files with these names in every release.
 fn paths(names: &[&str]) -> Vec<String> {
