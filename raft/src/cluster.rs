@@ -423,6 +423,11 @@ impl Cluster {
         self.0.file(hash).await
     }
 
+    /// Like [`Self::file`], for a file of an earlier copy of the state, which may no longer be referenced.
+    pub async fn file_of_copy(&self, hash: FileHash) -> Result<Option<Bytes>, Error> {
+        self.0.read_file(hash).await
+    }
+
     /// Where this node listens for peers.
     pub fn peer_address(&self) -> Option<SocketAddr> {
         self.0.address.get().copied()

@@ -1,6 +1,6 @@
 //! Replicates the immutable files that the state references by hash, which are too large for the log. A majority stores
-//! a file before a command may reference it. Nodes fetch the files that they lack, and delete those that are no longer
-//! referenced.
+//! a file before a command may reference it. Nodes fetch the files that they lack, and `unused_files` deletes those
+//! that are no longer referenced.
 //!
 //! The layout on disk is in `storage::Files`, and the transfer is in `peers/file_stream`.
 
@@ -19,6 +19,7 @@ use crate::node::Node;
 use crate::peers::file_stream;
 use crate::runtime::blocking::run_blocking;
 use crate::runtime::sync::lock;
+use crate::unused_files;
 
 /// Timeout for sending a file to one peer, or fetching it from one.
 const TRANSFER_TIMEOUT: Duration = Duration::from_secs(10);
@@ -28,22 +29,10 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 const FETCH_RETRY_DELAY: Duration = Duration::from_secs(5);
 /// On a full disk, every attempt to make the archive's index fails.
 const INDEX_RETRY_DELAY: Duration = Duration::from_secs(15);
-/// A file is kept for this long after it was stored or last referenced, or the node started, because a command that
-/// references it may be in flight, or a backup may still be reading it.
-const UNREFERENCED_GRACE: Duration = Duration::from_hours(1);
 /// The pause after each file that is read only to check it.
 const SCRUB_PAUSE: Duration = Duration::from_millis(50);
 /// Files may have been damaged while the node was stopped, but reading them must not slow its start.
 const FIRST_SCRUB_AFTER: Duration = Duration::from_secs(5);
-
-/// Why a file is kept although the state may not reference it.
-#[derive(Debug, Clone, Copy)]
-pub(crate) enum Recent {
-    /// A command that references it may follow.
-    Stored(Instant),
-    /// A backup may still be reading it.
-    Unreferenced(Instant),
-}
 
 pub(crate) enum Fetched {
     File {
@@ -72,11 +61,12 @@ impl Node {
     }
 
     pub(crate) async fn store_local_file(self: &Arc<Self>, bytes: Bytes) -> Result<FileHash, Error> {
-        let files = self.files()?;
+        let (files, hash) = (self.files()?, file_hash(&bytes));
+        // This comes first, because the file has its name long before a slow sync returns.
+        self.file_uses.record([hash]).await;
         let stored = run_blocking(&self.deps.executor, "file-put", move || files.put(&bytes)).await;
-        let hash = stored.ok_or_else(|| Error::Io("cannot start a thread to store a file".to_owned()))?;
-        let hash = hash.map_err(|error| Error::Io(error.to_string()))?;
-        lock(&self.recent_files).insert(hash, Recent::Stored(Instant::now()));
+        let stored = stored.ok_or_else(|| Error::Io("cannot start a thread to store a file".to_owned()))?;
+        stored.map_err(|error| Error::Io(error.to_string()))?;
         self.lacks_file.fetch_or(lock(&self.lost_files).remove(&hash), Ordering::Relaxed);
         Ok(hash)
     }
@@ -230,7 +220,7 @@ pub(crate) async fn run_file_sync(node: Arc<Node>) {
         match reconcile(&node, started, &kept).await {
             Ok(missing) if missing.is_empty() => {
                 // Nothing is missing. Check again occasionally, to delete unreferenced files after their grace period.
-                (seen, next_check) = (Some(referenced), Instant::now() + UNREFERENCED_GRACE / 4);
+                (seen, next_check) = (Some(referenced), Instant::now() + node.options.unused_file_grace / 4);
             }
             Ok(missing) => {
                 let first = missing.first().map(storage::file_name);
@@ -283,8 +273,7 @@ pub(crate) async fn run_scrub(node: Arc<Node>) {
 /// Updates `referenced`, and returns whether this node has all files that are new in it.
 async fn note_references(node: &Arc<Node>, referenced: &mut BTreeSet<FileHash>) -> bool {
     let before = std::mem::replace(referenced, node.replica.read().files().collect());
-    lock(&node.recent_files)
-        .extend(before.difference(referenced).map(|hash| (*hash, Recent::Unreferenced(Instant::now()))));
+    node.file_uses.record(before.difference(referenced).copied()).await;
     let new: Vec<FileHash> = referenced.difference(&before).copied().collect();
     let Ok(files) = node.files() else { return false };
     let has_all = move || new.iter().all(|hash| files.open_unverified(hash).is_ok());
@@ -314,37 +303,9 @@ async fn reconcile(
     lock(&node.lost_files).retain(|hash| referenced.contains(hash) && !local.contains(hash));
     node.counters.segments_missing.store(segments_missing, Ordering::Relaxed);
     node.refresh_archive_index().await;
-    let now = Instant::now();
-    lock(&node.recent_files)
-        .retain(|_, (Recent::Stored(at) | Recent::Unreferenced(at))| now - *at < UNREFERENCED_GRACE);
-    if now - started >= UNREFERENCED_GRACE {
-        remove(node, local.union(&damaged).filter(|hash| !referenced.contains(*hash)).copied().collect()).await?;
+    if started.elapsed() >= node.options.unused_file_grace {
+        let unreferenced = local.union(&damaged).filter(|hash| !referenced.contains(*hash));
+        unused_files::remove_expired(node, unreferenced.copied().collect()).await?;
     }
     Ok(missing)
-}
-
-/// Deletes the files that have not been referenced since `since` or since the start, without waiting for the usual
-/// grace period. The node must have caught up with the leader after its start.
-pub(crate) async fn remove_unused_since(node: &Arc<Node>, since: Instant) -> Result<(), Error> {
-    lock(&node.recent_files).retain(|_, recent| !matches!(recent, Recent::Unreferenced(at) if *at <= since));
-    let (local, damaged) = (node.local_files().await?, node.files()?.list_damaged());
-    let referenced: BTreeSet<FileHash> = node.replica.read().files().collect();
-    remove(node, local.union(&damaged).filter(|hash| !referenced.contains(*hash)).copied().collect()).await
-}
-
-/// Deletes files, except the recent ones.
-async fn remove(node: &Arc<Node>, mut unreferenced: Vec<FileHash>) -> Result<(), Error> {
-    {
-        let recent = lock(&node.recent_files);
-        unreferenced.retain(|hash| !recent.contains_key(hash));
-    }
-    if !unreferenced.is_empty() {
-        let (files, count) = (node.files()?, unreferenced.len());
-        let removed = run_blocking(&node.deps.executor, "file-remove", move || {
-            unreferenced.iter().try_for_each(|h| files.remove(h))
-        });
-        removed.await.unwrap_or(Ok(())).map_err(|error| Error::Io(error.to_string()))?;
-        tracing::info!(count, "deleted unused files");
-    }
-    Ok(())
 }

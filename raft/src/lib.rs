@@ -6,7 +6,8 @@
 //! - `node/`: a node's shared state, start-up, background tasks and membership
 //! - `requests/`: how writes and linearizable reads reach the leader
 //! - `state/`: the log, applying it, snapshots and the sled cache
-//! - `files`, `archive/`: replicating the files that the state references, and moving old records into such files
+//! - `files`, `unused_files`: replicating the files that the state references, and deleting the others
+//! - `archive/`: moving old records into such files
 //! - `backup/`: the state outside a running cluster
 //! - `peers/`, `network/`, `encoding/`: the protocol between nodes, its transport and its bytes
 //! - `time/`: cluster time
@@ -36,6 +37,7 @@ mod runtime;
 mod state;
 mod status;
 mod time;
+mod unused_files;
 
 pub use archive::checked::{check_archive_reads, check_archive_reads_for, check_archive_reads_sync};
 pub use archive::orders::decode_orders;
@@ -53,7 +55,7 @@ pub use options::{Dependencies, FormerSecret, OnFatal, Options, SECRET_BYTES_MIN
 pub use peers::setup::{JOIN_TOKEN_LIFETIME, JoinError, JoinToken, SetupRequest};
 pub use requests::timeline::{EntryTimes, ProposalTiming, TimeSpan, with_proposals};
 pub use runtime::Tasks;
-pub use runtime::blocking::{BlockingExecutor, Job, ThreadExecutor};
+pub use runtime::blocking::{BlockingExecutor, Job, JobDone, ThreadExecutor};
 pub use runtime::random::seed_thread;
 pub use state::feed::{FeedItem, FeedReceiver, Lagged};
 pub use state::replica::StateGuard;

@@ -115,6 +115,8 @@ pub struct Options {
     pub archive_every: Duration,
     /// How often the node reads all its pictures and archive segments, to find damage while other copies are good.
     pub scrub_every: Duration,
+    /// How long a file that the state does not reference is kept after its last use.
+    pub unused_file_grace: Duration,
     /// Bytes of log kept below a snapshot, for followers that have fallen behind.
     pub keep_log_bytes: u64,
     /// The size in bytes at which the log starts a new segment file.
@@ -157,6 +159,7 @@ impl Options {
             archive: ArchivePolicy::default(),
             archive_every: Duration::from_secs(5),
             scrub_every: Duration::from_hours(6),
+            unused_file_grace: Duration::from_hours(1),
             keep_log_bytes: 64 << 20,
             log_file_bytes: 64 << 20,
             request_deadline: Duration::from_secs(5),

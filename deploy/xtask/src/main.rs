@@ -56,7 +56,8 @@ cargo xtask package        a Debian package, an archive and an image definition 
                            --arch amd64|arm64: for that processor; --program FILE: of a static program that is already built
 cargo xtask faults         the long fault runs: ten times longer, and many random seeds; up to two hours
 cargo xtask fuzz [TARGET…] --seconds N --runs N --keep: every decoder under libFuzzer; --keep makes the corpora anew
-cargo xtask simulate       --seeds N --minutes M: a cluster in one thread on simulated time, for each of many seeds
+cargo xtask simulate       --seeds N --minutes M: a cluster in one thread on simulated time, for each of many seeds;
+                           --run wipes: with files that are stored and deleted, instead of sales
 cargo xtask torture        --minutes N --nodes 3|5 --faults all|NAME,… --seed N: real processes under many faults at once;
                            torture judge FILE: judges a history that it kept
 ";

@@ -14,8 +14,8 @@ use crate::lane::{Lane, Run};
 use crate::{clients, outcome, package, schema, step, suite, ui};
 
 const MINUTE: Duration = Duration::from_mins(1);
-/// How many consecutive seeds are simulated, starting from a random one.
-const FRESH_SEEDS: u64 = 200;
+/// For each kind of run, how many consecutive seeds are simulated, starting from a random one.
+const FRESH_SEEDS: [(&str, u64); 2] = [("sales", 200), ("wipes", 40)];
 const FRESH_SECONDS: u64 = 30;
 /// How long real processes run under all faults.
 const TORTURE_SECONDS: &str = "90";
@@ -80,10 +80,13 @@ fn seeds(lane: &Lane<'_>) -> Result<()> {
     // The standard library's hasher is randomly keyed, so it can serve as a source of random numbers.
     let first = std::hash::RandomState::new().build_hasher().finish() % 1_000_000_000;
     let cores = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
-    let mut simulation = Command::new(build_program(lane, "simulation")?);
-    simulation.args([format!("seed={first}"), format!("seeds={FRESH_SEEDS}")]);
-    simulation.args([format!("seconds={FRESH_SECONDS}"), format!("threads={cores}")]);
-    lane.run(&format!("{FRESH_SEEDS} seeds from {first} on"), &mut simulation, 60 * MINUTE)
+    for (run, seeds) in FRESH_SEEDS {
+        let mut simulation = Command::new(build_program(lane, "simulation")?);
+        simulation.args([format!("run={run}"), format!("seed={first}"), format!("seeds={seeds}")]);
+        simulation.args([format!("seconds={FRESH_SECONDS}"), format!("threads={cores}")]);
+        lane.run(&format!("{seeds} seeds of {run} from {first} on"), &mut simulation, 60 * MINUTE)?;
+    }
+    Ok(())
 }
 
 fn torture(lane: &Lane<'_>) -> Result<()> {

@@ -13,6 +13,8 @@ const BUILD_TIMEOUT: Duration = Duration::from_hours(1);
 const RUN_TIMEOUT: Duration = Duration::from_hours(24);
 
 struct Options {
+    /// The kind of run, which the simulation checks.
+    run: String,
     first_seed: u64,
     seeds: u64,
     /// The simulated time with faults, for each seed.
@@ -21,18 +23,19 @@ struct Options {
 }
 
 fn parse_options(args: &[String]) -> Result<Options> {
-    let mut options = Options { first_seed: 1, seeds: 100, seconds: 60, trace: None };
+    let mut options = Options { run: "sales".to_owned(), first_seed: 1, seeds: 100, seconds: 60, trace: None };
     let mut args = args.iter();
     while let Some(name) = args.next() {
         let value = args.next().with_context(|| format!("{name} needs a value"))?;
         let number = || value.parse::<u64>().with_context(|| format!("{name} {value}"));
         match name.as_str() {
+            "--run" => options.run.clone_from(value),
             "--first" => options.first_seed = number()?,
             "--seeds" => options.seeds = number()?,
             "--minutes" => options.seconds = number()? * 60,
             "--seconds" => options.seconds = number()?,
             "--trace" => options.trace = Some(value.clone()),
-            _ => bail!("simulate takes --first, --seeds, --minutes, --seconds and --trace, not {name}"),
+            _ => bail!("simulate takes --run, --first, --seeds, --minutes, --seconds and --trace, not {name}"),
         }
     }
     Ok(options)
@@ -47,6 +50,7 @@ pub(crate) fn run(args: &[String]) -> Result<()> {
     let mut command = Command::new(step::target().join("checked/simulation"));
     command.args([format!("seed={}", options.first_seed), format!("seeds={}", options.seeds)]);
     command.args([format!("seconds={}", options.seconds), format!("threads={cores}")]);
+    command.arg(format!("run={}", options.run));
     if let Some(trace) = &options.trace {
         command.args([format!("trace={trace}"), "log=1".to_owned()]);
     }

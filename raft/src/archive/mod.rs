@@ -18,6 +18,7 @@ use std::time::Duration;
 use booking::command::ArchiveRecords;
 use booking::operations::archive::{ArchiveSegment, Stream, StreamRecord};
 use booking::{Record, RecordKey};
+use bytes::Bytes;
 use storage::FileHash;
 use storage::archive::{SegmentWriter, read_segment};
 
@@ -30,7 +31,7 @@ use crate::runtime::blocking::run_blocking;
 
 /// A backlog, as after an upgrade, leaves this much time to sales after each segment.
 const PAUSE: Duration = Duration::from_millis(20);
-/// A promotion waits this long for the learner to copy the archive, which is enough for a small one.
+/// A promotion waits this long for the learner to copy the files, which is enough for a small house.
 const COPY_TIMEOUT: Duration = Duration::from_secs(8);
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(1);
 const MISSING_LISTED_MAX: usize = 100;
@@ -95,7 +96,7 @@ async fn archive_next(node: &Arc<Node>, stream: Stream) -> Result<bool, Error> {
     }
     let encoded = run_blocking(&node.deps.executor, "archive-write", move || encode(stream, due)).await;
     let (bytes, command) = encoded.ok_or_else(no_thread)?;
-    node.store_file(bytes.into()).await?;
+    node.store_segment(bytes).await?;
     node.commit(command).await
 }
 
@@ -117,33 +118,39 @@ fn no_thread() -> Error {
 }
 
 impl Node {
-    /// The first of the segments that this node's disk lacks.
-    pub(crate) async fn missing_segments(self: &Arc<Self>) -> Result<Vec<FileHash>, Error> {
-        let referenced = self.replica.read().archive_files().clone();
-        let local = self.local_files().await?;
-        Ok(referenced.hashes().filter(|hash| !local.contains(hash)).take(MISSING_LISTED_MAX).collect())
+    /// Stores a segment on a majority, and returns it as it is read back from a disk.
+    async fn store_segment(self: &Arc<Self>, bytes: Vec<u8>) -> Result<Bytes, Error> {
+        let hash = self.store_file(bytes.into()).await?;
+        self.read_file(hash).await?.ok_or(Error::SegmentMissing)
     }
 
-    /// Whether a learner has copied the archive. Otherwise, replacing the nodes one by one could lose its last copy.
-    pub(crate) async fn has_copied_archive(self: &Arc<Self>, learner: u64) -> Result<bool, Error> {
+    /// The first of the segments and pictures that this node's disk lacks.
+    pub(crate) async fn missing_files(self: &Arc<Self>) -> Result<Vec<FileHash>, Error> {
+        let referenced: Vec<FileHash> = self.replica.read().files().collect();
+        let local = self.local_files().await?;
+        Ok(referenced.into_iter().filter(|hash| !local.contains(hash)).take(MISSING_LISTED_MAX).collect())
+    }
+
+    /// Whether a learner has copied all files. Otherwise, replacing the nodes one by one could lose a last copy.
+    pub(crate) async fn has_copied_files(self: &Arc<Self>, learner: u64) -> Result<bool, Error> {
         let applied = self.replica.read().index();
-        if self.replica.read().archive_bytes() == 0 {
+        if self.replica.read().files().next().is_none() {
             return Ok(true);
         }
-        let (link, request) = (self.control_link(learner), ControlRequest::MissingSegments { applied });
-        // A segment that is lost everywhere must not keep the cluster from growing.
-        let mut lost = self.missing_segments().await?;
+        let (link, request) = (self.control_link(learner), ControlRequest::MissingFiles { applied });
+        // A file that is lost everywhere must not keep the cluster from growing.
+        let mut lost = self.missing_files().await?;
         let me = self.own_ids().node_id;
         for member in self.members().into_iter().filter(|member| ![me, learner].contains(&member.id)) {
             if !lost.is_empty()
-                && let Ok(Ok(ControlResponse::MissingSegments(theirs))) =
+                && let Ok(Ok(ControlResponse::MissingFiles(theirs))) =
                     tokio::time::timeout(RESPONSE_TIMEOUT, self.control_link(member.id).call(self, &request)).await
             {
                 lost.retain(|hash| theirs.contains(hash));
             }
         }
         let is_lost = |hash| lost.contains(&hash);
-        let has_all = |response| matches!(response, ControlResponse::MissingSegments(missing) if missing.iter().copied().all(is_lost));
+        let has_all = |response| matches!(response, ControlResponse::MissingFiles(missing) if missing.iter().copied().all(is_lost));
         let copied = async {
             while !link.call(self, &request).await.is_ok_and(has_all) {
                 tokio::time::sleep(COPY_POLL_INTERVAL).await;

@@ -25,16 +25,20 @@ pub fn decode_orders(file: &[u8]) -> Result<Vec<ArchivedOrder>, Error> {
 }
 
 /// Encodes as many of the orders as fit into a segment.
-fn encode(mut orders: Vec<ArchivedOrder>) -> (Vec<u8>, ArchiveOrders) {
+fn encode(orders: &[ArchivedOrder]) -> Vec<u8> {
     let mut writer = SegmentWriter::default();
-    let last = orders.iter().position(|one| {
+    for one in orders {
         writer.add(&codec::encode(one), one.index_hashes());
-        writer.is_full()
-    });
-    orders.truncate(last.map_or(usize::MAX, |last| last + 1));
-    let bytes = writer.finish();
-    let command = ArchiveOrders::new(&orders, storage::file_hash(&bytes), bytes.len() as u32);
-    (bytes, command)
+        if writer.is_full() {
+            break;
+        }
+    }
+    writer.finish()
+}
+
+/// The command has the digest of what the file holds, so the rule refuses it unless that equals the orders in memory.
+fn command_for(file: &[u8]) -> Result<ArchiveOrders, Error> {
+    Ok(ArchiveOrders::new(&decode_orders(file)?, storage::file_hash(file), file.len() as u32))
 }
 
 impl Node {
@@ -153,10 +157,11 @@ impl Node {
                 if orders.is_empty() {
                     break;
                 }
-                let encoded = run_blocking(&self.deps.executor, "archive-write", move || encode(orders)).await;
-                let (bytes, command) = encoded.ok_or_else(no_thread)?;
+                let encoded = run_blocking(&self.deps.executor, "archive-write", move || encode(&orders)).await;
+                let stored = self.store_segment(encoded.ok_or_else(no_thread)?).await?;
+                let decoded = run_blocking(&self.deps.executor, "archive-read", move || command_for(&stored)).await;
+                let command = decoded.ok_or_else(no_thread)??;
                 ids.retain(|id| Some(id) > command.orders.last());
-                self.store_file(bytes.into()).await?;
                 self.commit(command).await?;
                 tokio::time::sleep(PAUSE).await;
             }

@@ -138,8 +138,8 @@ impl Node {
         }
         if member.lag.is_none_or(|lag| lag > PROMOTION_LAG_MAX) || !self.is_replicating(node).await? {
             return Err(Error::Membership("the node has not caught up yet".to_owned()));
-        } else if !self.has_copied_archive(node).await? {
-            return Err(Error::Membership("the node has not caught up yet: it is copying the archive".to_owned()));
+        } else if !self.has_copied_files(node).await? {
+            return Err(Error::Membership("the node has not caught up yet: it is copying files".to_owned()));
         }
         self.change_members(ChangeMembers::AddVoterIds(BTreeSet::from([node])), node).await
     }

@@ -28,7 +28,7 @@ use tokio::time::Instant;
 use crate::archive::store::OrderStore;
 use crate::encoding::types::{LogId, Peer, Raft, Vote, from_storage};
 use crate::error::Error;
-use crate::files::{FileCheck, Recent};
+use crate::files::FileCheck;
 use crate::node::rollback::RollbackCheck;
 use crate::options::{Dependencies, Options};
 use crate::peers::file_stream::FileStream;
@@ -45,6 +45,7 @@ use crate::runtime::{ScopedTask, Tasks, watched};
 use crate::state::replica::Replica;
 use crate::state::write_behind::{CacheProgress, WriteBehind};
 use crate::time::clock::{ClockReading, ClusterTime};
+use crate::unused_files::FileUses;
 
 /// The current leader and term, as far as this node knows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -175,8 +176,7 @@ pub(crate) struct Node {
     links: Mutex<BTreeMap<u64, Links>>,
     /// One stream for file transfers per peer, used for one transfer at a time.
     pub(crate) file_streams: Mutex<BTreeMap<u64, Arc<tokio::sync::Mutex<Option<FileStream>>>>>,
-    /// Recently stored files, which a command in flight may still reference.
-    pub(crate) recent_files: Mutex<BTreeMap<FileHash, Recent>>,
+    pub(crate) file_uses: FileUses,
     /// Whether a file has been found missing or damaged since the files were last reconciled.
     pub(crate) lacks_file: AtomicBool,
     /// The files that this node lacks, and that all others have said they lack too.
@@ -232,7 +232,7 @@ impl Node {
             inbound: Mutex::default(),
             links: Mutex::default(),
             file_streams: Mutex::default(),
-            recent_files: Mutex::default(),
+            file_uses: FileUses::default(),
             file_source: AtomicU64::default(),
             lacks_file: AtomicBool::default(),
             lost_files: Mutex::default(),

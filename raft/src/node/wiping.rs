@@ -16,12 +16,12 @@ use tokio::time::{Duration, Instant};
 
 use crate::encoding::types::Raft;
 use crate::error::Error;
-use crate::files;
 use crate::node::maintenance::LogAge;
 use crate::node::start::disk_error;
 use crate::node::{Core, Node};
 use crate::runtime::blocking::run_blocking;
 use crate::state::log_store::durable;
+use crate::unused_files;
 
 /// Nothing in the data folder is much older than twice this, in cluster time.
 const PERIOD_MS: u64 = 36 * 3_600_000;
@@ -135,7 +135,7 @@ async fn wipe(node: &Arc<Node>, raft: &Raft, previous: Mark, marked: Instant) ->
     }
     let log = log_of(node)?;
     durable(move |done| log.delete_spares(done)).await?;
-    files::remove_unused_since(node, unused_since).await?;
+    unused_files::remove_replaced_segments(node, unused_since).await?;
     if node.deps.use_cache {
         let wanted = &node.counters.cache.wipe_wanted;
         wanted.store(true, Ordering::Release);

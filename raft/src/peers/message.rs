@@ -44,8 +44,8 @@ pub enum ControlRequest {
     Rules,
     /// An application-level query, opaque to this crate.
     App(Vec<u8>),
-    /// Asks which archive segments the node lacks once it has applied this index. Only sent if there are any.
-    MissingSegments {
+    /// Asks which files the node lacks once it has applied this index. Only sent if there are any.
+    MissingFiles {
         applied: u64,
     },
 }
@@ -96,7 +96,7 @@ pub enum ControlResponse {
     NotLeader,
     /// The request failed with this error message.
     Refused(String),
-    MissingSegments(Vec<storage::FileHash>),
+    MissingFiles(Vec<storage::FileHash>),
 }
 
 /// Queues the response to a forwarded request.

@@ -81,7 +81,7 @@ pub(crate) fn control_request(node: &Node, caller: u64, message: &ControlRequest
         | ControlRequest::Join { .. }
         | ControlRequest::LastLog
         | ControlRequest::Rules
-        | ControlRequest::MissingSegments { .. }
+        | ControlRequest::MissingFiles { .. }
         | ControlRequest::App(_) => Ok(()),
     }
 }

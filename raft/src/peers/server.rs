@@ -366,10 +366,10 @@ async fn handle_request(node: &Arc<Node>, message: ControlRequest) -> Result<Con
         ControlRequest::Members => Ok(ControlResponse::Members(node.members_with_committed_progress())),
         ControlRequest::LastLog => Ok(ControlResponse::LastLog(node.last_log().map(Into::into))),
         ControlRequest::Rules => Ok(ControlResponse::Rules(node.options.rules_version)),
-        ControlRequest::MissingSegments { applied } => {
+        ControlRequest::MissingFiles { applied } => {
             let wait = raft.wait(Some(Duration::from_secs(1)));
             wait.applied_index_at_least(Some(applied), "counting segments").await.map_err(Refusal::failed)?;
-            node.missing_segments().await.map(ControlResponse::MissingSegments).map_err(Refusal::failed)
+            node.missing_files().await.map(ControlResponse::MissingFiles).map_err(Refusal::failed)
         }
         ControlRequest::App(query) => {
             let handler = node.app_handler.get().ok_or(Refusal::NoHandler)?;

@@ -9,7 +9,9 @@ use futures_util::future::BoxFuture;
 use storage::LogWriter;
 use tokio::sync::oneshot;
 
-pub type Job = Box<dyn FnOnce() + Send>;
+pub type Job = Box<dyn FnOnce() -> JobDone + Send>;
+/// Wakes whoever waits for a job. The simulation delays it, to stand for a sync that returns long after its rename.
+pub type JobDone = Box<dyn FnOnce() + Send>;
 
 /// Runs blocking jobs outside the async runtime.
 pub trait BlockingExecutor: Send + Sync + 'static {
@@ -28,7 +30,7 @@ pub struct ThreadExecutor;
 
 impl BlockingExecutor for ThreadExecutor {
     fn start(&self, name: &str, job: Job) -> io::Result<()> {
-        std::thread::Builder::new().name(name.to_owned()).spawn(job).map(drop)
+        std::thread::Builder::new().name(name.to_owned()).spawn(|| job()()).map(drop)
     }
 
     fn pause(&self, time: Duration) {
@@ -51,9 +53,10 @@ pub(crate) async fn run_blocking<T: Send + 'static>(
     job: impl FnOnce() -> T + Send + 'static,
 ) -> Option<T> {
     let (done, wait) = oneshot::channel();
-    let job = move || {
+    let job = move || -> JobDone {
+        let result = job();
         // The caller may have stopped waiting.
-        drop(done.send(job()));
+        Box::new(move || drop(done.send(result)))
     };
     match executor.start(name, Box::new(job)) {
         Ok(()) => wait.await.ok(),

@@ -49,7 +49,7 @@ async fn a_node_votes_only_once_it_has_the_archive() {
     h.disks[1].set_capacity(Some(storage::FREE_BYTES_MIN));
     let id = h.node(0).add_learner(&address(1).to_string()).await.unwrap();
     wait_for("a failed copy", || (h.node(1).metrics().segments_missing == 1).then_some(())).await;
-    assert!(h.node(0).promote(id).await.unwrap_err().to_string().contains("copying the archive"));
+    assert!(h.node(0).promote(id).await.unwrap_err().to_string().contains("copying files"));
     h.disks[1].set_capacity(None);
     h.promote(id).await;
     assert!(h.disks[1].contents(&path(&segment.file)).is_some());
@@ -94,6 +94,6 @@ async fn a_segment_that_only_the_leader_lacks_is_not_taken_for_lost() {
     h.disks[0].remove(&path(&segment.file)).unwrap();
     let id = h.node(0).add_learner(&address(2).to_string()).await.unwrap();
     wait_for("a failed copy", || (h.node(2).metrics().segments_missing == 1).then_some(())).await;
-    assert!(h.node(0).promote(id).await.unwrap_err().to_string().contains("copying the archive"));
+    assert!(h.node(0).promote(id).await.unwrap_err().to_string().contains("copying files"));
     h.shutdown().await;
 }

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use raft::{Error, FILE_BYTES_MAX, FileHash, Role};
 use storage::{Disk, MemDisk};
 
-use crate::harness::{Harness, wait_for};
+use crate::harness::{Harness, address, wait_for};
 
 const SHOP: u128 = 1;
 
@@ -154,5 +154,21 @@ async fn requests_are_served_during_file_transfers() {
         }
     };
     tokio::join!(sending, proposing);
+    h.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_gets_no_vote_until_it_has_the_pictures() {
+    let h = Harness::unjoined(2, |_| {}).await;
+    h.node(0).initialize().await.unwrap();
+    h.make_organization(0, SHOP).await.unwrap();
+    let hash = add_image(&h, 0, 1).await;
+    h.disks[1].set_capacity(Some(storage::FREE_BYTES_MIN));
+    let id = h.node(0).add_learner(&address(1).to_string()).await.unwrap();
+    h.node(1).wait_applied(h.node(0).applied(), Duration::from_secs(20)).await.unwrap();
+    assert!(h.node(0).promote(id).await.unwrap_err().to_string().contains("copying files"));
+    h.disks[1].set_capacity(None);
+    wait_until_replicated(&h, &hash).await;
+    h.node(0).promote(id).await.unwrap();
     h.shutdown().await;
 }

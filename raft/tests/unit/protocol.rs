@@ -136,7 +136,7 @@ fn control_requests() -> Vec<ControlRequest> {
         ControlRequest::LastLog,
         ControlRequest::Rules,
         ControlRequest::App(vec![1, 2]),
-        ControlRequest::MissingSegments { applied: 7 },
+        ControlRequest::MissingFiles { applied: 7 },
     ];
     requests.extend(vote_requests().map(|request| ControlRequest::Vote(request.into())));
     requests.extend(vote_requests().map(|request| ControlRequest::PreVote(request.into())));
@@ -156,7 +156,7 @@ fn control_responses() -> Vec<ControlResponse> {
         ControlResponse::LastLog(None),
         ControlResponse::Rules(1),
         ControlResponse::App(vec![1, 2]),
-        ControlResponse::MissingSegments(vec![[2; 32]]),
+        ControlResponse::MissingFiles(vec![[2; 32]]),
         ControlResponse::NotLeader,
         ControlResponse::Refused("no".to_owned()),
     ];

@@ -10,7 +10,7 @@ mod receive;
 use std::collections::BTreeSet;
 use std::io;
 use std::path::Path;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 pub use file::{RECORD_BYTES_MAX, SnapshotReader, SnapshotWriter};
 pub use receive::ReceiveWriter;
@@ -40,6 +40,8 @@ pub struct SnapshotHeader {
 pub struct Snapshots {
     disk: Arc<dyn Disk>,
     verified: Arc<Mutex<VerifiedFiles>>,
+    /// Held while files are listed and deleted. Has the path of the partial file that is being received, which is kept.
+    deletion: Arc<Mutex<Weak<String>>>,
 }
 
 /// The results of verifying files, so that this process verifies each only once.
@@ -61,11 +63,15 @@ impl Snapshots {
                 disk.remove(&path(&name))?;
             }
         }
-        Ok(Self { disk, verified: Arc::default() })
+        Ok(Self { disk, verified: Arc::default(), deletion: Arc::default() })
     }
 
     fn verified(&self) -> MutexGuard<'_, VerifiedFiles> {
         self.verified.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn lock_deletion(&self) -> MutexGuard<'_, Weak<String>> {
+        self.deletion.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Starts writing a snapshot. The snapshot is valid once [`SnapshotWriter::finish`] has returned `true`.
@@ -114,8 +120,10 @@ impl Snapshots {
     /// intact snapshot that reaches that index.
     pub fn remove_before(&self, index: u64) -> Result<(), Error> {
         let first_kept = name_of(LogId { index, ..LogId::default() });
+        let receiving = self.lock_deletion();
+        let is_abandoned = |name: &str| is_partial(name) && receiving.upgrade().is_none_or(|open| *open != path(name));
         for name in self.disk.list(FOLDER)? {
-            if is_partial(&name) || (is_snapshot(&name) && name < first_kept) {
+            if is_abandoned(&name) || (is_snapshot(&name) && name < first_kept) {
                 self.disk.remove(&path(&name))?;
                 let mut verified = self.verified();
                 verified.good.remove(&name);
@@ -142,6 +150,7 @@ impl Snapshots {
             verified.bad.remove(name);
             verified.good.insert(name.to_owned());
         }
+        let _deletion = self.lock_deletion();
         let mut kept = 0;
         for old in self.names()? {
             let bad = self.verified().bad.contains(&old);

@@ -1,6 +1,7 @@
 //! Writes a snapshot that a peer sends as raw bytes. The transfer can be resumed.
 
 use std::io;
+use std::sync::Arc;
 
 use super::file::mark_received;
 use super::{FOLDER, SnapshotReader, Snapshots, is_partial, name_of, path};
@@ -12,7 +13,7 @@ use crate::error::Error;
 pub struct ReceiveWriter {
     snapshots: Snapshots,
     file: Box<dyn DiskFile>,
-    partial_path: String,
+    partial_path: Arc<String>,
     len: u64,
     received_bytes: u64,
 }
@@ -24,12 +25,15 @@ impl ReceiveWriter {
             return Err(io::Error::new(io::ErrorKind::InvalidInput, "not a snapshot id").into());
         }
         let name = format!("{id}.part");
+        let partial_path = Arc::new(path(&name));
+        let mut receiving = snapshots.lock_deletion();
+        *receiving = Arc::downgrade(&partial_path);
         for other in snapshots.disk.list(FOLDER)? {
             if other != name && is_partial(&other) {
                 snapshots.disk.remove(&path(&other))?;
             }
         }
-        let partial_path = path(&name);
+        drop(receiving);
         let file = snapshots.disk.open(&partial_path, true)?;
         let mut received_bytes = file.len()?;
         if received_bytes > len {

@@ -191,6 +191,21 @@ fn transfer_resumes_and_the_snapshot_is_marked_as_received() {
 }
 
 #[test]
+fn a_wipe_deletes_an_abandoned_transfer_but_not_one_that_is_under_way() {
+    let (sender, receiver) = (MemDisk::new(), MemDisk::new());
+    write_snapshot(&open(&sender), header(50)).unwrap();
+    let (source, snapshots) = (open(&sender).newest().unwrap().unwrap(), open(&receiver));
+    snapshots.receive("abandoned-1", 5).unwrap().write_raw(0, b"abc").unwrap();
+    snapshots.remove_before(10).unwrap();
+    assert_eq!(receiver.list("snapshots").unwrap(), [""; 0]);
+
+    let mut writer = snapshots.receive(&source.id(), source.len()).unwrap();
+    writer.write_raw(0, &source.read_raw(0, usize::MAX).unwrap()).unwrap();
+    snapshots.remove_before(10).unwrap();
+    assert_eq!(read(&writer.finish().unwrap()).unwrap(), records(50));
+}
+
+#[test]
 fn corrupt_transfer_is_rejected_and_restarted() {
     let (sender, receiver) = (MemDisk::new(), MemDisk::new());
     write_snapshot(&open(&sender), header(50)).unwrap();

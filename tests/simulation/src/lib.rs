@@ -8,6 +8,7 @@
 //! - `faults`: random faults.
 //! - `scenarios`: scripted sequences of faults.
 //! - `cold_start`: scripted runs in which all machines start with wrong clocks.
+//! - `wipes`: runs in which days pass in seconds, so that files are stored and deleted at once.
 //! - `crash_points`: power cuts between two steps of a node.
 //! - `members`: leader transfers and membership changes.
 //! - `buyers`, `fixture`: the main workload, and the catalogue that it buys from.
@@ -64,8 +65,10 @@ mod time;
 mod trace;
 mod viewer;
 mod waitlist;
+mod wipes;
 mod work;
 
 pub use cold_start::{ClockFault, run_cold_start};
 pub use run::{RunOptions, run, run_extended};
 pub use trace::{SIMULATED_MS_COUNTER, TraceReport};
+pub use wipes::run_wipes;

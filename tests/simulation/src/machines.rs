@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
 use std::time::Duration;
 
 use raft::{Cluster, Dependencies, Options, Secret, Tasks, Timings};
@@ -100,8 +100,10 @@ pub(crate) struct Machines {
     pub(crate) provider: Arc<SimProvider>,
     /// Whether all machines lose power when a client next gets a result.
     cut_power_on_result: AtomicBool,
-    /// Whether nodes that start from now on archive within seconds.
-    pub(crate) archives_eagerly: AtomicBool,
+    /// Changes the options of the nodes that start from now on.
+    pub(crate) configure: OnceLock<fn(&mut Options)>,
+    /// The most that the sync of a stored file takes on those nodes.
+    pub(crate) file_sync_ms: AtomicU64,
 }
 
 impl Machines {
@@ -143,7 +145,8 @@ impl Machines {
             tasks: Tasks::default(),
             provider: SimProvider::new(Rng::new(seed, 6), trace.clone()),
             cut_power_on_result: AtomicBool::new(false),
-            archives_eagerly: AtomicBool::new(false),
+            configure: OnceLock::new(),
+            file_sync_ms: AtomicU64::new(0),
         })
     }
 
@@ -242,6 +245,7 @@ impl Machines {
                 rng: Arc::clone(&machine.rng),
                 disk_delay_ms: Arc::clone(&machine.disk_delay_ms),
                 log_delay_ms: Arc::clone(&machine.log_delay_ms),
+                file_sync_ms: self.file_sync_ms.load(Ordering::Relaxed),
                 last_batch: Arc::clone(&machine.last_batch),
             };
             let parts = Dependencies {
@@ -253,8 +257,8 @@ impl Machines {
             };
             let mut options = Self::options(i, &process, &machine.clock);
             options.rules_version = machine.rules_version;
-            if self.archives_eagerly.load(Ordering::Relaxed) {
-                crate::archive::make_eager(&mut options);
+            if let Some(configure) = self.configure.get() {
+                configure(&mut options);
             }
             (process, options, parts)
         };

@@ -1,6 +1,7 @@
 //! `simulation [key=value …]` runs seeds, each on one thread, and prints the violations found and counts of what
 //! happened.
 //!
+//! - `run`: `sales`, which is the default, or `wipes`.
 //! - `seed`: the first seed.
 //! - `seeds`: the number of seeds.
 //! - `seconds`: the simulated time with faults, per seed.
@@ -15,10 +16,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use simulation::{RunOptions, SIMULATED_MS_COUNTER, TraceReport, run};
+use simulation::{RunOptions, SIMULATED_MS_COUNTER, TraceReport, run, run_wipes};
 use tokio::time::Instant;
 
 struct Arguments {
+    is_wipes: bool,
     seed: u64,
     seeds: u64,
     seconds: u64,
@@ -28,11 +30,12 @@ struct Arguments {
 }
 
 fn parse_arguments() -> Result<Arguments, String> {
-    let mut parsed = Arguments { seed: 1, seeds: 1, seconds: 60, threads: 1, trace: None, log: None };
+    let mut parsed = Arguments { is_wipes: false, seed: 1, seeds: 1, seconds: 60, threads: 1, trace: None, log: None };
     for argument in std::env::args().skip(1) {
         let (key, value) = argument.split_once('=').ok_or_else(|| format!("{argument}: expected key=value"))?;
         let number = || value.parse::<u64>().map_err(|error| format!("{argument}: {error}"));
         match key {
+            "run" if ["sales", "wipes"].contains(&value) => parsed.is_wipes = value == "wipes",
             "seed" => parsed.seed = number()?,
             "seeds" => parsed.seeds = number()?,
             "seconds" => parsed.seconds = number()?,
@@ -40,7 +43,7 @@ fn parse_arguments() -> Result<Arguments, String> {
             "trace" => parsed.trace = Some(value.to_owned()),
             "log" if value == "1" => parsed.log = Some("info,openraft=warn".to_owned()),
             "log" => parsed.log = Some(value.to_owned()),
-            _ => return Err(format!("{argument}: there are seed, seeds, seconds, threads, trace, log")),
+            _ => return Err(format!("{argument}: there are run, seed, seeds, seconds, threads, trace, log")),
         }
     }
     Ok(parsed)
@@ -72,13 +75,14 @@ fn main() -> ExitCode {
                     }
                     let options =
                         RunOptions { seed, faults_s: arguments.seconds, keep_text: arguments.trace.is_some() };
+                    let run = if arguments.is_wipes { run_wipes } else { run };
                     let report = std::panic::catch_unwind(|| run(options));
                     let mut totals = totals.lock().unwrap_or_else(PoisonError::into_inner);
                     if let Ok(report) = report {
                         totals.add(seed, &report, &arguments);
                     } else {
                         println!("seed {seed} has panicked");
-                        totals.add_failure(seed, arguments.seconds);
+                        totals.add_failure(seed, &arguments);
                     }
                 }
             });
@@ -113,13 +117,14 @@ impl Totals {
             for violation in &report.violations {
                 println!("  WRONG {violation}");
             }
-            self.add_failure(seed, arguments.seconds);
+            self.add_failure(seed, arguments);
         }
     }
 
-    fn add_failure(&mut self, seed: u64, seconds: u64) {
+    fn add_failure(&mut self, seed: u64, Arguments { is_wipes, seconds, .. }: &Arguments) {
         self.failed += 1;
-        println!("  replay: cargo xtask simulate --first {seed} --seeds 1 --seconds {seconds} --trace trace.txt");
+        let run = if *is_wipes { " --run wipes" } else { "" };
+        println!("  replay: cargo xtask simulate{run} --first {seed} --seeds 1 --seconds {seconds} --trace trace.txt");
     }
 
     fn print(&self, took: Duration) {

@@ -94,7 +94,9 @@ pub(crate) async fn until(within: Duration, mut condition: impl FnMut() -> bool)
 
 async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: bool) {
     let workload = Workload::new(machines);
-    machines.archives_eagerly.store(is_extended, Ordering::Relaxed);
+    if is_extended {
+        machines.configure.set(archive::make_eager).unwrap();
+    }
     if tokio::time::timeout(FORMED_WITHIN, form_cluster(options, machines, &workload)).await.is_err() {
         machines.trace.violation("no cluster was founded in time".to_owned());
         return;

@@ -32,6 +32,8 @@ pub(crate) struct SimWork {
     pub(crate) disk_delay_ms: Arc<AtomicU64>,
     /// An extra delay for each sync of the log.
     pub(crate) log_delay_ms: Arc<AtomicU64>,
+    /// The most that the sync of a stored file's folder takes. The file has its name meanwhile.
+    pub(crate) file_sync_ms: u64,
     pub(crate) last_batch: Arc<Mutex<LastBatch>>,
 }
 
@@ -65,14 +67,21 @@ impl BlockingExecutor for SimWork {
         match name {
             "snapshot-make" => self.context.trace.count("snapshots made"),
             "snapshot-load" => self.context.trace.count("snapshots installed"),
+            "wipe" => self.context.trace.count("wipes"),
+            "file-remove" => self.context.trace.count("deletions of files"),
             _ => {}
         }
         let duration = Self::random_duration(&self.rng, &self.disk_delay_ms);
+        let sync_ms = (name == "file-put" && self.file_sync_ms > 0).then(|| lock(&self.rng).below(self.file_sync_ms));
         let (context, name) = (self.context.clone(), name.to_owned());
         self.context.process.tasks.spawn(async move {
             tokio::time::sleep(duration).await;
             context.trace.note(format_args!("n{} does {name}", context.machine));
-            job();
+            let done = job();
+            if let Some(ms) = sync_ms {
+                tokio::time::sleep(Duration::from_millis(ms)).await;
+            }
+            done();
         });
         Ok(())
     }

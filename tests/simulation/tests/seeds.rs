@@ -1,7 +1,7 @@
 //! A few fixed seeds that run for every change. `cargo xtask nightly` tries new seeds, and `cargo xtask simulate` runs
 //! many.
 
-use simulation::{ClockFault, RunOptions, run, run_cold_start, run_extended};
+use simulation::{ClockFault, RunOptions, run, run_cold_start, run_extended, run_wipes};
 
 /// The simulated seconds with faults, per seed.
 const FAULTS_S: u64 = 20;
@@ -98,6 +98,17 @@ fn queues_hold_changes_and_the_books_hold_under_faults() {
         }
     }
     panic!("never happened: {missing:?}");
+}
+
+#[test]
+fn every_named_file_stays_on_a_majority_while_the_nodes_wipe() {
+    for seed in 1..=4 {
+        let report = run_wipes(run_options(seed, FAULTS_S));
+        assert!(report.violations.is_empty(), "seed {seed}: {:#?}", report.violations);
+        for name in ["pictures added", "archived orders changed", "wipes", "deletions of files"] {
+            assert!(report.counts.get(name).is_some_and(|count| *count > 0), "seed {seed}: no {name}");
+        }
+    }
 }
 
 #[test]

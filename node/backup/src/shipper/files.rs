@@ -25,7 +25,7 @@ pub(super) async fn ship_missing(
     for hash in files.hashes().collect::<BTreeSet<_>>() {
         // A file that no node has is not a failure of shipping. The check for completeness reports it.
         if shipped.names(&hash).is_empty()
-            && let Some(bytes) = cluster.file(hash).await?
+            && let Some(bytes) = cluster.file_of_copy(hash).await?
         {
             repository.put(&new_name(cluster, repository, history, &hash), bytes.into()).await?;
         }

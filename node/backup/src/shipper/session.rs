@@ -31,6 +31,8 @@ struct Session<'a> {
     chain: Mutex<Chain>,
     /// The digest of the archive's files when they were last shipped. Locked meanwhile, so that none is sent twice.
     archive_shipped: tokio::sync::Mutex<Option<u128>>,
+    /// The same for the pictures. Pruning locks it too, because it may delete a picture that is just being used again.
+    pictures_shipped: tokio::sync::Mutex<Option<u128>>,
     /// The files of which the repository has a damaged copy, until a sound one has been read back.
     damaged: Mutex<BTreeSet<FileHash>>,
 }
@@ -53,8 +55,15 @@ impl Chain {
 pub(super) async fn run(shipper: &Shipper, repository: &Repository, position: Position, keep_days: u16) -> Infallible {
     let Position { history, shipped, chain: start, snapshot } = position;
     let chain = Mutex::new(Chain { start, shipped, snapshot, snapshot_bytes: 0, log_bytes_since: 0 });
-    let session =
-        Session { shipper, repository, history, chain, archive_shipped: None.into(), damaged: Mutex::default() };
+    let session = Session {
+        shipper,
+        repository,
+        history,
+        chain,
+        archive_shipped: None.into(),
+        pictures_shipped: None.into(),
+        damaged: Mutex::default(),
+    };
     tokio::select! {
         never = Box::pin(session.ship_log(shipped)) => never,
         never = Box::pin(session.ship_snapshots()) => never,
@@ -99,11 +108,11 @@ impl Session<'_> {
 
     /// Ships everything that has been applied by now.
     async fn ship_new_entries(&self, shipped: &mut u64) -> Result<(), Error> {
-        let (applied, digest, now_ms, offset_ms) = {
+        let (applied, digest, now_ms, offset_ms, archive) = {
             let state = self.shipper.cluster.state();
-            (state.index(), state.digest(), state.now_ms(), state.time_offset_ms())
+            (state.index(), state.digest(), state.now_ms(), state.time_offset_ms(), state.archive_files().clone())
         };
-        self.ship_archive().await?;
+        self.ship_archive(&archive).await?;
         while *shipped < applied {
             let (cluster, first) = (self.shipper.cluster.clone(), *shipped + 1);
             let entries = blocking::run(move || cluster.read_applied(first, applied, SEGMENT_BYTES)).await??;
@@ -186,8 +195,14 @@ impl Session<'_> {
         let Shipper { cluster, status, .. } = self.shipper;
         let damaged = || self.damaged.lock().unwrap_or_else(PoisonError::into_inner);
         let state = State::clone(&cluster.state());
-        self.ship_archive().await?;
+        self.ship_archive(state.archive_files()).await?;
         let shipped = self.repository.files_of(&self.history).await?;
+        // A former leader may still have been pruning when the pictures were shipped.
+        if state.image_files().hashes().any(|hash| shipped.names(&hash).is_empty())
+            && let Ok(mut pictures_shipped) = self.pictures_shipped.try_lock()
+        {
+            *pictures_shipped = None;
+        }
         let found = files::find_damaged(self.repository, &shipped, &state, reads_all).await?;
         damaged().extend(found);
         let is_lacking = |hash: &FileHash| shipped.names(hash).is_empty() || damaged().contains(hash);
@@ -245,7 +260,7 @@ impl Session<'_> {
 
     async fn ship_snapshot(&self) -> Result<Snapshot, Error> {
         let (state, log_bytes) = (self.shipper.cluster.detach(), self.chain().log_bytes_since);
-        self.ship_archive().await?;
+        self.ship_archive(state.state().archive_files()).await?;
         let (snapshot, bytes) =
             Box::pin(self.repository.put_snapshot(&self.history, state, &self.shipper.scratch)).await?;
         tracing::info!(index = snapshot.index, bytes, "shipped a snapshot to the backup");
@@ -256,11 +271,11 @@ impl Session<'_> {
     }
 
     /// Comes before the log entries and snapshots that reference the files, so that every moment can be restored whole.
-    async fn ship_archive(&self) -> Result<(), Error> {
+    /// The files are those of the state that is shipped, because the live one may have replaced a segment since.
+    async fn ship_archive(&self, files: &FileSet) -> Result<(), Error> {
         let mut shipped = self.archive_shipped.lock().await;
-        let files = self.shipper.cluster.state().archive_files().clone();
-        if *shipped != Some(files.digest()) && files != FileSet::default() {
-            Box::pin(files::ship_missing(&self.shipper.cluster, self.repository, &self.history, &files)).await?;
+        if *shipped != Some(files.digest()) && *files != FileSet::default() {
+            Box::pin(files::ship_missing(&self.shipper.cluster, self.repository, &self.history, files)).await?;
             *shipped = Some(files.digest());
         }
         Ok(())
@@ -268,14 +283,14 @@ impl Session<'_> {
 
     async fn ship_pictures(&self) -> Infallible {
         let Shipper { cluster, intervals, status, .. } = self.shipper;
-        let mut complete_for = None;
         loop {
-            // After each snapshot too, which replaces pictures that have disappeared from the repository.
-            let files = cluster.state().image_files().clone();
-            let wanted = Some((files.digest(), self.chain().snapshot));
-            let shipping = files::ship_missing(cluster, self.repository, &self.history, &files);
-            if complete_for != wanted && status.record(Job::Pictures, shipping.await).is_some() {
-                complete_for = wanted;
+            {
+                let mut shipped = self.pictures_shipped.lock().await;
+                let files = cluster.state().image_files().clone();
+                let shipping = files::ship_missing(cluster, self.repository, &self.history, &files);
+                if *shipped != Some(files.digest()) && status.record(Job::Pictures, shipping.await).is_some() {
+                    *shipped = Some(files.digest());
+                }
             }
             sleep(intervals.ship).await;
         }
@@ -288,6 +303,8 @@ impl Session<'_> {
             sleep(intervals.check).await;
             let snapshot = self.chain().snapshot;
             if snapshot != pruned_for && cluster.state().replaced_by().is_none() {
+                let mut pictures_shipped = self.pictures_shipped.lock().await;
+                *pictures_shipped = None;
                 let in_use: Vec<_> = cluster.state().files().collect();
                 let now_ms = cluster.now_ms().min(client::now_ms());
                 let pruned = prune(self.repository, &self.history, keep_days, now_ms, &in_use).await;

@@ -167,6 +167,16 @@ async fn pruning_keeps_every_moment_of_the_last_days_whatever_the_clock_says() {
 }
 
 #[tokio::test]
+async fn a_picture_that_a_former_leader_prunes_is_shipped_again_before_the_next_snapshot() {
+    let site = Site::new().await;
+    let node = site.shipping_node().await;
+    add_picture(&node, &site, b"a poster").await;
+    std::fs::remove_file(&site.files("pictures")[0]).unwrap();
+    wait_for("the picture is back", async || (site.files("pictures").len() == 1).then_some(())).await;
+    assert_eq!(site.files("snapshots").len(), 1);
+}
+
+#[tokio::test]
 async fn a_snapshot_after_idle_time_is_no_interruption() {
     let site = Site::new().await;
     let node = site.found(&MemNetwork::default(), Arc::new(MemDisk::new()), 64 << 20).await;

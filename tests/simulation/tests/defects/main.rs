@@ -23,9 +23,9 @@ const SEEDS_MIN: u64 = 60;
 const CPU_TIME_MAX: Duration = Duration::from_mins(1);
 
 /// Runs one seed in a separate process, so that it can be killed. Returns the first violation, if any.
-fn run_seed(defect: &str, seed: u64) -> Option<String> {
+fn run_seed(run: &str, defect: &str, seed: u64) -> Option<String> {
     let mut child = Command::new(patched::simulation())
-        .args([format!("seed={seed}"), format!("seconds={FAULTS_S}")])
+        .args([format!("run={run}"), format!("seed={seed}"), format!("seconds={FAULTS_S}")])
         .env("USHER_DEFECT", defect)
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
@@ -58,11 +58,11 @@ fn cpu_time(pid: u32) -> Duration {
 
 /// Tries the seed that found the defect last time, then seeds from 1 up to a limit. Panics if no seed finds the defect.
 /// Any change to the simulation or the product can change which seeds find it.
-fn find_defect(defect: &str, known_seed: u64) -> String {
+fn find_defect(run: &str, defect: &str, known_seed: u64) -> String {
     let seed_limit = (3 * known_seed).max(SEEDS_MIN);
     let first = std::iter::once(known_seed)
         .chain(1..=seed_limit)
-        .find_map(|seed| run_seed(defect, seed).map(|violation| (seed, violation)));
+        .find_map(|seed| run_seed(run, defect, seed).map(|violation| (seed, violation)));
     let Some((seed, violation)) = first else { panic!("{defect} was not found in {seed_limit} seeds") };
     format!("{defect}: found by seed {seed} (used to be {known_seed}): {violation}")
 }
@@ -72,22 +72,24 @@ fn find_defect(defect: &str, known_seed: u64) -> String {
 #[test]
 fn no_violations_without_a_defect() {
     for seed in 1..=12 {
-        assert_eq!(run_seed("", seed), None, "seed {seed}");
+        for run in ["sales", "wipes"] {
+            assert_eq!(run_seed(run, "", seed), None, "{run}, seed {seed}");
+        }
     }
 }
 
 macro_rules! found {
-    ($($name:ident: $defect:literal by $seed:literal,)*) => {
-        $(
+    ($($run:literal { $($name:ident: $defect:literal by $seed:literal,)* })*) => {
+        $($(
             #[test]
             fn $name() {
-                println!("{}", find_defect($defect, $seed));
+                println!("{}", find_defect($run, $defect, $seed));
             }
-        )*
+        )*)*
 
         #[test]
         fn every_patch_has_a_test() {
-            let tested = std::collections::BTreeSet::from([$($defect),*]);
+            let tested = std::collections::BTreeSet::from([$($($defect,)*)*]);
             let patches = patching::patches(patched::root());
             assert!(patches.keys().eq(&tested), "a test for each patch, and a patch for each test");
         }
@@ -95,23 +97,29 @@ macro_rules! found {
 }
 
 found! {
-    finds_reply_before_commit: "reply_before_commit" by 1,
-    finds_acknowledgement_before_sync: "append_unsynced" by 5,
-    finds_skipped_sync: "sync_skipped" by 1,
-    finds_vote_acknowledged_before_sync: "vote_unsynced" by 153,
-    finds_vote_lost_on_restart: "vote_not_restored" by 1,
-    finds_accepted_corrupt_record: "corrupt_record_accepted" by 4,
-    finds_snapshot_ahead_of_log: "snapshot_ahead" by 25,
-    finds_snapshot_missing_an_entry: "snapshot_short" by 1,
-    finds_log_purged_beyond_snapshot: "purged_too_far" by 1,
-    finds_trusted_wall_clock: "clock_trusted" by 18,
-    finds_read_from_deposed_leader: "read_unconfirmed" by 2,
-    finds_local_read_served_as_linearizable: "read_local" by 1,
-    finds_unrecorded_idempotency_key: "key_not_recorded" by 1,
-    finds_gap_in_feed: "feed_gap" by 1,
-    finds_campaign_after_torn_tail: "torn_campaigns" by 4,
-    finds_removed_node_still_counted: "removed_counts" by 1,
-    finds_cancelled_payment_treated_as_paid: "cancelled_paid" by 1,
-    finds_reused_refresh_token: "token_reused" by 1,
-    finds_rules_applied_too_soon: "rules_too_soon" by 9,
+    "sales" {
+        finds_reply_before_commit: "reply_before_commit" by 1,
+        finds_acknowledgement_before_sync: "append_unsynced" by 5,
+        finds_skipped_sync: "sync_skipped" by 1,
+        finds_vote_acknowledged_before_sync: "vote_unsynced" by 153,
+        finds_vote_lost_on_restart: "vote_not_restored" by 1,
+        finds_accepted_corrupt_record: "corrupt_record_accepted" by 4,
+        finds_snapshot_ahead_of_log: "snapshot_ahead" by 25,
+        finds_snapshot_missing_an_entry: "snapshot_short" by 1,
+        finds_log_purged_beyond_snapshot: "purged_too_far" by 1,
+        finds_trusted_wall_clock: "clock_trusted" by 18,
+        finds_read_from_deposed_leader: "read_unconfirmed" by 2,
+        finds_local_read_served_as_linearizable: "read_local" by 1,
+        finds_unrecorded_idempotency_key: "key_not_recorded" by 1,
+        finds_gap_in_feed: "feed_gap" by 1,
+        finds_campaign_after_torn_tail: "torn_campaigns" by 4,
+        finds_removed_node_still_counted: "removed_counts" by 1,
+        finds_cancelled_payment_treated_as_paid: "cancelled_paid" by 1,
+        finds_reused_refresh_token: "token_reused" by 1,
+        finds_rules_applied_too_soon: "rules_too_soon" by 9,
+    }
+    "wipes" {
+        finds_wipe_of_file_being_stored: "wiped_while_stored" by 1,
+        finds_deletion_of_file_stored_again: "deleted_while_stored_again" by 2,
+    }
 }
