@@ -181,6 +181,7 @@ impl Config {
     /// Whether messages on this channel are delivered. Otherwise they stay in the outbox.
     pub(crate) fn sends(&self, state: &State, channel: Channel) -> bool {
         match channel {
+            _ if state.is_copy() => false,
             Channel::Email => self.sends_email || self.mail.is_some() && state.mail_settings().is_some(),
             Channel::Sms => self.sends_sms,
             Channel::Push => !self.push.contact.is_empty(),

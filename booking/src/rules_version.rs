@@ -214,3 +214,7 @@ pub const CLEAR_VIEW: u32 = 12;
 pub const PACED_QUEUES: u32 = 12;
 /// The time to pay begins when the provider's page is ready.
 pub const TIME_FROM_PAGE: u32 = 12;
+/// A restored cluster stores when its sales were opened, and whether as a copy.
+pub const COPIES: u32 = 13;
+/// Nothing is sold while every clock is more than a day from cluster time.
+pub const DATE_MISMATCH: u32 = 13;

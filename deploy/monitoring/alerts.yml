@@ -322,7 +322,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Cluster time is {{ $value | humanizeDuration }} away from the nodes' clocks"
-          description: Sales open and close at the wrong time, unless the clocks are wrong. Run `usher cluster time`.
+          description: Sales may open and close at the wrong time, and stop if it is more than a day. Run `usher cluster time`.
 
       # Compared with the other nodes, so that wrong cluster time is reported once and not for every node.
       - alert: UsherClockOff

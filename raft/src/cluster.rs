@@ -3,7 +3,6 @@
 use booking::ids::OrganizationId;
 use booking::{Payload, Rejection, ReplyType, Request};
 use std::net::SocketAddr;
-use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -13,13 +12,11 @@ use openraft::ServerState;
 use openraft::async_runtime::Instant as _;
 use openraft::async_runtime::watch::WatchReceiver as _;
 
-use storage::{Disk, FileHash};
+use storage::FileHash;
 
-use crate::backup::detached::DetachedState;
-use crate::backup::recovery::{self, RecoveryReport};
 use crate::command_result::CommandResult;
 use crate::error::Error;
-use crate::node::start::{self, Restored};
+use crate::node::start;
 use crate::node::{Core, Leadership, Node};
 use crate::options::{Dependencies, Options};
 use crate::peers::setup::SetupRequest;
@@ -37,28 +34,6 @@ const APP_QUERY_TIMEOUT: Duration = Duration::from_secs(1);
 const STANDBY_POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// If more set-up requests are waiting, the caller's stream is closed.
 const SETUP_REQUESTS_MAX: usize = 16;
-
-/// Creates a single-node cluster from a backup, on a disk that does not belong to a cluster. The state gets a new epoch
-/// and the cluster a new id. Blocks, and must run offline, before [`Cluster::start`].
-pub fn restore(disk: &Arc<dyn Disk>, file: &Path, advertise: &str, public_url: &str) -> Result<Restored, Error> {
-    let state = DetachedState::load(file)?;
-    crate::unpack_archive(file, disk)?;
-    state.restore(Vec::new(), disk, advertise, public_url)
-}
-
-/// Writes the committed state of one node to a backup, for a cluster that has lost its majority. Blocks, and must run
-/// offline.
-///
-/// `data` is the data folder, if it contains a sled cache. With `with_unconfirmed`, entries that the node does not know
-/// to be committed are included too ([`RecoveryReport::unconfirmed`]).
-pub fn recover(
-    disk: &Arc<dyn Disk>,
-    data: Option<&Path>,
-    file: &Path,
-    with_unconfirmed: bool,
-) -> Result<RecoveryReport, Error> {
-    recovery::recover(disk, data, file, with_unconfirmed)
-}
 
 /// A handle to this node and, through it, to the cluster. Cheap to clone.
 #[derive(Clone)]

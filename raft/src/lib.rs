@@ -41,10 +41,10 @@ mod unused_files;
 
 pub use archive::checked::{check_archive_reads, check_archive_reads_for, check_archive_reads_sync};
 pub use archive::orders::decode_orders;
-pub use backup::backup_file::{count_missing_segments, unpack_archive};
+pub use backup::backup_file::{MissingFiles, unpack_files};
 pub use backup::detached::{DetachedState, entry_stamp_ms};
-pub use backup::recovery::RecoveryReport;
-pub use cluster::{Cluster, recover, restore};
+pub use backup::recovery::{RecoveryReport, recover};
+pub use cluster::Cluster;
 pub use command_result::CommandResult;
 pub use encoding::codec::{DecodeError, decode, encode};
 pub use error::{Error, is_disk_full};

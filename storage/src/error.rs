@@ -31,6 +31,8 @@ pub enum Error {
         /// The newest format that this version reads.
         known: u32,
     },
+    #[error("{file} is encrypted with another secret")]
+    Encrypted { file: String },
     /// The sled cache cannot be used.
     #[error("the copy of the state failed: {0}")]
     State(String),

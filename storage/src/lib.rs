@@ -8,6 +8,7 @@
 //! - `state`: the sled cache of the state, which is fully verified when it is opened
 //! - `files`: content-addressed files outside the log
 //! - `archive`: the format of the files that hold archived records
+//! - `encryption`: encrypting backups
 //! - `start`: checks at start-up that the log, the snapshot and the cache agree
 //! - `identity`: which node and cluster a disk belongs to
 //! - `disk`, `memory_disk`: the file operations that we need, real and simulated
@@ -31,6 +32,7 @@
 
 pub mod archive;
 pub mod disk;
+pub mod encryption;
 mod error;
 mod fields;
 mod files;

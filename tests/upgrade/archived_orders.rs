@@ -58,4 +58,12 @@ async fn are_edited_and_archived_again_by_either_version() {
     }
     wait_for_newest_rules(&cluster).await;
     edit_and_archive(&cluster, &released, 3, 6).await;
+
+    // Only the new rules close sales under a wrong date. The mixed cluster above has kept equal digests without them.
+    released.set_clock_days(34);
+    let best = json!({ "best_available": { "quantity": 1 } });
+    let hold = Call::post(&format!("/api/v1/showtimes/{}/holds", released.showtime), &best);
+    let is_refused = async || (cluster.call(2, &hold).await.ok()?.json()["reason"] == "date-mismatch").then_some(());
+    until("sales are closed", WAIT_TIMEOUT, is_refused).await;
+    assert_equal_digests(&cluster, cluster.await_status(1).await["committed"].as_u64().unwrap()).await;
 }

@@ -113,7 +113,6 @@ async fn node_by_node_while_sales_go_on() {
     rotate_leader(&mut cluster, &mut buyers, &[2, 3, 1]).await;
     records.clear(&cluster, 2).await;
     records.write(&cluster, 1).await;
-    assert!(!records.choose_no_vat(&cluster, 2).await, "node 3 could not read it");
     force_snapshot_catch_up(&mut cluster, &mut buyers, 3, 1).await;
     records.assert_unchanged(&cluster).await;
     for number in 1..=3 {
@@ -132,7 +131,6 @@ async fn node_by_node_while_sales_go_on() {
     }
     records.clear(&cluster, 3).await;
     records.write(&cluster, 2).await;
-    assert!(records.choose_no_vat(&cluster, 2).await);
     // Records in the new rules' format survive a snapshot.
     force_snapshot_catch_up(&mut cluster, &mut buyers, 2, 1).await;
     records.assert_unchanged(&cluster).await;

@@ -10,6 +10,7 @@ use std::panic::Location;
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use booking::catalogue::plans::Plan;
+use booking::command::rejection::Conflict;
 use booking::ids::EventId;
 use booking::selling::orders::TicketPlace;
 use booking::selling::packages::{DateFault, DateRefusal};
@@ -343,10 +344,10 @@ impl Problem {
             Rejection::BadAnswer { event, question, ticket, why } => {
                 Self::wrong_answer(*event, question, *ticket, &why.to_string()).with_rule(why.name(), why)
             }
-            Rejection::Conflicting(why @ booking::command::rejection::Conflict::InvoiceIncomplete { missing }) => {
+            Rejection::Conflicting(why @ Conflict::InvoiceIncomplete { missing }) => {
                 Kind::Conflict.detail(why.to_string()).with_rule(why.name(), &()).with("missing", missing.fields())
             }
-            Rejection::Conflicting(why @ booking::command::rejection::Conflict::SalesClosed) => {
+            Rejection::Conflicting(why @ (Conflict::SalesClosed | Conflict::DateMismatch)) => {
                 Kind::NotOnSale.detail(why.to_string()).with_rule(why.name(), why)
             }
             Rejection::Conflicting(why) => Kind::Conflict.detail(why.to_string()).with_rule(why.name(), why),

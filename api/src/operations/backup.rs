@@ -1,4 +1,4 @@
-//! `/api/v1/cluster/backup`: streams a consistent, verified copy of all data. The `storage` crate defines the file
+//! `/api/v1/cluster/backup`: streams a consistent, encrypted copy of all data. The `storage` crate defines the file
 //! format; restoring is an offline command in `node`.
 
 use std::fs::File;
@@ -22,9 +22,11 @@ const CHUNK_BYTES: usize = 256 * 1024;
 const CHUNKS_AHEAD: usize = 4;
 
 #[utoipa::path(post, path = "/api/v1/cluster/backup", tag = "Cluster", summary = "Download a backup",
-    description = "A consistent copy of all data, in one file with a checksum. Restore it with `usher cluster \
-        restore`.",
-    responses((status = 200, description = "The file", body = String, content_type = "application/octet-stream")))]
+    description = "A consistent copy of all data and pictures, in one file with a checksum. It is encrypted with the \
+        cluster secret, and cannot be restored without it. Restore it with `usher cluster restore`.",
+    responses((status = 200, description = "The file", body = String, content_type = "application/octet-stream",
+        headers(("X-Segments-Missing" = u64, description = "Files of the archive that no node has sent"),
+            ("X-Pictures-Missing" = u64, description = "Files of pictures that no node has sent")))))]
 pub(crate) async fn download(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<Response, Problem> {
     request.no_body()?;
     let failed = |error: std::io::Error| {
@@ -33,7 +35,7 @@ pub(crate) async fn download(AxumState(app): AxumState<App>, request: WriteReque
     };
     audit::must_record(&app, &request, booking::identity::audit::Action::BackupTaken, String::new()).await?;
     let path = app.config.scratch_dir.join(format!("usher-backup-{:032x}", random_u128()));
-    let index = Box::pin(app.cluster.backup(&path)).await?;
+    let (index, missing) = Box::pin(app.cluster.backup(&path)).await?;
     let file = File::open(&path).map_err(failed)?;
     // The open file stays readable after unlinking, so nothing is left on disk even if the client disconnects.
     std::fs::remove_file(&path).map_err(failed)?;
@@ -50,6 +52,8 @@ pub(crate) async fn download(AxumState(app): AxumState<App>, request: WriteReque
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     headers.insert(header::CONTENT_LENGTH, len.into());
     headers.insert(LOG_INDEX, index.into());
+    headers.insert("x-segments-missing", missing.segments.into());
+    headers.insert("x-pictures-missing", missing.pictures.into());
     Ok(response)
 }
 

@@ -103,7 +103,7 @@ pub use payloads::renewal::{
     AnswerRight, ChangeRenewal, HoldRight, ImportSubscribers, MoveRights, RenewalChange, WaitForPackage,
 };
 pub use payloads::terminations::{ChangeTermination, DeclareTermination, TerminationChange};
-pub use payloads::time::SetTime;
+pub use payloads::time::{ReportDateMismatch, SetTime};
 pub use payloads::vouchers::{CreateVouchers, DeleteVoucher, UpdateVoucher};
 pub use payloads::waitlist::{
     ChangeEntry, DelayOffer, InviteWaiting, JoinWaitlist, LeaveWaitlist, OfferSeats, SetWaitlist,

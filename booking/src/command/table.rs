@@ -1534,4 +1534,11 @@ commands! {
         audit: None,
         lost: Harmless,
     }
+    /// Closes sales because the clocks deny the date, or opens them again.
+    220 ReportDateMismatch(ReportDateMismatch) -> () {
+        rule: crate::time::set_date_mismatch(state, cx, c.0),
+        since: DATE_MISMATCH, priority: InProgress, weight: ALONE,
+        audit: None,
+        lost: Harmless,
+    }
 }

@@ -548,6 +548,8 @@ pub const PASS_ERROR_CHARS_MAX: usize = 400;
 pub const TIME_MAX_MS: u64 = 253_402_300_799_999;
 /// A longer step forward of cluster time is a leap, which is not taken on trust. A weekend without power is shorter.
 pub const LEAP_MS: u64 = 3 * DAY_MS;
+/// Nothing is sold while every clock is further than this from cluster time.
+pub const DATE_MISMATCH_MS: u64 = DAY_MS;
 /// How long after a leap nothing is erased because of it.
 pub const LEAP_TRIAL_MS: u64 = 7 * DAY_MS;
 /// Running holds and payments when cluster time is set. They all move in one command, so that none expires in between.

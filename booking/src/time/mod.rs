@@ -16,10 +16,12 @@ use serde::{Deserialize, Serialize};
 use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{SetTime, text};
 use crate::ids::OrderId;
-use crate::limits;
+use crate::selling::extras::following;
+use crate::selling::waitlist::allocation;
 use crate::selling::{holds, orders, queues};
 use crate::state::{Context, State};
 use crate::store::table::{Table, owner};
+use crate::{Added, limits};
 
 mod preview;
 pub(crate) mod repair;
@@ -41,6 +43,8 @@ pub struct TimeChanges {
     pub leap: Option<Leap>,
     /// Where the repair after a step back continues; `None` if it is complete.
     pub repair: Option<Repair>,
+    /// Since when the clocks deny the date, which closes sales. Setting the time ends that.
+    pub date_mismatch_since_ms: Added<u64, 13>,
 }
 
 /// A step forward of more than [`limits::LEAP_MS`]. It may have been a mistake, so nothing is erased because of it
@@ -97,7 +101,26 @@ pub(crate) fn set(state: &mut State, cx: &mut Context, c: &SetTime) -> Result<()
         after.leap = Some(Leap { by_ms: earlier_ms + by_ms, on_trial_until_ms: to_ms + limits::LEAP_TRIAL_MS });
     }
     state.time.changes.insert(&mut cx.journal, (), Arc::new(after));
+    set_date_mismatch(state, cx, false);
     Ok(())
+}
+
+/// Never refuses, because the leader logs nothing else until this has taken effect.
+pub(crate) fn set_date_mismatch(state: &mut State, cx: &mut Context, is_mismatch: bool) {
+    if state.has_date_mismatch() == is_mismatch {
+        return;
+    }
+    let date_mismatch_since_ms = Added(is_mismatch.then_some(cx.now_ms));
+    let changes = TimeChanges { date_mismatch_since_ms, ..state.time_changes().cloned().unwrap_or_default() };
+    state.time.changes.insert(&mut cx.journal, (), Arc::new(changes));
+    if !state.are_sales_closed() {
+        following::resume(state, cx);
+        allocation::resume_all(state, cx);
+    }
+}
+
+pub(crate) fn check_date(state: &State) -> Result<(), Rejection> {
+    if state.has_date_mismatch() { Err(Conflict::DateMismatch.into()) } else { Ok(()) }
 }
 
 impl Leap {
@@ -133,9 +156,13 @@ pub(crate) fn without_leap(state: &mut State, cx: &mut Context, purge: impl FnOn
 }
 
 impl State {
-    /// `None` if the time has never been set.
+    /// `None` if the time has never been set or denied.
     pub fn time_changes(&self) -> Option<&TimeChanges> {
         self.time.changes.get(&()).map(|changes| &**changes)
+    }
+
+    pub fn has_date_mismatch(&self) -> bool {
+        self.time_changes().is_some_and(|changes| changes.date_mismatch_since_ms.is_some())
     }
 
     /// Cluster time minus the leader's stamp.

@@ -131,4 +131,4 @@ pub(crate) const NOT_BY_CUSTOMERS: &str = "\
     EditCustomerAndBookings ReportExport CreatePackage UpdatePackage DeletePackage SetSeasonTicket \
     ChangeRenewal ImportSubscribers MoveRights SetExtra SetFund CollectExtras SetScheme GrantMembership \
     ChangeMembership ImportMembers SetRung SetPickup ReplaceLinks SetUtcOffset PostLetters \
-    AddLostChange DecideLostChange";
+    AddLostChange DecideLostChange ReportDateMismatch";

@@ -1,17 +1,10 @@
-//! The recovery key, and the encryption of objects under it.
-//!
-//! ```text
-//! format u8 | salt, 32 random bytes | AES-256-GCM of the content, with its tag
-//! ```
-//!
-//! Each object has a key of its own, derived from the recovery key and the salt with HKDF-SHA256, so the nonce can be
-//! fixed. The object's name is the associated data: an object that is copied to another name does not open.
+//! The recovery key, and the encryption of objects under it. An object begins with the format of the repository.
 
 use std::fmt;
 use std::str::FromStr;
 
-use aws_lc_rs::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
-use aws_lc_rs::{digest, hkdf, hmac};
+use aws_lc_rs::{digest, hmac};
+use storage::encryption::{decrypt, encrypt};
 
 use crate::Error;
 use crate::blocking::random;
@@ -19,7 +12,6 @@ use crate::repository::FORMAT;
 
 const PREFIX: &str = "usher-recovery";
 const KEY_BYTES: usize = 32;
-const SALT_BYTES: usize = 32;
 /// Tells a typing mistake from the key of another backup.
 const CHECKSUM_BYTES: usize = 4;
 
@@ -39,28 +31,14 @@ impl RecoveryKey {
         hex::encode(tag.as_ref().get(..16).unwrap_or_default())
     }
 
-    fn cipher(&self, salt: &[u8]) -> Option<LessSafeKey> {
-        let secret = hkdf::Salt::new(hkdf::HKDF_SHA256, salt).extract(&self.0);
-        Some(LessSafeKey::new(UnboundKey::from(secret.expand(&[b"usher backup object"], &AES_256_GCM).ok()?)))
-    }
-
-    pub(crate) fn seal(&self, name: &str, mut content: Vec<u8>) -> Result<Vec<u8>, Error> {
-        let salt = random::<SALT_BYTES>()?;
-        let sealed = self.cipher(&salt).and_then(|cipher| {
-            let nonce = Nonce::assume_unique_for_key([0; NONCE_LEN]);
-            cipher.seal_in_place_append_tag(nonce, Aad::from(name), &mut content).ok()
-        });
-        sealed.ok_or_else(|| std::io::Error::other("cannot encrypt"))?;
-        Ok([&[FORMAT][..], &salt, &content].concat())
+    pub(crate) fn seal(&self, name: &str, content: Vec<u8>) -> Result<Vec<u8>, Error> {
+        Ok([&[FORMAT][..], &encrypt(&self.0, name, content)?].concat())
     }
 
     pub(crate) fn open(&self, name: &str, mut sealed: Vec<u8>) -> Result<Vec<u8>, Error> {
-        let opened = sealed.split_at_mut_checked(1 + SALT_BYTES).and_then(|(head, content)| {
-            let nonce = Nonce::assume_unique_for_key([0; NONCE_LEN]);
-            let cipher = self.cipher(head.strip_prefix(&[FORMAT])?)?;
-            Some(cipher.open_in_place(nonce, Aad::from(name), content).ok()?.to_vec())
-        });
-        opened.ok_or_else(|| Error::Damaged(format!("{name} has been changed or cut off")))
+        let encrypted = sealed.split_first_mut().filter(|(format, _)| **format == FORMAT);
+        let opened = encrypted.and_then(|(_, encrypted)| decrypt(&self.0, name, encrypted));
+        opened.map(<[u8]>::to_vec).ok_or_else(|| Error::Damaged(format!("{name} has been changed or cut off")))
     }
 
     fn with_checksum(&self) -> Vec<u8> {

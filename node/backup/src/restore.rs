@@ -87,8 +87,8 @@ pub enum WaitingMessages<'a> {
     Unknown,
 }
 
-/// The commands that turn the state of a backup into that of a restored cluster.
-pub fn commands(state: &State, mark: MarkRestored, waiting: WaitingMessages<'_>) -> Vec<Command> {
+/// The commands that turn the state of a backup into that of a restored cluster, whose sales are closed.
+pub fn commands(state: &State, restored_at_ms: u64, waiting: WaitingMessages<'_>) -> Vec<Command> {
     let reports = state.messages_from(MessageId(0)).filter(|message| message.is_waiting()).filter_map(|message| {
         let later = match waiting {
             WaitingMessages::Unsent => return None,
@@ -103,6 +103,7 @@ pub fn commands(state: &State, mark: MarkRestored, waiting: WaitingMessages<'_>)
         };
         Some(Command::ReportMessage(ReportMessage { id: message.id, error }))
     });
+    let mark = MarkRestored { restored_at_ms, close_sales: true };
     // The new cluster's only node would raise the version within seconds anyway.
     [Command::RaiseRulesVersion(RULES_VERSION), Command::MarkRestored(mark)].into_iter().chain(reports).collect()
 }

@@ -227,6 +227,11 @@ impl Connection {
         Ok((status, std::mem::take(&mut self.body)))
     }
 
+    /// A header of the last response.
+    pub(crate) fn last_header(&self, name: &str) -> Option<&str> {
+        self.headers.get(name)?.to_str().ok()
+    }
+
     fn build_request(
         &self,
         method: Method,

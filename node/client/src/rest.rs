@@ -233,6 +233,11 @@ impl RestClient {
         if status == 200 { Ok(()) } else { Err(parse_problem(status, &body)) }
     }
 
+    /// A header of the last response.
+    pub fn last_header(&self, name: &str) -> Option<&str> {
+        self.connection.last_header(name)
+    }
+
     /// Only for requests that are refused if they are repeated, such as a hold of particular seats.
     pub async fn post_without_key(&mut self, path: &str, body: &Value) -> Result<Value, RestError> {
         self.call(Method::POST, path, Some(body.to_string().into_bytes()), None).await

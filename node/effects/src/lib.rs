@@ -53,6 +53,8 @@ pub use provider::{
 };
 pub use webhooks::DeliveryResult;
 
+const LIVE_POLL_INTERVAL: Duration = Duration::from_millis(200);
+
 /// Concurrency limits, rate limits, back-off and polling intervals.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RetryPolicy {
@@ -261,6 +263,13 @@ async fn wait_to_lead(cluster: &Cluster, policy: &RetryPolicy) {
             return;
         }
         tokio::time::sleep(policy.backoff_initial).await;
+    }
+}
+
+/// Waits until the cluster may move money and send. Until then, it only reads from the payment provider.
+async fn wait_until_live(cluster: &Cluster) {
+    while !cluster.state().is_live() {
+        tokio::time::sleep(LIVE_POLL_INTERVAL).await;
     }
 }
 

@@ -16,10 +16,10 @@ use booking::{Command, Request};
 use raft::Cluster;
 use tokio::time::Instant;
 
-use crate::RetryPolicy;
 use crate::operations::{self, AttemptOutcome};
 use crate::payees::Payees;
 use crate::provider::{CallError, Intent, IntentStatus, Provider};
+use crate::{RetryPolicy, wait_until_live};
 
 /// Records read per lock of the state. Limited because no log entry can be applied while the lock is held.
 const READ_BATCH_SIZE: usize = 1_000;
@@ -165,6 +165,8 @@ fn has_poll_time_between(first: Duration, before_ms: u64, now_ms: u64) -> bool {
 
 /// Cancels intents that no order is waiting for, mainly those of orders that are missing from a restored backup.
 pub(crate) async fn cancel_orphaned_intents<P: Provider>(cluster: &Cluster, payees: &Payees<P>, policy: &RetryPolicy) {
+    // To a copy, all the real cluster's payments look like orphans.
+    wait_until_live(cluster).await;
     let mut interval = policy.orphan_scan_interval;
     loop {
         for (owner, provider) in payees.all(cluster) {

@@ -9,8 +9,8 @@ use futures_util::{FutureExt, StreamExt};
 use raft::Cluster;
 use tokio::time::Instant;
 
-use crate::RetryPolicy;
 use crate::scheduler::{NextStep, Scheduler, Turn};
+use crate::{RetryPolicy, wait_until_live};
 
 /// Jobs read per lock of the state. Limited because no log entry can be applied while the lock is held.
 pub(crate) const READ_BATCH_SIZE: usize = 1_000;
@@ -63,8 +63,10 @@ pub(crate) trait JobKind {
     fn attempt(&self, id: Self::Id, progress: Progress) -> impl Future<Output = NextStep> + Send;
 }
 
-/// Runs all current and future jobs, until the future is dropped.
+/// Runs all current and future jobs, until the future is dropped. On a restored cluster, none starts before an operator
+/// has confirmed that it is the real one.
 pub(crate) async fn run_jobs<K: JobKind>(cluster: &Cluster, kind: &K, policy: &RetryPolicy) {
+    wait_until_live(cluster).await;
     let mut scheduler = Scheduler::default();
     let mut running = FuturesUnordered::new();
     let mut feed = cluster.subscribe();

@@ -291,20 +291,26 @@ async fn transfer_leader(to: Option<String>, globals: &Globals) -> anyhow::Resul
 }
 
 async fn backup(file: &Path, globals: &Globals) -> anyhow::Result<()> {
-    let name = file.display();
+    let (name, mut rest) = (file.display(), globals.rest());
     let (mut download, bytes) = (Download::create(file)?, std::cell::Cell::new(0));
-    download.receive(globals, Method::POST, "/api/v1/cluster/backup", &bytes).await?;
+    download.receive(&mut rest, Method::POST, "/api/v1/cluster/backup", &bytes).await?;
     let (partial_path, bytes) = (download.partial_path(), bytes.get());
     let snapshot = storage::snapshots::open_file(partial_path)
         .with_context(|| format!("{} is incomplete", partial_path.display()))?;
     let index = snapshot.header().last.index;
-    let missing = raft::count_missing_segments(&snapshot)?;
+    let count = |header| rest.last_header(header).and_then(|count| count.parse().ok()).unwrap_or(0);
+    let missing = raft::MissingFiles { segments: count("x-segments-missing"), pictures: count("x-pictures-missing") };
     download.keep()?;
-    let value = json!({"file": name.to_string(), "bytes": bytes, "index": index, "segments_missing": missing});
-    globals.output().result(&value, || match offline::missing_segments_warning(missing) {
-        Some(warning) => format!("{name}: {bytes} bytes, up to index {index}. {warning}"),
-        None => format!("{name}: {bytes} bytes, all data up to index {index}, verified"),
+    let value = json!({
+        "file": name.to_string(), "bytes": bytes, "index": index, "encrypted": snapshot.is_encrypted(),
+        "segments_missing": missing.segments, "pictures_missing": missing.pictures,
     });
-    anyhow::ensure!(missing == 0, NegativeResult(format!("{name} was written, but is incomplete")));
+    globals.output().result(&value, || {
+        let mut lines = vec![format!("{name}: {bytes} bytes, up to index {index}, verified")];
+        lines.extend(offline::missing_files_warnings(missing));
+        lines.extend(snapshot.is_encrypted().then(|| offline::KEEP_THE_SECRET.to_owned()));
+        lines.join("\n")
+    });
+    anyhow::ensure!(missing.segments == 0, NegativeResult(format!("{name} was written, but is incomplete")));
     Ok(())
 }

@@ -7,9 +7,7 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
-use client::{Method, NegativeResult, RestError};
-
-use super::Globals;
+use client::{Method, NegativeResult, RestClient, RestError};
 
 /// Deletes its file when dropped, unless that was kept.
 pub(super) struct Download {
@@ -34,7 +32,7 @@ impl Download {
     /// Counts what it has received in `bytes`.
     pub(super) async fn receive(
         &mut self,
-        globals: &Globals,
+        rest: &mut RestClient,
         method: Method,
         path: &str,
         bytes: &Cell<u64>,
@@ -43,7 +41,7 @@ impl Download {
             bytes.set(bytes.get() + part.len() as u64);
             self.file.write_all(part)
         };
-        globals.rest().download(method, path, write).await
+        rest.download(method, path, write).await
     }
 
     pub(super) fn partial_path(&self) -> &Path {

@@ -35,8 +35,9 @@ pub(super) async fn export(args: &ExportArgs, globals: &Globals) -> anyhow::Resu
             print(&format!("exporting: {}{} MB", percent.unwrap_or_default(), bytes.get() / 1_000_000));
         }
     };
+    let mut downloader = globals.rest();
     let received = tokio::select! {
-        received = download.receive(globals, Method::GET, &path, &bytes) => received,
+        received = download.receive(&mut downloader, Method::GET, &path, &bytes) => received,
         never = show_progress => never,
     };
     if received.as_ref().is_err_and(|error| !matches!(error, RestError::Problem { .. })) {

@@ -6,18 +6,21 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use backup::restore::WaitingMessages;
-use booking::command::MarkRestored;
 use booking::operations::archive::describe_segments;
 use booking::{Command, State};
 use clap::Args;
 use client::{NegativeResult, timestamp};
-use raft::{DetachedState, FileHash};
+use raft::{DetachedState, FileHash, MissingFiles, Secret};
 use rustix::fs::Mode;
 use serde_json::json;
-use storage::{Disk, Files, Identity, OsDisk};
+use storage::{Disk, Files, Identity, OsDisk, SnapshotReader};
 
 use super::Globals;
-use crate::config::{Config, read_secrets};
+use super::backup::BEFORE_OPENING_SALES;
+use crate::config::{Config, Secrets, read_secrets};
+
+pub(super) const KEEP_THE_SECRET: &str = "The file is encrypted with the cluster secret, and cannot be restored without \
+    it. Keep a copy of cluster.secret away from these machines, and not with the file.";
 
 /// Opens and locks the data folder. Fails if a running node holds the lock.
 fn open(config: &Config) -> anyhow::Result<(&Path, Arc<dyn Disk>)> {
@@ -45,13 +48,14 @@ pub(crate) struct RestoreArgs {
     /// The node's configuration.
     #[arg(long, value_name = "FILE")]
     config: PathBuf,
-    /// Keep sales closed until `usher backup open-sales`.
-    #[arg(long)]
-    closed: bool,
+    /// Has no effect, because every restore starts with sales closed.
+    #[arg(long = "closed", hide = true)]
+    _closed: bool,
     /// Send the messages that waited in the backup. Use this if the cluster stopped when the backup was taken.
     #[arg(long)]
     send_waiting: bool,
-    /// Restore although the backup's cluster secret is lost. No ticket, API key or session of it will work.
+    /// Restore a file that is not encrypted, although its cluster secret is lost. No ticket, API key or session of it
+    /// will work.
     #[arg(long)]
     other_secret: bool,
     /// Restore although files of the archive are missing.
@@ -59,13 +63,35 @@ pub(crate) struct RestoreArgs {
     incomplete: bool,
 }
 
+fn all_secrets(secrets: &Secrets) -> Vec<&[u8]> {
+    let former = secrets.former.iter().map(|former| former.secret.bytes());
+    std::iter::once(secrets.newest.as_bytes()).chain(former).collect()
+}
+
+/// Opens and verifies a backup file. Fails if it is encrypted with a secret that the configuration lacks.
+fn open_backup(file: &Path, config: &Config) -> anyhow::Result<SnapshotReader> {
+    let backup = storage::snapshots::open_file(file).with_context(|| file.display().to_string())?;
+    if !backup.is_encrypted() {
+        return Ok(backup);
+    }
+    let secrets = read_secrets(&config.cluster).context("the backup is encrypted with its cluster's secret")?;
+    let backup = backup.with_secrets(&all_secrets(&secrets));
+    if let Err(storage::Error::Encrypted { .. }) = backup.for_each(|_| {}) {
+        return Err(NegativeResult(format!(
+            "{} is not the secret of this backup, which is encrypted with it. Put the secret there that the cluster \
+             had when the backup was made: without it, the file cannot be restored",
+            config.cluster.secret_file.display()
+        ))
+        .into());
+    }
+    Ok(backup)
+}
+
 /// Fails if the state shows that it was used with another cluster secret. A secret that is not in place yet is not
 /// checked.
 fn check_secret(config: &Config, state: &State) -> anyhow::Result<()> {
     let Ok(secrets) = read_secrets(&config.cluster) else { return Ok(()) };
-    let former = secrets.former.iter().map(|former| former.secret.bytes());
-    let all: Vec<&[u8]> = std::iter::once(secrets.newest.as_bytes()).chain(former).collect();
-    if api::is_secret_of(state, &all) != Some(false) {
+    if api::is_secret_of(state, &all_secrets(&secrets)) != Some(false) {
         return Ok(());
     }
     Err(NegativeResult(format!(
@@ -78,13 +104,16 @@ fn check_secret(config: &Config, state: &State) -> anyhow::Result<()> {
 
 /// Creates a one-node cluster from a backup, in an empty data folder.
 pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<()> {
+    // Owner-only permissions: the data contains personal data.
+    rustix::process::umask(Mode::RWXG | Mode::RWXO);
     let config = super::read_config(&args.config)?;
     let (data, disk) = (config.node.data_dir.display(), open_empty(&config)?);
-    let backup = DetachedState::load(&args.from).with_context(|| args.from.display().to_string())?;
+    let file = open_backup(&args.from, &config)?;
+    let backup = DetachedState::read(&file).with_context(|| args.from.display().to_string())?;
     if !args.other_secret {
         check_secret(&config, backup.state())?;
     }
-    raft::unpack_archive(&args.from, &disk)?;
+    raft::unpack_files(&file, &disk)?;
     let files = Files::open(disk.clone())?;
     let missing: BTreeSet<_> = backup.state().files().filter(|hash| !matches!(files.get(hash), Ok(Some(_)))).collect();
     let (missing_files, lacking) = (missing.len(), lacking_segments(backup.state(), &missing));
@@ -92,16 +121,14 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
     if let Some(lacking) = lacking.as_ref().filter(|_| !args.incomplete) {
         return Err(refuse_incomplete(lacking, config.node.data_dir.as_path()));
     }
-    let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: args.closed };
     let waiting = if args.send_waiting { WaitingMessages::Unsent } else { WaitingMessages::Unknown };
-    let commands = backup::restore::commands(backup.state(), mark, waiting);
+    let commands = backup::restore::commands(backup.state(), client::now_ms(), waiting);
     let set_aside = commands.iter().filter(|command| matches!(command, Command::ReportMessage(_))).count();
-    let is_closed = args.closed || backup.state().are_sales_closed();
     let raft::Restored { cluster_id, index, epoch } =
         backup.restore(commands, &disk, &config.peer_address(), &config.node_url())?;
     let cluster = format!("{cluster_id:032x}");
     let value = json!({
-        "cluster": cluster, "index": index, "epoch": epoch, "sales_closed": is_closed,
+        "cluster": cluster, "index": index, "epoch": epoch, "sales_closed": true,
         "messages_set_aside": set_aside, "missing_files": missing_files, "segments_missing": segments_missing,
     });
     globals.output().result(&value, || {
@@ -120,10 +147,7 @@ pub(super) fn restore(args: &RestoreArgs, globals: &Globals) -> anyhow::Result<(
                  usher backup send-set-aside"
             ));
         }
-        lines.push("If the backup is more than three days old, confirm the date with `usher cluster time`.".to_owned());
-        let sales =
-            if is_closed { "stay closed until `usher backup open-sales`" } else { "begin when the node starts" };
-        lines.push(format!("Sales {sales}."));
+        lines.push(format!("\n{BEFORE_OPENING_SALES}"));
         lines.join("\n")
     });
     Ok(())
@@ -144,8 +168,10 @@ pub(super) fn refuse_incomplete(lacking: &str, data: &Path) -> anyhow::Error {
     .into()
 }
 
-pub(super) fn missing_segments_warning(count: usize) -> Option<String> {
-    (count > 0).then(|| format!("The backup lacks {count} files of the archive, which may have old orders."))
+pub(super) fn missing_files_warnings(missing: MissingFiles) -> impl Iterator<Item = String> {
+    let kinds = [(missing.segments, "the archive, which may have old orders"), (missing.pictures, "pictures")];
+    let lacking = kinds.into_iter().filter(|(count, _)| *count > 0);
+    lacking.map(|(count, what)| format!("WARNING: the backup lacks {count} files of {what}."))
 }
 
 /// Writes a node's data to a backup, and prints what may be missing from it.
@@ -164,13 +190,16 @@ pub(super) fn recover(file: &Path, config: &Path, with_unconfirmed: bool, global
         ))
         .into());
     }
+    let secret = Secret::new(read_secrets(&config.cluster)?.newest.as_bytes())?;
     let (data, disk) = open(&config)?;
-    let raft::RecoveryReport { index, at_ms, unconfirmed, damaged, segments_missing } =
-        raft::recover(&disk, Some(data), file, with_unconfirmed).with_context(|| data.display().to_string())?;
+    let raft::RecoveryReport { index, at_ms, unconfirmed, damaged, missing } =
+        raft::recover(&disk, Some(data), file, &secret, with_unconfirmed)
+            .with_context(|| data.display().to_string())?;
     let at = timestamp(at_ms);
     let value = json!({
         "file": name.to_string(), "index": index, "at": at, "unconfirmed": unconfirmed,
-        "with_unconfirmed": with_unconfirmed, "damaged": damaged, "segments_missing": segments_missing,
+        "with_unconfirmed": with_unconfirmed, "damaged": damaged, "segments_missing": missing.segments,
+        "pictures_missing": missing.pictures,
     });
     globals.output().result(&value, || {
         let mut lines = vec![format!("{name}: all data up to index {index}, as it was at {at}")];
@@ -180,7 +209,8 @@ pub(super) fn recover(file: &Path, config: &Path, with_unconfirmed: bool, global
                 keeps beside it."
             ));
         }
-        lines.extend(missing_segments_warning(segments_missing));
+        lines.extend(missing_files_warnings(missing));
+        lines.push(KEEP_THE_SECRET.to_owned());
         if unconfirmed > 0 && with_unconfirmed {
             lines.push(format!(
                 "It includes the last {unconfirmed} entries, which were synced here although the node never learned \
@@ -199,7 +229,7 @@ pub(super) fn recover(file: &Path, config: &Path, with_unconfirmed: bool, global
                 .to_owned(),
         );
         lines.push(format!(
-            "To create a new cluster in an empty data folder: usher cluster restore --from {name} --closed --send-waiting --config …"
+            "To create a new cluster in an empty data folder: usher cluster restore --from {name} --send-waiting --config …"
         ));
         lines.join("\n")
     });

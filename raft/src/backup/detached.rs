@@ -9,7 +9,7 @@ use booking::command::{ENTRY_WEIGHT_MAX, RecallOrders};
 use booking::operations::archive::ArchiveSegment;
 use booking::operations::backups::lost_changes::collecting::{LostLog, Noted};
 use booking::{Applied, Command, Position, Proposal, Rejection, Request, State};
-use storage::{Disk, Entry, Files};
+use storage::{Disk, Entry, Files, SnapshotReader};
 
 use crate::archive::store::OrderStore;
 use crate::cluster::Cluster;
@@ -26,16 +26,21 @@ use crate::state::snapshot::{self, io_error};
 pub struct DetachedState(AppliedState);
 
 impl DetachedState {
-    /// Loads a backup file and verifies its digest. Blocks.
+    /// Loads a file that [`Self::write`] has written, and verifies its digest. Blocks.
     pub fn load(file: &Path) -> io::Result<Self> {
-        let loaded = snapshot::load(&storage::snapshots::open_file(file).map_err(io_error)?)?;
+        Self::read(&storage::snapshots::open_file(file).map_err(io_error)?)
+    }
+
+    /// Reads a snapshot or a backup file, and verifies its digest. Blocks.
+    pub fn read(file: &SnapshotReader) -> io::Result<Self> {
+        let loaded = snapshot::load(file)?;
         check_rules(loaded.state.meta().rules_version)?;
         Ok(Self(loaded))
     }
 
-    /// Writes a backup file without the archive, with pauses that leave the processor to sales. Blocks.
+    /// Writes an unencrypted snapshot, with pauses that leave the processor to sales. Blocks.
     pub fn write(&self, file: &Path) -> io::Result<()> {
-        snapshot::finish_backup(snapshot::begin_backup(&self.0, file, || std::thread::sleep(snapshot::PAUSE))?)
+        snapshot::finish_backup(snapshot::begin_backup(&self.0, file, None, || std::thread::sleep(snapshot::PAUSE))?)
     }
 
     pub fn state(&self) -> &State {

@@ -11,18 +11,19 @@ use std::sync::Arc;
 use booking::Command;
 use storage::{Disk, Files, Identity, Log, LogOptions};
 
-use crate::backup::backup_file;
+use crate::backup::backup_file::{self, MissingFiles};
 use crate::encoding::codec;
 use crate::encoding::types::{LogId, Payload, StoredMembership, from_storage};
 use crate::error::Error;
 use crate::node::rules::UnsupportedRules;
 use crate::node::start::{CACHE_FOLDER, disk_error, load_newest, open_contents, open_disk};
+use crate::options::Secret;
 use crate::state::replica::{AppliedState, Replica};
 
 /// Bytes of the log that are read at a time.
 const READ_BYTES: u64 = 8 << 20;
 
-/// The result of [`crate::recover`].
+/// The result of [`recover`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecoveryReport {
     /// Index that the backup reflects.
@@ -34,14 +35,19 @@ pub struct RecoveryReport {
     pub unconfirmed: u64,
     /// The reason if the log could not be read. The backup then contains the newer of the snapshot and the sled cache.
     pub damaged: Option<String>,
-    /// Archive segments that this node lacks, and so does the backup.
-    pub segments_missing: usize,
+    /// What this node lacks, and so does the backup.
+    pub missing: MissingFiles,
 }
 
-pub(crate) fn recover(
+/// Writes the committed state of one node to a backup that is encrypted with `secret`. Blocks, and must run offline.
+///
+/// `data` is the data folder, if it contains a sled cache. With `with_unconfirmed`, entries that the node does not know
+/// to be committed are included too ([`RecoveryReport::unconfirmed`]).
+pub fn recover(
     disk: &Arc<dyn Disk>,
     data: Option<&Path>,
     file: &Path,
+    secret: &Secret,
     with_unconfirmed: bool,
 ) -> Result<RecoveryReport, Error> {
     let identity = Identity::load(disk.as_ref()).map_err(|error| disk_error(&error))?.ok_or(Error::NotJoined)?;
@@ -69,13 +75,13 @@ pub(crate) fn recover(
         return Err(Error::Io("there is nothing here to recover".to_owned()));
     }
     let files = Files::open(Arc::clone(disk)).map_err(|error| disk_error(&error))?;
-    let segments_missing = backup_file::write(&applied_state, &files, file)?;
+    let missing = backup_file::write(&applied_state, &files, file, secret)?;
     Ok(RecoveryReport {
         index: applied_state.index(),
         at_ms: applied_state.state.now_ms(),
         unconfirmed,
         damaged,
-        segments_missing,
+        missing: MissingFiles::count(&applied_state.state, &missing),
     })
 }
 

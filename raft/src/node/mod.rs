@@ -203,8 +203,8 @@ impl Node {
         let time = Arc::new(ClusterTime::new(Arc::clone(&deps.clock), Arc::clone(&replica.time_offset_ms)));
         let admission = Admission::new(options.writes_per_s, Arc::clone(&deps.clock));
         Self {
+            proposer: Arc::new(Proposer::new(Arc::clone(&time), Arc::clone(&replica), admission)),
             replica,
-            proposer: Arc::new(Proposer::new(Arc::clone(&time), admission)),
             overload: OverloadBackoff::default(),
             secrets: Secrets::new(&options, Arc::clone(&deps.clock)),
             options,

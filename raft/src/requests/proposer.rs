@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 
-use booking::command::ENTRY_WEIGHT_MAX;
+use booking::command::{ENTRY_WEIGHT_MAX, ReportDateMismatch};
+use booking::{Command, Request, rules_version};
 use bytes::Bytes;
 use openraft::errors::ClientWriteError;
 use openraft::raft::{ClientWriteResponse, ClientWriteResult};
@@ -19,6 +20,7 @@ use crate::encoding::types::{CallbackResponder, Raft, Types};
 use crate::peers::Outbox;
 use crate::requests::overload::{Admission, AdmissionClass};
 use crate::runtime::sync::lock;
+use crate::state::replica::Replica;
 use crate::time::clock::ClusterTime;
 
 /// Maximum number of entries in flight. Measured on the prototype: 2 to 4 keep the disk busy and the entries full.
@@ -144,6 +146,7 @@ pub(crate) struct Proposer {
     me: OnceLock<u64>,
     raft: OnceLock<Raft>,
     time: Arc<ClusterTime>,
+    replica: Arc<Replica>,
     admission: Admission,
     queue: Mutex<Queue>,
     /// The term in which this node is the leader; 0 while it is not.
@@ -157,11 +160,12 @@ pub(crate) struct Proposer {
 }
 
 impl Proposer {
-    pub(crate) fn new(time: Arc<ClusterTime>, admission: Admission) -> Self {
+    pub(crate) fn new(time: Arc<ClusterTime>, replica: Arc<Replica>, admission: Admission) -> Self {
         Self {
             me: OnceLock::new(),
             raft: OnceLock::new(),
             time,
+            replica,
             admission,
             queue: Mutex::default(),
             leader_term: AtomicU64::new(0),
@@ -261,9 +265,17 @@ impl Proposer {
                 }
                 // There is no stamp until enough voters' clocks are known. The next heartbeat response wakes the
                 // proposer.
-                let Some(at_ms) = self.time.stamp(&lock(&self.voters), *me) else { return };
+                let voters = lock(&self.voters);
+                let Some(at_ms) = self.time.stamp(&voters, *me) else { return };
+                let Some(is_mismatch) = self.time.is_date_mismatch(at_ms, &voters, *me) else { return };
+                let requests = match self.date_report(is_mismatch) {
+                    None => queue.pack(self.time.boot_ms()),
+                    // The report goes ahead of whatever waits. An entry in flight may be that report, or set the time.
+                    Some(_) if queue.in_flight > 0 => return,
+                    Some(report) => vec![report],
+                };
                 queue.in_flight += 1;
-                (queue.pack(self.time.boot_ms()), at_ms)
+                (requests, at_ms)
             };
             self.entries.fetch_add(1, Ordering::Relaxed);
             self.packed.fetch_add(requests.len() as u64, Ordering::Relaxed);
@@ -274,6 +286,21 @@ impl Proposer {
             // Fails only after openraft has stopped. `finish` is then dropped, which notifies all callers.
             drop(Box::pin(raft.client_write_ff(batch, Some(finish))).await);
         }
+    }
+
+    /// The request that tells the rules what the clocks say about the date, unless they know it.
+    fn date_report(&self, is_mismatch: bool) -> Option<QueuedRequest> {
+        if (*lock(&self.replica.has_date_mismatch))? == is_mismatch {
+            return None;
+        }
+        let request = Request::from_node(Command::ReportDateMismatch(ReportDateMismatch(is_mismatch)));
+        Some(QueuedRequest {
+            tenant: 0,
+            weight: request.command.weight(),
+            class: AdmissionClass::from_request(&request),
+            bytes: codec::encode_request_under(&request, || rules_version::DATE_MISMATCH)?,
+            reply: ReplyTo::Local(oneshot::channel().0),
+        })
     }
 
     fn complete_entry(&self, replies: Vec<ReplyTo>, result: Option<ClientWriteResult<Types>>) {

@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex, RwLock, RwLockReadGuard};
 use std::time::Duration;
 
 use booking::operations::archive::ArchiveStore;
+use booking::rules_version::DATE_MISMATCH;
 use booking::{Change, Position, Proposal, RecordKey, Request, State};
 use tokio::sync::oneshot;
 
@@ -107,6 +108,8 @@ pub struct Replica {
     track_touched: bool,
     /// A copy of the state's offset between stamps and cluster time, which can be read without the lock.
     pub(crate) time_offset_ms: Arc<AtomicI64>,
+    /// Likewise, whether the state says that the clocks deny the date; `None` under rules that cannot say so.
+    pub(crate) has_date_mismatch: Mutex<Option<bool>>,
     pub(crate) feed: Feed,
     pub(crate) entries: AtomicU64,
     pub(crate) requests: AtomicU64,
@@ -153,6 +156,7 @@ impl Replica {
             touched: Mutex::default(),
             track_touched,
             time_offset_ms: Arc::default(),
+            has_date_mismatch: Mutex::default(),
             feed: Feed::new(),
             entries: AtomicU64::new(0),
             requests: AtomicU64::new(0),
@@ -213,7 +217,7 @@ impl Replica {
             }
         }
         current.applied = Some(id);
-        self.time_offset_ms.store(current.state.time_offset_ms(), Ordering::Release);
+        self.copy_time(&current.state);
         self.record_digest(&current);
         drop(current);
         self.entries.fetch_add(1, Ordering::Relaxed);
@@ -221,6 +225,11 @@ impl Replica {
         self.feed.push(id.index, changes);
         self.notify_applied(id.index);
         Outcomes { at_ms: at_ms.saturating_add_signed(self.time_offset_ms.load(Ordering::Acquire)), list }
+    }
+
+    fn copy_time(&self, state: &State) {
+        self.time_offset_ms.store(state.time_offset_ms(), Ordering::Release);
+        *lock(&self.has_date_mismatch) = state.follows(DATE_MISMATCH).then(|| state.has_date_mismatch());
     }
 
     /// Applies an entry that has no requests.
@@ -245,7 +254,7 @@ impl Replica {
             let mut current = write(&self.current);
             new.state.set_archive_store(current.state.archive_store());
             *current = new;
-            self.time_offset_ms.store(current.state.time_offset_ms(), Ordering::Release);
+            self.copy_time(&current.state);
             *lock(&self.touched) = TouchedKeys { needs_rebuild: !from_cache, ..TouchedKeys::default() };
         }
         lock(&self.digests).clear();

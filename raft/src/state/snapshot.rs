@@ -11,12 +11,13 @@ use tokio::sync::oneshot;
 
 use crate::encoding::codec;
 use crate::encoding::types::{Snapshot, SnapshotMeta, from_storage, to_storage};
+use crate::options::Secret;
 use crate::runtime::blocking::{BlockingExecutor, run_blocking};
 use crate::state::loading::load_state;
 use crate::state::replica::AppliedState;
 
-/// Precedes an archive segment in a backup. A record begins with the length of its key, which is never 0.
-pub(crate) const SEGMENT_MARKER: &[u8] = &[0];
+/// Precedes a picture or an archive segment in a backup. A record begins with the length of its key, which is never 0.
+pub(crate) const FILE_MARKER: &[u8] = &[0];
 
 /// A complete snapshot file.
 #[derive(Clone)]
@@ -130,7 +131,7 @@ pub(crate) fn load(reader: &SnapshotReader) -> io::Result<AppliedState> {
 fn load_records(reader: &SnapshotReader) -> io::Result<AppliedState> {
     let state = load_state(|load| {
         reader.for_each(|bytes| {
-            if !bytes.starts_with(SEGMENT_MARKER) {
+            if !bytes.starts_with(FILE_MARKER) {
                 load(codec::decode_record(bytes));
             }
         })
@@ -143,9 +144,11 @@ fn load_records(reader: &SnapshotReader) -> io::Result<AppliedState> {
 pub(crate) fn begin_backup(
     applied_state: &AppliedState,
     file: &Path,
+    secret: Option<&Secret>,
     pause: impl FnMut(),
 ) -> io::Result<SnapshotWriter> {
-    let mut writer = storage::snapshots::create_file(file, header(applied_state, true)?).map_err(io_error)?;
+    let header = header(applied_state, true)?;
+    let mut writer = storage::snapshots::create_file(file, header, secret.map(Secret::bytes)).map_err(io_error)?;
     write_records(applied_state, &mut writer, pause).map(|()| writer)
 }
 

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
-use booking::limits::LEAP_MS;
+use booking::limits::{DATE_MISMATCH_MS, LEAP_MS};
 
 use crate::runtime::sync::lock;
 
@@ -245,6 +245,22 @@ impl ClusterTime {
         }
         estimate.last_stamp_ms = estimate.last_stamp_ms.max(estimate.time_us / 1_000);
         Some(estimate.last_stamp_ms)
+    }
+
+    /// Whether every known clock denies the date of an entry with this stamp. One clock is enough to confirm it, but it
+    /// takes a majority to deny it: `None` until this leader has heard one or the other.
+    pub fn is_date_mismatch(&self, stamp_ms: u64, voters: &[u64], me: u64) -> Option<bool> {
+        let at_ms = stamp_ms.saturating_add_signed(self.offset_ms());
+        let confirms = |wall_ms: u64| wall_ms.abs_diff(at_ms) <= DATE_MISMATCH_MS;
+        let wall_ms = self.clock.wall_ms();
+        if confirms(wall_ms) {
+            return Some(false);
+        }
+        let clocks = lock(&self.inner).wall_clocks(voters, me, (wall_ms, self.clock.boot_ms()), SAMPLE_AGE_MAX_MS);
+        if clocks.iter().any(|(_, wall_ms)| confirms(*wall_ms)) {
+            return Some(false);
+        }
+        (clocks.len() > voters.len() / 2).then_some(true)
     }
 
     /// The estimated cluster time. Use it only to schedule work: the booking rules use the stamps in the log.

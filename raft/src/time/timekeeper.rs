@@ -91,12 +91,13 @@ impl TimeCondition {
                 "on-sales open late until it catches up, within a minute; if it does not, run `usher cluster time`"
             }
             Self::Leap(_) => {
-                "if the clocks are wrong, correct them now, because Usher follows them after five minutes unless that \
-                    ends a sale or a reservation; if it was switched off for that long, confirm the date with `usher \
-                    cluster time`"
+                "nothing is sold unless one clock agrees with cluster time. If the clocks are wrong, correct them now, \
+                    because Usher follows them after five minutes unless that ends a sale or a reservation; if it was \
+                    switched off for that long, confirm the date with `usher cluster time`"
             }
             Self::Ahead(_) => {
-                "sales open and close early: if the clocks are right, set the time back with `usher cluster time`"
+                "sales open and close early, and stop if every clock is more than a day behind: if the clocks are \
+                    right, set the time back with `usher cluster time`"
             }
             Self::Undecided => "start all nodes, and run an NTP client (chrony, systemd-timesyncd) on each",
         })

@@ -9,7 +9,7 @@ use raft::{Cluster, Dependencies, Error, Options};
 use storage::{Disk, MemDisk};
 
 use crate::files::{path, wait_until_replicated};
-use crate::harness::{Harness, address, stable_leader, wait_for};
+use crate::harness::{Harness, address, restore, stable_leader, wait_for};
 
 fn eager(options: &mut Options) {
     stable_leader(options);
@@ -63,8 +63,7 @@ async fn a_backup_has_the_archive_and_a_lost_segment_is_reported() {
     let segment = fill_segment(&h).await;
     let missing_from_backup = async |name| {
         let file = folder.path().join(name);
-        Box::pin(h.node(0).backup(&file)).await.unwrap();
-        raft::count_missing_segments(&storage::snapshots::open_file(&file).unwrap()).unwrap()
+        Box::pin(h.node(0).backup(&file)).await.unwrap().1.segments
     };
     assert_eq!(Box::pin(missing_from_backup("whole")).await, 0);
     assert!(h.disks[0].flip_bit(&path(&segment.file), 20, 1));
@@ -74,7 +73,7 @@ async fn a_backup_has_the_archive_and_a_lost_segment_is_reported() {
     h.join(1).await;
 
     let disk: Arc<dyn Disk> = Arc::new(MemDisk::new());
-    raft::restore(&disk, &folder.path().join("whole"), &address(0).to_string(), "http://new").unwrap();
+    restore(&disk, &folder.path().join("whole")).unwrap();
     let (options, dependencies) = (h.options(0), Dependencies { disk, ..h.dependencies(0) });
     h.shutdown().await;
     let restored = Cluster::start(options, dependencies).await.unwrap();

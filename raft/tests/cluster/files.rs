@@ -1,16 +1,17 @@
 //! Replication of the files that the state refers to. A majority stores a file before the upload returns, the other
 //! nodes fetch it soon after, and a lost copy is fetched again.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use booking::catalogue::images::ImageFile;
 use booking::command::{Actor, AddImage, Command, Idempotency, Request};
 use booking::ids::{ImageId, OrganizationId};
 use bytes::Bytes;
-use raft::{Error, FILE_BYTES_MAX, FileHash, Role};
+use raft::{Error, FILE_BYTES_MAX, FileHash, MissingFiles, Role};
 use storage::{Disk, MemDisk};
 
-use crate::harness::{Harness, address, wait_for};
+use crate::harness::{Harness, address, restore, wait_for};
 
 const SHOP: u128 = 1;
 
@@ -170,5 +171,25 @@ async fn a_node_gets_no_vote_until_it_has_the_pictures() {
     h.disks[1].set_capacity(None);
     wait_until_replicated(&h, &hash).await;
     h.node(0).promote(id).await.unwrap();
+    h.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_backup_has_the_pictures_counts_a_lost_one_and_leaves_room_for_the_log() {
+    let (h, folder) = (Harness::unjoined(1, |_| {}).await, tempfile::tempdir().unwrap());
+    h.node(0).initialize().await.unwrap();
+    h.make_organization(0, SHOP).await.unwrap();
+    let (kept, lost) = (add_image(&h, 0, 1).await, add_image(&h, 0, 2).await);
+    h.disks[0].remove(&path(&lost)).unwrap();
+    let file = folder.path().join("backup");
+    let (_, missing) = Box::pin(h.node(0).backup(&file)).await.unwrap();
+    assert_eq!(missing, MissingFiles { segments: 0, pictures: 1 });
+    let disk = MemDisk::new();
+    restore(&(Arc::new(disk.clone()) as _), &file).unwrap();
+    assert!(has_file(&disk, &kept));
+
+    h.disks[0].set_capacity(Some(storage::FREE_BYTES_MIN));
+    let refused = Box::pin(h.node(0).backup(&folder.path().join("another"))).await.unwrap_err();
+    assert!(raft::is_disk_full(&refused.to_string()), "{refused}");
     h.shutdown().await;
 }

@@ -112,7 +112,7 @@ impl Harness {
     }
 
     pub(crate) fn options(&self, i: usize) -> Options {
-        let secret = Secret::new(b"a secret of the tests").unwrap();
+        let secret = secret();
         let mut options = Options::new(
             address(i),
             &address(i).to_string(),
@@ -236,4 +236,15 @@ pub(crate) fn make_organization(n: u128) -> Request {
         }),
         origin: None,
     }
+}
+
+pub(crate) fn secret() -> Secret {
+    Secret::new(b"a secret of the tests").unwrap()
+}
+
+/// Creates a cluster of one node from a backup file.
+pub(crate) fn restore(disk: &Arc<dyn storage::Disk>, file: &std::path::Path) -> Result<raft::Restored, Error> {
+    let backup = storage::snapshots::open_file(file).unwrap().with_secrets(&[secret().bytes()]);
+    raft::unpack_files(&backup, disk)?;
+    raft::DetachedState::read(&backup)?.restore(Vec::new(), disk, &address(0).to_string(), "http://new")
 }

@@ -8,7 +8,7 @@ use booking::{Command, Request};
 use raft::{Cluster, Dependencies, Error, Role};
 use storage::{Keep, MemDisk, OsDisk};
 
-use crate::harness::{Harness, address, make_organization, stable_leader, wait_for};
+use crate::harness::{Harness, address, make_organization, restore, secret, stable_leader, wait_for};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_power_cut_of_all_nodes_loses_nothing_acknowledged() {
@@ -114,17 +114,17 @@ async fn last_surviving_node_is_recovered_into_a_new_cluster() {
     }
     let surviving_disk: Arc<dyn storage::Disk> = Arc::new(h.disks[2].clone());
     let file = |name: &str| folder.path().join(name);
-    let committed = raft::recover(&surviving_disk, None, &file("certain"), false).unwrap();
+    let committed = raft::recover(&surviving_disk, None, &file("certain"), &secret(), false).unwrap();
     assert!(committed.index + committed.unconfirmed >= index && committed.index + 2 >= index, "{committed:?}, {index}");
-    let all = raft::recover(&surviving_disk, None, &file("all"), true).unwrap();
+    let all = raft::recover(&surviving_disk, None, &file("all"), &secret(), true).unwrap();
     assert_eq!((all.index, all.damaged), (committed.index + committed.unconfirmed, None));
     assert!(matches!(
-        raft::recover(&(Arc::new(MemDisk::new()) as _), None, &file("none"), true),
+        raft::recover(&(Arc::new(MemDisk::new()) as _), None, &file("none"), &secret(), true),
         Err(Error::NotJoined)
     ));
 
     let disk: Arc<dyn storage::Disk> = Arc::new(MemDisk::new());
-    raft::restore(&disk, &file("all"), &address(0).to_string(), "http://new").unwrap();
+    restore(&disk, &file("all")).unwrap();
     let node = Cluster::start(h.options(0), Dependencies { disk, ..h.dependencies(0) }).await.unwrap();
     for n in 1..=301 {
         assert!(node.propose(OrganizationId(n), make_organization(n)).await.unwrap().replayed, "{n} was acknowledged");
@@ -136,7 +136,7 @@ async fn last_surviving_node_is_recovered_into_a_new_cluster() {
     for name in log.iter().filter(|name| !name.starts_with("spare")) {
         storage::Disk::remove(&h.disks[2], &format!("log/{name}")).unwrap();
     }
-    let rest = raft::recover(&surviving_disk, None, &file("rest"), true).unwrap();
+    let rest = raft::recover(&surviving_disk, None, &file("rest"), &secret(), true).unwrap();
     assert!(rest.damaged.is_some() && rest.index > 0 && rest.index < index, "{rest:?}");
 }
 
@@ -284,7 +284,7 @@ async fn node_starts_from_its_cache_and_from_a_backup() {
     }
     let digest = node.digest(None).await.unwrap().unwrap();
     let backup = folder.path().join("backup");
-    assert!(Box::pin(node.backup(&backup)).await.unwrap() >= 40);
+    assert!(Box::pin(node.backup(&backup)).await.unwrap().0 >= 40);
     wait_for("the copy", || (node.metrics().copied == node.applied()).then_some(())).await;
     node.shutdown().await;
     drop(node);
@@ -300,10 +300,9 @@ async fn node_starts_from_its_cache_and_from_a_backup() {
     let epoch = 1;
     let disk = MemDisk::new();
     let shared: Arc<dyn storage::Disk> = Arc::new(disk.clone());
-    let here = address(0).to_string();
-    let restored = raft::restore(&shared, &backup, &here, "http://new").unwrap();
+    let restored = restore(&shared, &backup).unwrap();
     assert_eq!(restored.epoch, epoch + 1);
-    assert!(raft::restore(&shared, &backup, &here, "http://new").is_err(), "the disk belongs to a cluster now");
+    assert!(restore(&shared, &backup).is_err(), "the disk belongs to a cluster now");
     let node = Cluster::start(h.options(0), Dependencies { disk: shared, ..h.dependencies(0) }).await.unwrap();
     node.propose(None, make_organization(41)).await.unwrap();
     assert_eq!(node.state().organizations().count(), 41);

@@ -8,12 +8,16 @@
 //! ```
 //!
 //! The flags have their own checksum, so that a receiver can set one in a file that it received as raw bytes.
+//!
+//! Only a backup file has format 2, in which each block is encrypted after it is compressed. Its checksums can be
+//! verified without the secret.
 
 use std::io;
 use std::sync::Arc;
 
 use super::{SnapshotHeader, Snapshots};
 use crate::disk::{Disk, DiskFile};
+use crate::encryption::{decrypt, encrypt};
 use crate::error::Error;
 use crate::fields::{FieldReader, put_length_prefixed};
 use crate::log::LogId;
@@ -22,6 +26,7 @@ use crate::log::LogId;
 pub const RECORD_BYTES_MAX: usize = 64 << 20;
 const MAGIC: &[u8; 8] = b"USHRSNAP";
 const FORMAT: u32 = 1;
+pub(super) const ENCRYPTED_FORMAT: u32 = 2;
 const PREAMBLE_BYTES: usize = 16;
 /// A block is compressed and written once its records reach this size.
 const BLOCK_BYTES: usize = 256 << 10;
@@ -37,8 +42,13 @@ fn preamble(received: bool) -> Vec<u8> {
     bytes
 }
 
-fn encode_header(header: &SnapshotHeader) -> Vec<u8> {
-    let mut body = FORMAT.to_le_bytes().to_vec();
+/// An encrypted block opens only at its own place in a backup of the same state.
+fn block_name(header: &SnapshotHeader, offset: u64) -> String {
+    format!("{:032x}/{offset}", header.digest)
+}
+
+fn encode_header(header: &SnapshotHeader, format: u32) -> Vec<u8> {
+    let mut body = format.to_le_bytes().to_vec();
     for number in [header.last.term, header.last.node, header.last.index] {
         body.extend_from_slice(&number.to_le_bytes());
     }
@@ -59,6 +69,7 @@ pub struct SnapshotWriter {
     path: String,
     header: SnapshotHeader,
     snapshots: Option<Snapshots>,
+    secret: Option<Arc<[u8]>>,
     offset: u64,
     checksum: crc32fast::Hasher,
     block: Vec<u8>,
@@ -74,6 +85,7 @@ impl SnapshotWriter {
         path: &str,
         header: SnapshotHeader,
         snapshots: Option<Snapshots>,
+        secret: Option<&[u8]>,
     ) -> Result<Self, Error> {
         if header.extra.len() > EXTRA_BYTES_MAX {
             return Err(io::Error::new(io::ErrorKind::InvalidInput, "the snapshot's header is too long").into());
@@ -81,7 +93,7 @@ impl SnapshotWriter {
         let file = disk.open(temp_path, true)?;
         file.set_len(0)?;
         file.write_at(0, &preamble(header.received))?;
-        let head = encode_header(&header);
+        let head = encode_header(&header, if secret.is_some() { ENCRYPTED_FORMAT } else { FORMAT });
         let mut writer = Self {
             disk,
             file,
@@ -89,6 +101,7 @@ impl SnapshotWriter {
             path: path.to_owned(),
             header,
             snapshots,
+            secret: secret.map(Arc::from),
             offset: PREAMBLE_BYTES as u64,
             checksum: crc32fast::Hasher::new(),
             block: Vec::new(),
@@ -121,7 +134,10 @@ impl SnapshotWriter {
         if self.block.is_empty() {
             return Ok(());
         }
-        let stored = lz4_flex::block::compress(&self.block);
+        let mut stored = lz4_flex::block::compress(&self.block);
+        if let Some(secret) = &self.secret {
+            stored = encrypt(secret, &block_name(&self.header, self.offset), stored)?;
+        }
         let mut bytes = Vec::with_capacity(stored.len() + 12);
         bytes.extend_from_slice(&(self.block.len() as u32).to_le_bytes());
         bytes.extend_from_slice(&(stored.len() as u32).to_le_bytes());
@@ -183,6 +199,9 @@ pub struct SnapshotReader {
     len: u64,
     first_block: u64,
     checksum: u32,
+    is_encrypted: bool,
+    /// Those of which one may decrypt the file.
+    secrets: Vec<Arc<[u8]>>,
 }
 
 impl std::fmt::Debug for SnapshotReader {
@@ -196,6 +215,10 @@ impl std::fmt::Debug for SnapshotReader {
 
 impl SnapshotReader {
     pub(super) fn open(disk: &dyn Disk, path: &str, check: bool) -> Result<Self, Error> {
+        Self::open_up_to(disk, path, check, FORMAT)
+    }
+
+    pub(super) fn open_up_to(disk: &dyn Disk, path: &str, check: bool, format_max: u32) -> Result<Self, Error> {
         let file: Arc<dyn DiskFile> = Arc::from(disk.read(path)?);
         let damaged = |what, offset| Error::damaged(what, path, offset);
         let len = file.len()?;
@@ -217,11 +240,12 @@ impl SnapshotReader {
         }
         let mut head = vec![0; head_bytes];
         file.read_exact_at(PREAMBLE_BYTES as u64, &mut head)?;
-        let header = read_header(&head, received, path)?;
+        let (header, format) = read_header(&head, received, path, format_max)?;
         let mut checksum = [0; 4];
         file.read_exact_at(len - 4, &mut checksum)?;
         let checksum = u32::from_le_bytes(checksum);
-        let reader = Self { file, path: path.to_owned(), header, len, first_block, checksum };
+        let (path, is_encrypted) = (path.to_owned(), format == ENCRYPTED_FORMAT);
+        let reader = Self { file, path, header, len, first_block, checksum, is_encrypted, secrets: Vec::new() };
         if check {
             reader.check()?;
         }
@@ -246,6 +270,23 @@ impl SnapshotReader {
             offset += part.len() as u64;
         }
         if hasher.finalize() == self.checksum { Ok(()) } else { Err(self.damaged("the checksum is wrong", end)) }
+    }
+
+    pub fn is_encrypted(&self) -> bool {
+        self.is_encrypted
+    }
+
+    /// Reading an encrypted file fails with [`Error::Encrypted`] unless one of these secrets is the right one.
+    #[must_use]
+    pub fn with_secrets(self, secrets: &[&[u8]]) -> Self {
+        Self { secrets: secrets.iter().copied().map(Arc::from).collect(), ..self }
+    }
+
+    fn decrypt_block(&self, offset: u64, stored: &[u8]) -> Result<Vec<u8>, Error> {
+        let name = block_name(&self.header, offset);
+        let decrypted =
+            self.secrets.iter().find_map(|secret| Some(decrypt(secret, &name, &mut stored.to_vec())?.to_vec()));
+        decrypted.ok_or_else(|| Error::Encrypted { file: self.path.clone() })
     }
 
     pub fn header(&self) -> &SnapshotHeader {
@@ -298,9 +339,11 @@ impl SnapshotReader {
             stored.resize(stored_len as usize, 0);
             raw.resize(raw_len as usize, 0);
             self.read_part(offset, &mut stored)?;
-            if crc32fast::hash(&stored) != checksum
-                || lz4_flex::block::decompress_into(&stored, &mut raw).ok() != Some(raw.len())
-            {
+            let is_intact = crc32fast::hash(&stored) == checksum;
+            if is_intact && self.is_encrypted {
+                stored = self.decrypt_block(block, &stored)?;
+            }
+            if !is_intact || lz4_flex::block::decompress_into(&stored, &mut raw).ok() != Some(raw.len()) {
                 return Err(self.damaged("a block is damaged", block));
             }
             let mut fields = FieldReader(&raw);
@@ -335,7 +378,8 @@ pub(super) fn mark_received(file: &dyn DiskFile) -> io::Result<()> {
     file.write_at(0, &preamble(true))
 }
 
-fn read_header(head: &[u8], received: bool, path: &str) -> Result<SnapshotHeader, Error> {
+/// Returns the header and the file's format.
+fn read_header(head: &[u8], received: bool, path: &str, format_max: u32) -> Result<(SnapshotHeader, u32), Error> {
     let damaged = || Error::damaged("the header is damaged", path, PREAMBLE_BYTES as u64);
     let (checked, checksum) = head.split_last_chunk::<4>().ok_or_else(damaged)?;
     if crc32fast::hash(checked) != u32::from_le_bytes(*checksum) {
@@ -343,12 +387,12 @@ fn read_header(head: &[u8], received: bool, path: &str) -> Result<SnapshotHeader
     }
     let mut fields = FieldReader(FieldReader(checked).length_prefixed().ok_or_else(damaged)?);
     let format = fields.u32().ok_or_else(damaged)?;
-    if format != FORMAT {
-        return Err(Error::Format { file: path.to_owned(), found: format, known: FORMAT });
+    if !(FORMAT..=format_max).contains(&format) {
+        return Err(Error::Format { file: path.to_owned(), found: format, known: format_max });
     }
     let mut read = || {
         let last = LogId { term: fields.u64()?, node: fields.u64()?, index: fields.u64()? };
         Some(SnapshotHeader { last, digest: fields.u128()?, extra: fields.length_prefixed()?.to_vec(), received })
     };
-    read().ok_or_else(damaged)
+    Ok((read().ok_or_else(damaged)?, format))
 }

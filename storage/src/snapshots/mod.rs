@@ -78,7 +78,14 @@ impl Snapshots {
     pub fn begin(&self, header: SnapshotHeader) -> Result<SnapshotWriter, Error> {
         let name = name_of(header.last);
         let temp_name = format!("{name}.tmp");
-        SnapshotWriter::create(Arc::clone(&self.disk), &path(&temp_name), &path(&name), header, Some(self.clone()))
+        SnapshotWriter::create(
+            Arc::clone(&self.disk),
+            &path(&temp_name),
+            &path(&name),
+            header,
+            Some(self.clone()),
+            None,
+        )
     }
 
     /// The newest intact snapshot. Damaged ones are skipped with a warning, and `start` decides from the log's purge
@@ -199,11 +206,12 @@ fn split_path(path: &Path) -> Result<(OsDisk, String), Error> {
 /// Opens and verifies a snapshot file at any path, such as a backup.
 pub fn open_file(path: &Path) -> Result<SnapshotReader, Error> {
     let (disk, name) = split_path(path)?;
-    SnapshotReader::open(&disk, &name, true)
+    SnapshotReader::open_up_to(&disk, &name, true, file::ENCRYPTED_FORMAT)
 }
 
 /// Starts writing a snapshot file at any path, such as a backup. The file appears under its name once it is finished.
-pub fn create_file(path: &Path, header: SnapshotHeader) -> Result<SnapshotWriter, Error> {
+/// With a secret, it is encrypted.
+pub fn create_file(path: &Path, header: SnapshotHeader, secret: Option<&[u8]>) -> Result<SnapshotWriter, Error> {
     let (disk, name) = split_path(path)?;
-    SnapshotWriter::create(Arc::new(disk), &format!("{name}.tmp"), &name, header, None)
+    SnapshotWriter::create(Arc::new(disk), &format!("{name}.tmp"), &name, header, None, secret)
 }

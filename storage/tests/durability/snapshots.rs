@@ -225,7 +225,7 @@ fn corrupt_transfer_is_rejected_and_restarted() {
 fn backup_can_be_written_to_any_path() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("backup.usher");
-    let mut writer = snapshots::create_file(&path, header(7)).unwrap();
+    let mut writer = snapshots::create_file(&path, header(7), None).unwrap();
     for record in records(7) {
         writer.write_record(&record).unwrap();
     }
@@ -240,13 +240,35 @@ fn backup_can_be_written_to_any_path() {
     assert!(matches!(snapshots::open_file(&path), Err(Error::Damaged { .. })));
 }
 
+#[test]
+fn an_encrypted_backup_is_verified_without_its_secret_and_read_only_with_it() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("backup.usher");
+    let all = [b"Ada Quillfeather".to_vec(), vec![1; 300_000], vec![2; 300_000]];
+    let mut writer = snapshots::create_file(&path, header(7), Some(b"right")).unwrap();
+    all.iter().for_each(|record| writer.write_record(record).unwrap());
+    assert!(writer.finish(|_| true).unwrap());
+    let bytes = fs::read(&path).unwrap();
+    assert!(!String::from_utf8_lossy(&bytes).contains("Quill") && bytes.len() < 10_000, "{} bytes", bytes.len());
+
+    let reader = snapshots::open_file(&path).unwrap();
+    assert_eq!((reader.header(), reader.is_encrypted()), (&header(7), true));
+    assert!(matches!(read(&reader), Err(Error::Encrypted { .. })));
+    assert!(matches!(read(&reader.clone().with_secrets(&[b"wrong"])), Err(Error::Encrypted { .. })));
+    assert_eq!(read(&reader.with_secrets(&[b"wrong", b"right"])).unwrap(), all);
+
+    let mut received = open(&MemDisk::new()).receive("7-3", bytes.len() as u64).unwrap();
+    received.write_raw(0, &bytes).unwrap();
+    assert!(matches!(received.finish(), Err(Error::Format { .. })), "a node could not start from it");
+}
+
 /// The manual tells operators to store a backup with mode 400. Root can write to any file, so the reading thread drops
 /// its capabilities.
 #[test]
 fn read_only_backup_can_be_opened() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("usher.backup");
-    let mut writer = snapshots::create_file(&path, header(9)).unwrap();
+    let mut writer = snapshots::create_file(&path, header(9), None).unwrap();
     for record in records(9) {
         writer.write_record(&record).unwrap();
     }

@@ -40,8 +40,9 @@ async fn cluster_is_recovered_from_one_node() {
     // The manual recommends mode 400 for backups, so restoring must work from a read-only file.
     set_permissions(&all, Permissions::from_mode(0o400)).unwrap();
     let config = cluster.node(4).config.to_str().unwrap().to_owned();
-    cluster.cli_ok(4, &["cluster", "restore", "--from", &all, "--config", &config]).await;
+    cluster.cli_ok(4, &["cluster", "restore", "--from", &all, "--config", &config, "--closed"]).await;
     cluster.restart(4).await;
+    cluster.cli_ok(4, &["backup", "open-sales"]).await;
     cluster.node(5).start();
     cluster.node(5).wait_for_ok("/healthz", WAIT_TIMEOUT).await;
     cluster.join(4, 5).await;

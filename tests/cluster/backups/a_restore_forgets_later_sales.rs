@@ -49,6 +49,17 @@ async fn open_house(cluster: &mut Cluster) -> SalesFixture {
     stage
 }
 
+fn pictures(cluster: &Cluster) -> usize {
+    std::fs::read_dir(cluster.nodes[0].data.join("files")).unwrap().count()
+}
+
+/// Returns the number of its files.
+async fn upload_poster(cluster: &mut Cluster) -> usize {
+    let upload = Call::new("POST", "/api/v1/images").header("content-type", "image/webp").bytes(POSTER.to_vec());
+    cluster.call_as_staff(upload).await.expect(201);
+    pictures(cluster)
+}
+
 async fn verdict(cluster: &mut Cluster, stage: &SalesFixture, sale: &Sale) -> String {
     let scan = Call::post(&format!("/api/v1/showtimes/{}/scans", stage.showtimes[0]), &json!({ "code": sale.code }));
     text(&cluster.call_as_staff(scan).await.expect(200), "verdict")
@@ -73,10 +84,8 @@ async fn from_the_continuous_backup() {
     provider.start(&[cluster.node(1).http]).await;
     let (stage, config) = (open_house(&mut cluster).await, cluster.node(1).config.to_str().unwrap().to_owned());
     assert!(doctor_on_backup(&cluster, &config).await.contains("no continuous backup"));
-    let upload = Call::new("POST", "/api/v1/images").header("content-type", "image/webp").bytes(POSTER.to_vec());
-    cluster.call_as_staff(upload).await.expect(201);
-    let pictures = |cluster: &Cluster| std::fs::read_dir(cluster.nodes[0].data.join("files")).unwrap().count();
-    let (key_file, picture_files) = (target.set_up(&mut cluster).await, pictures(&cluster));
+    let picture_files = upload_poster(&mut cluster).await;
+    let key_file = target.set_up(&mut cluster).await;
     let kept = buy(&mut cluster, &stage, 0, "Ada").await;
     backups::wait_until_shipped(&mut cluster).await;
     let moment = text(&cluster.cli_ok(1, &target.command("list", &["--recovery-key-file", &key_file])).await[0], "to");
@@ -134,8 +143,10 @@ async fn from_a_backup_file() {
     provider.start(&[cluster.node(1).http]).await;
     let (stage, config) = (open_house(&mut cluster).await, cluster.node(1).config.to_str().unwrap().to_owned());
     let refunded = buy(&mut cluster, &stage, 0, "Ada").await;
+    let picture_files = upload_poster(&mut cluster).await;
     let (file, secret) = (cluster.folder().join("file.backup"), cluster.folder().join("cluster.secret"));
-    cluster.cli_ok(1, &["cluster", "backup", file.to_str().unwrap()]).await;
+    assert_eq!(cluster.cli_ok(1, &["cluster", "backup", file.to_str().unwrap()]).await["encrypted"], true);
+    assert!(!String::from_utf8_lossy(&std::fs::read(&file).unwrap()).contains("buyer@"));
     let lost = buy(&mut cluster, &stage, 10, "Grace").await;
     let [refunded_path, lost_path] =
         [&refunded, &lost].map(|sale| format!("/api/v1/orders/{}", text(&sale.order, "id")));
@@ -149,10 +160,17 @@ async fn from_a_backup_file() {
 
     let restore = ["cluster", "restore", "--from", file.to_str().unwrap(), "--config", &config];
     write_private_file(&secret, "a-secret-that-was-made-for-the-new-machine");
-    assert!(refusal(&cluster, &restore).await.contains("is not the secret of this backup"));
+    for more in [&[][..], &["--other-secret"]] {
+        assert!(refusal(&cluster, &[&restore, more].concat()).await.contains("is not the secret of this backup"));
+    }
     write_private_file(&secret, &right_secret);
-    assert_eq!(cluster.cli_ok(1, &restore).await["messages_set_aside"], 2, "the tickets and the invoice");
+    let restored = cluster.cli_ok(1, &restore).await;
+    assert_eq!(restored["messages_set_aside"], 2, "the tickets and the invoice");
+    assert_eq!((&restored["missing_files"], pictures(&cluster)), (&json!(0), picture_files));
     cluster.restart(1).await;
+    let lost_seat = hold(&stage.showtimes[0], &[&stage.places[10]], &unique_key());
+    assert_eq!(cluster.call(1, &lost_seat).await.unwrap().expect(409)["reason"], "sales-closed");
+    cluster.cli_ok(1, &["backup", "open-sales"]).await;
     assert_eq!(verdict(&mut cluster, &stage, &lost).await, "issued_after_backup");
     assert_ne!(buy(&mut cluster, &stage, 20, "Edith").await.invoice["number"], lost.invoice["number"]);
     assert_eq!(cluster.cli_ok(1, &["backup", "send-set-aside"]).await["queued"], 2);

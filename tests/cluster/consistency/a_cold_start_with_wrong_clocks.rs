@@ -60,6 +60,21 @@ async fn is_reported_and_corrected() {
     await_condition(&cluster, "leap", WAIT_TIMEOUT).await;
     cluster.call(1, &place(0)).await.unwrap().expect(201);
 
+    // After four weeks, the very first request is refused. Sales go on as soon as one clock is back at the old date.
+    cluster.nodes.iter_mut().for_each(Node::kill);
+    clocks.iter().for_each(|clock| clock.jump(28 * DAY_S));
+    cluster.nodes.iter_mut().for_each(Node::start);
+    let answer = async || cluster.call(2, &place(3)).await.ok().filter(|response| response.status < 500);
+    let refused = until("a node answers", WAIT_TIMEOUT, answer).await.expect(409);
+    assert_eq!(json!([refused["code"], refused["reason"]]), json!(["not-on-sale", "date-mismatch"]));
+    cluster.settle().await;
+    let page = cluster.call(1, &Call::get("/").header("accept", "text/html")).await.unwrap().body;
+    assert!(String::from_utf8_lossy(&page).contains(r#"<meta name="usher-closed" content="date">"#));
+    let follower = cluster.leader().await % 3;
+    clocks[follower].jump(0);
+    let sold = async || cluster.call(2, &place(3)).await.ok().filter(|response| response.status == 201);
+    until("sales go on", WAIT_TIMEOUT, sold).await;
+
     // After a power cut of three hours, NTP corrects two of the clocks only once the cluster runs.
     cold_start(&mut cluster, &clocks, [0, 0, -300 * DAY_S]).await;
     let held = cluster.call(1, &place(1)).await.unwrap().expect(201);
@@ -77,9 +92,9 @@ async fn is_reported_and_corrected() {
     for clock in &clocks {
         clock.jump(0);
     }
-    assert_eq!(cluster.call(1, &place(2)).await.unwrap().code(), "not-on-sale");
     let preview = await_condition(&cluster, "ahead", WAIT_TIMEOUT).await;
-    assert_eq!(preview["effects"]["deadlines_moved"], 2, "{preview}");
+    assert_eq!(cluster.call(1, &place(2)).await.unwrap().expect(409)["reason"], "date-mismatch");
+    assert_eq!(preview["effects"]["deadlines_moved"], 3, "{preview}");
     assert_reported(&mut cluster, "cluster time is 4000 d ahead of the clocks").await;
 
     let outdated = Call::new("PUT", "/api/v1/cluster/time").json(&json!({ "change_ms": -1_000_000 }));
@@ -116,5 +131,6 @@ async fn a_released_backup_from_the_future_is_set_back() {
     // The fixture's sale opens on the day it was recorded.
     released.set_clock_days(0);
     set_time(&cluster).await;
+    cluster.cli_ok(1, &["backup", "open-sales"]).await;
     released.assert_can_sell(&cluster, 1).await;
 }

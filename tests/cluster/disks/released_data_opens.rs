@@ -95,6 +95,7 @@ async fn the_backup() {
         let released = ReleaseFixture::open(&commit);
         let setup = released.configure(Setup::nodes(1), 1);
         let cluster = Cluster::start_from_data(setup, &released.operator_key, |node| released.restore_to(node)).await;
+        cluster.cli_ok(1, &["backup", "open-sales"]).await;
         released.assert_responses_match(&cluster, 1).await;
         released.assert_can_sell(&cluster, 1).await;
         released.assert_ledger_matches_orders(&cluster, 1).await;

@@ -113,8 +113,8 @@ async fn node_by_node_until_the_date_has_passed() {
     if lacks(&[Need::Tool("faketime")]) {
         return;
     }
-    let clock = WallClock::new();
-    let setup = (1..=3).fold(Setup::nodes(3), |setup, node| {
+    let clocks = [(); 3].map(|()| WallClock::new());
+    let setup = (1..).zip(&clocks).fold(Setup::nodes(3), |setup, (node, clock)| {
         clock.environment().into_iter().fold(setup, |setup, (name, value)| setup.env(node, name, value))
     });
     let mut cluster = Cluster::start(setup).await;
@@ -178,13 +178,18 @@ async fn node_by_node_until_the_date_has_passed() {
     let created = shop.cluster.call_as_staff(Call::post("/api/v1/keys", &key_request)).await.expect(201);
     let first_key = std::mem::replace(&mut shop.cluster.key, text(&created, "secret"));
 
-    clock.jump(80 * 366 * 86_400);
+    clocks.iter().for_each(|clock| clock.jump(80 * 366 * 86_400));
     for sold in &shop.sold {
         let (opens, admits) = are_new(sold);
         shop.assert_validity(sold, &all, Validity { opens, admits }).await;
     }
     let refused = shop.send_with_retries(1, &Call::get("/api/v1/keys").bearer(&first_key)).await;
     assert_eq!(refused.status, 401, "{}", refused.summary());
-    shop.sell(&all).await;
+    // Nothing is sold until one clock agrees with cluster time again.
+    clocks[2].jump(0);
+    let held = || hold(&shop.stage.showtimes[0], &[shop.stage.places.last().unwrap()], &unique_key());
+    let sells = async || (shop.send_with_retries(1, &held()).await.status == 201).then_some(());
+    until("the leader has heard that clock", WAIT_TIMEOUT, sells).await;
+    shop.sell(&[1, 2]).await;
     shop.cluster.settle().await;
 }

@@ -313,7 +313,7 @@ pub(crate) fn records(bytes: &[u8]) {
         extra: raft::fuzz::empty_membership(),
         received: false,
     };
-    let mut writer = storage::snapshots::create_file(&file, header).unwrap();
+    let mut writer = storage::snapshots::create_file(&file, header, None).unwrap();
     for record in &all {
         writer.write_record(record).unwrap();
     }

@@ -82,12 +82,14 @@ impl Script {
             ClockFault::MajorityAhead => {
                 self.power_cut(0, 0, 40 * DAY_MS, &[]).await;
                 self.stays_right(LEAP_WAIT).await?;
+                self.hold(HOLD).await?;
             }
             ClockFault::AllAhead => self.all_ahead().await?,
             ClockFault::Summer => {
                 self.power_cut(90 * DAY_MS, 0, 0, &[]).await;
-                self.hold(HOLD).await?;
+                self.sells_nothing().await?;
                 self.becomes_right(LEAP_WAIT).await?;
+                self.hold(HOLD).await?;
             }
         }
         self.workload.faults_ended.store(true, std::sync::atomic::Ordering::Relaxed);
@@ -117,6 +119,7 @@ impl Script {
         self.power_cut(3 * HOUR_MS, -300 * DAY_MS, 0, &[late]).await;
         self.propose(Command::Tick).await?;
         self.stays_right(MINUTE).await?;
+        self.hold(HOLD).await?;
         self.machines.start(late).await;
         Ok(())
     }
@@ -140,10 +143,11 @@ impl Script {
         self.power_cut(0, 40 * DAY_MS, 40 * DAY_MS, &[]).await;
         self.stays_right(LEAP_WAIT).await?;
         require(self.is_held(RESERVATION), || "the reservation has ended".to_owned())?;
+        self.sells_nothing().await?;
 
         self.set_time(40 * DAY_MS).await?;
-        self.set_clocks(0, 0);
         self.hold(HOLD).await?;
+        self.set_clocks(0, 0);
         self.set_time(-40 * DAY_MS).await?;
         // The stamps in the log must not take the time forward again, whoever leads next.
         self.power_cut(0, 0, 0, &[]).await;
@@ -219,6 +223,12 @@ impl Script {
             beneficiary: Added(None),
         };
         self.propose(Command::PlaceHold(hold)).await
+    }
+
+    async fn sells_nothing(&mut self) -> Result<(), String> {
+        let outcome = self.hold(HoldId(3)).await;
+        let is_refused = outcome.as_ref().is_err_and(|why| why.ends_with("Conflicting(DateMismatch)"));
+        require(is_refused, || format!("a hold under a date that every clock denies ended as {outcome:?}"))
     }
 
     async fn set_time(&mut self, by_ms: i64) -> Result<(), String> {

@@ -1,4 +1,5 @@
-//! A member for each round, who joins with a ticket, drinks and a donation, and then pays the member's price.
+//! A member for each round, who joins with a ticket, drinks and a donation, pays the member's price, and
+//! gains a household.
 
 use serde_json::{Value, json};
 
@@ -6,7 +7,7 @@ use tests::fixture::text;
 use tests::harness::Cluster;
 use tests::http::Call;
 
-use super::{Records, cash_sale, euros, oldest_node};
+use super::{Records, cash_sale, euros};
 
 impl Records {
     pub(super) async fn add_member(&mut self, cluster: &Cluster, through: usize) {
@@ -18,8 +19,10 @@ impl Records {
         };
         let name = format!("Round {round}");
 
-        let scheme = json!({ "name": name, "price": euros(3_000), "discount": { "basis_points": 2_000 } });
+        let scheme =
+            json!({ "name": name, "price": euros(3_000), "vat_rate": 0, "discount": { "basis_points": 2_000 } });
         let scheme = create("/api/v1/membership-schemes", scheme).await;
+        assert_eq!(scheme["vat_rate_chosen"], true);
         let wine = json!({ "name": name, "price": euros(600), "vat_rate": 1_900, "stock": 5, "events": [event] });
         let wine = create("/api/v1/extras", wine).await;
         let fund = create("/api/v1/funds", json!({ "name": name })).await;
@@ -37,23 +40,16 @@ impl Records {
         let as_member = create("/api/v1/orders", cash_sale(&held, &format!("member-{round}"))).await;
         assert_eq!(as_member["total"]["amount"], 3_600 + 250, "{as_member}");
 
+        let partner = json!({ "name": format!("Partner {round}"), "number": format!("P-{round}"),
+            "household_of": joined["customer"] });
+        let partner = create("/api/v1/customers", partner).await;
+
         self.orders.extend([&joined, &as_member].map(|order| text(order, "id")));
         self.paths.extend([
             format!("/api/v1/membership-schemes/{}", text(&scheme, "id")),
             format!("/api/v1/memberships?customer={}", text(&joined, "customer")),
+            format!("/api/v1/customers/{}", text(&partner, "id")),
             format!("/api/v1/extras/{}", text(&wine, "id")),
         ]);
-    }
-
-    /// Creates a scheme whose VAT rate is 0 by choice, through an upgraded node, and compares all nodes. Returns
-    /// whether the choice was stored, which 0.5.0 cannot do.
-    pub(crate) async fn choose_no_vat(&mut self, cluster: &Cluster, through: usize) -> bool {
-        let scheme = json!({ "name": "Exempt", "price": euros(3_000), "vat_rate": 0 });
-        let create = Call::post("/api/v1/membership-schemes", &scheme);
-        let scheme = self.send_as_staff(cluster, through, create).await.expect(201);
-        self.paths.push(format!("/api/v1/membership-schemes/{}", text(&scheme, "id")));
-        self.expected = self.read_all(cluster, oldest_node(cluster)).await;
-        self.assert_unchanged(cluster).await;
-        scheme["vat_rate_chosen"].as_bool().unwrap()
     }
 }

@@ -26,6 +26,9 @@ pub(crate) struct OnlineMethod<'a> {
 
 /// The method for an organization's next order. `None` if it cannot take online payments.
 pub(crate) fn online<'a>(app: &'a App, state: &State, organization: OrganizationId) -> Option<OnlineMethod<'a>> {
+    if state.is_copy() {
+        return None;
+    }
     if let Some((_, account)) = state.selling_account(organization) {
         let minimum_amounts = app.config.stripe.as_ref()?.minimum_amounts();
         return Some(OnlineMethod { method: STRIPE, is_test: account.mode == Mode::Test, minimum_amounts });
@@ -72,7 +75,7 @@ pub(crate) struct MethodJson<'a> {
     /// With `transfer`: a showtime that begins in fewer days than this cannot be paid by transfer.
     #[serde(skip_serializing_if = "Option::is_none")]
     transfer_days: Option<u16>,
-    /// Whether nothing can be booked, because the cluster was restored or replaced.
+    /// Whether nothing can be booked, because the cluster was restored or replaced, or its date differs from the clocks.
     sales_closed: bool,
 }
 

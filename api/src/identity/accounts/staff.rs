@@ -63,7 +63,7 @@ pub(crate) struct InvitationJson {
 }
 
 fn invitation(app: &App, state: &State, caller: &Caller, link: &Link) -> InvitationJson {
-    let by_email = app.config.sends(state, Channel::Email);
+    let by_email = app.config.sends(state, Channel::Email) && state.is_live();
     // Anyone with the link can open an account for the address, and so see its orders with every organization.
     let is_harmless = state.organizations().nth(1).is_none()
         && caller.can_read_orders(caller.organization().unwrap_or_default())

@@ -3,7 +3,6 @@
 use axum::extract::State as AxumState;
 use booking::State;
 use booking::ids::MessageId;
-use booking::limits::MESSAGE_RETRY_MS;
 use booking::messages::DeliveryStatus;
 use booking::messages::contacts::Channel;
 use serde::Serialize;
@@ -88,7 +87,7 @@ async fn count_backlog(app: &App) -> BacklogJson {
             let state = app.cluster.state();
             let mut messages = state.messages_from(first);
             for message in messages.by_ref().take(CHUNK_LEN).filter(|message| message.channel() == Channel::Email) {
-                let is_late = now_ms.saturating_sub(message.queued_at_ms) >= MESSAGE_RETRY_MS;
+                let is_late = state.is_message_late(message, now_ms);
                 match message.delivery {
                     DeliveryStatus::Waiting if is_late => backlog.too_old += 1,
                     DeliveryStatus::Waiting => backlog.waiting += 1,

@@ -84,11 +84,12 @@ conditions! {
          `usher backup open-sales --replace` here."
     SalesClosed "sales_closed" URGENT Backup UsherSalesClosed
         "Sales are closed after a restore"
-        "Nobody can book, and nothing is backed up."
+        "Nobody can book, no money moves, nothing is sent, and nothing is backed up."
         "Check Lost sales in the staff pages, then run `usher backup open-sales`."
     ClusterTimeWrong "cluster_time_wrong" URGENT Other UsherClusterTimeOff
         "Usher's time differs from the machines' clocks"
-        "Unless the clocks are wrong, sales open and close at the wrong time, and invoices get the wrong date."
+        "If every clock differs by more than a day, nothing is sold. Otherwise sales may open and close at the wrong \
+         time."
         "Check the clocks, then run `usher cluster time`."
     PaymentsRefused "payments_refused" URGENT Other UsherPaymentsRefused
         "The payment provider refuses payments"

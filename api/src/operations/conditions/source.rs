@@ -40,7 +40,12 @@ impl HealthSource {
     }
 
     pub fn recipients(&self) -> Vec<String> {
-        recipients(&self.0)
+        let is_silent = {
+            let state = self.0.cluster.state();
+            state.awaits_opening() || state.is_copy()
+        };
+        // Operators would take the alerts of a trial for those of the real cluster.
+        if is_silent { Vec::new() } else { recipients(&self.0) }
     }
 
     /// Sets the conditions that the metrics count, and that tell the routes since when each has lasted.

@@ -24,9 +24,10 @@ struct OpenQuery {
 }
 
 #[utoipa::path(post, path = "/api/v1/cluster/backup/open-sales", tag = "Cluster", summary = "Open sales after a restore",
-    description = "The continuous backup resumes, and tells the old cluster to stop selling. 409 if sales are open.",
-    params(("as" = Option<String>, Query, description = "`copy` turns the backup off instead. `successor` takes over \
-        even from a cluster that is running, or that has replaced this one")),
+    description = "Confirms that this is the real cluster. Payments and messages start, and the continuous backup \
+        resumes and tells the old cluster to stop selling. 409 if sales are open, or the date must be confirmed first.",
+    params(("as" = Option<String>, Query, description = "A `copy` sells, but has no backup, and never moves money or \
+        sends anything. `successor` takes over even from a cluster that is running, or that has replaced this one")),
     responses((status = 204, description = "Sales are open")))]
 pub(crate) async fn open_sales(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     request.no_body()?;

@@ -69,7 +69,10 @@ pub(crate) struct RestoreJson {
     at: Time,
     /// The moment that was restored. Whatever happened between this and `at` is missing.
     as_of: Time,
+    /// While they are closed, no money moves and nothing is sent.
     pub(crate) sales_closed: bool,
+    /// Whether sales were opened as a trial or a copy, which never moves money or sends anything.
+    copy: bool,
     /// Part of every invoice number since.
     invoice_series: String,
     /// Messages that waited in the backup, and are not sent because they may have been sent already.
@@ -133,6 +136,7 @@ pub(crate) async fn current(app: &App) -> StatusJson {
             at: Time(restore.restored_at_ms),
             as_of: Time(restore.as_of_ms),
             sales_closed: restore.sales_closed,
+            copy: state.is_copy(),
             invoice_series: restore.invoice_series().into(),
             messages_set_aside: state.messages_set_aside().count(),
             other_cluster_seen: state.lost_sales_search().is_some_and(|search| search.has_seen_other_cluster),

@@ -14,6 +14,7 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use booking::State;
 use booking::catalogue::{Event, Visibility};
+use booking::command::rejection::Conflict;
 use booking::identity::organizations::Organization;
 use booking::ids::{EventId, OrganizationId, PackageId, PlanId, ShowtimeId};
 use booking::messages::contacts::Channel;
@@ -320,8 +321,9 @@ async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_kn
         markup(method)
     );
     content.head.push_str(&super::manifest::links(&app.cluster.state()));
-    if app.cluster.state().are_sales_closed() {
-        content.head.push_str("<meta name=\"usher-closed\" content=\"yes\">");
+    if let Some(why) = app.cluster.state().why_sales_are_closed() {
+        let reason = if why == Conflict::DateMismatch { "date" } else { "restore" };
+        let _ = write!(content.head, "<meta name=\"usher-closed\" content=\"{reason}\">");
     }
     if !app.config.sends(&app.cluster.state(), Channel::Email) {
         content.head.push_str("<meta name=\"usher-no-mail\" content=\"yes\">");

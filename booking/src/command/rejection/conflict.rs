@@ -319,4 +319,6 @@ reasons! {
     RolloverAwaitsLostSales => "a restore has lost sales of this package: restore or refund them first",
     ExtensionTooEarly => "the hold has just been extended",
     OthersWaiting => "the hold cannot be extended again while others are waiting for places",
+    DateMismatch => "sales are closed, because cluster time is more than a day from the clock of every machine: an \
+        operator has to correct the clocks, or confirm the date with `usher cluster time`",
 }

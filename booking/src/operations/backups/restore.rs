@@ -10,12 +10,12 @@ use crate::command::rejection::{Conflict, Rejection};
 use crate::command::{Actor, Command, MarkRestored, Request, RetryMessage};
 use crate::finance::lost_sales;
 use crate::ids::{self, MessageId, TicketId};
-use crate::messages::{self, DeliveryStatus};
+use crate::messages::{self, DeliveryStatus, Message};
 use crate::selling::extras::following;
 use crate::selling::orders::OrderPart;
 use crate::selling::waitlist::allocation;
 use crate::state::{Context, State};
-use crate::{limits, rules_version, time};
+use crate::{Added, limits, rules_version, time};
 
 /// The failure that a message is given if it waited in a backup, and nothing says whether it was sent afterwards.
 pub const SET_ASIDE: &str = "set aside by a restore, because it may have been sent already";
@@ -34,6 +34,7 @@ pub struct Restore {
     /// The earliest `as_of_ms` of this and all earlier restores. No older ticket is missing.
     pub complete_until_ms: u64,
     pub sales_closed: bool,
+    pub opened_at_ms: Added<u64, 13>,
 }
 
 impl Restore {
@@ -52,7 +53,8 @@ pub(crate) fn mark(state: &mut State, cx: &mut Context, c: &MarkRestored) {
         // At least a second after the previous restore, which makes the series differ whatever the clock says.
         restored_at_ms: earlier.map_or(0, |earlier| earlier.restored_at_ms.saturating_add(1_000)).max(c.restored_at_ms),
         complete_until_ms: earlier.map_or(cx.now_ms, |earlier| earlier.complete_until_ms.min(cx.now_ms)),
-        sales_closed: c.close_sales || state.are_sales_closed(),
+        sales_closed: c.close_sales || state.is_closed_by_restore(),
+        opened_at_ms: Added(None),
     };
     if state.follows(rules_version::LOST_SALES) {
         state.backups.succession.remove(&mut cx.journal, ());
@@ -79,12 +81,15 @@ pub(crate) fn open_sales(state: &mut State, cx: &mut Context) -> Result<(), Reje
     Ok(())
 }
 
-/// Checks that sales are closed because of a restore.
+/// Checks that sales are closed because of a restore, and can be opened.
 pub(super) fn check_closed(state: &State) -> Result<(), Rejection> {
     if state.replaced_by().is_some() {
         return Err(Conflict::ClusterReplaced.into());
     }
-    if state.are_sales_closed() { Ok(()) } else { Err(Conflict::SalesAlreadyOpen.into()) }
+    if !state.awaits_opening() {
+        return Err(Conflict::SalesAlreadyOpen.into());
+    }
+    time::check_date(state)
 }
 
 pub(super) fn resume_sales(state: &mut State, cx: &mut Context) {
@@ -92,7 +97,11 @@ pub(super) fn resume_sales(state: &mut State, cx: &mut Context) {
         let until_ms = cx.now_ms + limits::PAYMENT_TIME_MS;
         time::change_payment_deadlines(state, cx, |at_ms| at_ms.min(until_ms));
     }
-    state.backups.restore.update(&mut cx.journal, (), |restore| restore.sales_closed = false);
+    let opened_at_ms = (state.awaits_opening() && state.follows(rules_version::COPIES)).then_some(cx.now_ms);
+    state.backups.restore.update(&mut cx.journal, (), |restore| {
+        restore.sales_closed = false;
+        *restore.opened_at_ms = opened_at_ms.or(*restore.opened_at_ms);
+    });
     lost_sales::block_freed_places(state, cx);
     following::resume(state, cx);
     restart_verification(state, cx);
@@ -136,8 +145,8 @@ fn is_reserving(state: &State, actor: Actor, command: &Command) -> Option<bool> 
     Some(state.allows_reentry())
 }
 
-/// Refuses to sell while sales are closed. After a restore, payments that were under way finish, and staff can block
-/// and reserve seats, refund and scan. A replaced cluster also refuses refunds, because it would never pay them.
+/// Refuses to sell while sales are closed. After a restore, staff can block and reserve seats, refund and scan. A
+/// replaced cluster also refuses refunds, because it would never pay them.
 pub(crate) fn check_open(state: &State, Request { actor, command, .. }: &Request) -> Result<(), Rejection> {
     let refunds = matches!(
         command,
@@ -153,10 +162,8 @@ pub(crate) fn check_open(state: &State, Request { actor, command, .. }: &Request
     if refunds && state.replaced_by().is_some() {
         return Err(Conflict::ClusterReplaced.into());
     }
-    if command.sells() && state.are_sales_closed() && is_reserving(state, *actor, command) != Some(true) {
-        return Err(Conflict::SalesClosed.into());
-    }
-    Ok(())
+    let closure = command.sells().then(|| state.why_sales_are_closed()).flatten();
+    closure.filter(|_| is_reserving(state, *actor, command) != Some(true)).map_or(Ok(()), |why| Err(why.into()))
 }
 
 pub(crate) fn send_set_aside(state: &mut State, cx: &mut Context) -> Result<(), Rejection> {
@@ -175,13 +182,37 @@ impl State {
         self.backups.restore.get(&())
     }
 
-    pub fn are_sales_closed(&self) -> bool {
+    fn is_closed_by_restore(&self) -> bool {
         self.awaits_opening() || self.replaced_by().is_some()
+    }
+
+    pub fn why_sales_are_closed(&self) -> Option<Conflict> {
+        let restored = self.is_closed_by_restore().then_some(Conflict::SalesClosed);
+        self.has_date_mismatch().then_some(Conflict::DateMismatch).or(restored)
+    }
+
+    pub fn are_sales_closed(&self) -> bool {
+        self.why_sales_are_closed().is_some()
+    }
+
+    /// Whether this is the real box office, which alone may move money and send anything.
+    pub fn is_live(&self) -> bool {
+        !self.is_closed_by_restore() && !self.is_copy()
+    }
+
+    /// Whether a message has waited too long to be sent. The time for which a restore held it back does not count.
+    pub fn is_message_late(&self, message: &Message, now_ms: u64) -> bool {
+        let held_ms = self.last_restore().map_or(0, |restore| {
+            let held_since_ms = restore.restored_at_ms.max(message.queued_at_ms);
+            let held_until_ms = if restore.sales_closed { Some(now_ms) } else { *restore.opened_at_ms };
+            held_until_ms.map_or(0, |until_ms| until_ms.saturating_sub(held_since_ms))
+        });
+        now_ms.saturating_sub(message.queued_at_ms + held_ms) >= limits::MESSAGE_RETRY_MS
     }
 
     /// Whether staff can enter lost reservations and renewals again although sales are closed.
     pub(crate) fn allows_reentry(&self) -> bool {
-        self.follows(rules_version::NAMED_LOSSES) && self.replaced_by().is_none()
+        self.follows(rules_version::NAMED_LOSSES) && self.replaced_by().is_none() && !self.has_date_mismatch()
     }
 
     /// Whether the cluster was restored, and no operator has opened sales since.

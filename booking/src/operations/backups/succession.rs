@@ -13,6 +13,7 @@ use crate::finance::lost_sales::{self, search};
 use crate::identity::audit::drafts::{Draft, entry};
 use crate::identity::audit::{Action, AuditLog};
 use crate::state::{Context, State};
+use crate::{rules_version, time};
 
 /// Append-only.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -20,6 +21,8 @@ pub enum Succession {
     Successor(Takeover),
     /// Another cluster sells instead. This one sends no messages and makes no calls to the payment provider.
     Replaced(Successor),
+    /// A trial or a copy, which sells but neither moves money nor sends anything.
+    Copy,
 }
 
 /// The log index and the time at which this cluster opened its sales as the successor.
@@ -41,6 +44,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeSuccession) 
     match &c.0 {
         SuccessionChange::TakeOver { is_confirmed } => {
             if let Some(since_ms) = state.replaced_by().filter(|_| *is_confirmed).map(|other| other.since_ms) {
+                time::check_date(state)?;
                 search::begin(state, cx, since_ms, cx.now_ms);
             } else {
                 restore::check_closed(state)?;
@@ -54,6 +58,9 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeSuccession) 
         }
         SuccessionChange::OpenAsCopy => {
             restore::open_sales(state, cx)?;
+            if state.follows(rules_version::COPIES) {
+                state.backups.succession.insert(&mut cx.journal, (), Arc::new(Succession::Copy));
+            }
             state.backups.backup.remove(&mut cx.journal, ());
             lost_sales::forget_all(state, cx);
             lost_changes::forget_all(state, cx);
@@ -78,6 +85,10 @@ impl State {
     /// The cluster that has replaced this one.
     pub fn replaced_by(&self) -> Option<&Successor> {
         if let Succession::Replaced(by) = &**self.backups.succession.get(&())? { Some(by) } else { None }
+    }
+
+    pub fn is_copy(&self) -> bool {
+        self.backups.succession.get(&()).is_some_and(|succession| **succession == Succession::Copy)
     }
 
     pub fn takeover(&self) -> Option<Takeover> {

@@ -1,13 +1,17 @@
 //! What changes when the state has been restored from a backup.
 
 use booking::command::rejection::Conflict;
-use booking::command::{BlockPlaces, EraseBuyer, MarkRestored, OpenSales, Pay, ReportMessage, SendSetAside};
+use booking::command::{
+    BlockPlaces, ChangeSuccession, EraseBuyer, MarkRestored, OpenSales, Pay, ReportDateMismatch, ReportMessage,
+    SendSetAside, SuccessionChange,
+};
 use booking::finance::books::invoices::TaxRounding;
 use booking::finance::books::tenders::Method;
 use booking::ids::{BlockId, MessageId, PaymentId, TicketId, compose};
+use booking::limits::DAY_MS;
 use booking::operations::backups::restore::SET_ASIDE;
 use booking::state::invariants::Ownership;
-use booking::{Command, RecordKey};
+use booking::{Command, Payload as _, RecordKey};
 
 use super::{BoxOffice, PLAN, SHOW, all_by};
 use crate::fixture::{Fixture, MIDNIGHT_MS, SHOP, place_hold};
@@ -91,6 +95,72 @@ fn the_waitlist_gets_no_offers_while_sales_are_closed() {
     waitlist::advance(&mut fixture, 1_000);
     assert_eq!(waitlist::offered(&fixture, 1), [0; 0]);
     fixture.must(Command::OpenSales(OpenSales));
+    waitlist::advance(&mut fixture, 1_000);
+    assert_eq!(waitlist::offered(&fixture, 1), [3]);
+}
+
+#[test]
+fn only_a_cluster_that_was_opened_as_the_real_one_is_live() {
+    let (mut real, is_live) = (BoxOffice::new(), |office: &BoxOffice| office.fixture.state.is_live());
+    assert!(is_live(&real));
+    real.apply(mark(MIDNIGHT_MS, true)).unwrap();
+    assert!(!is_live(&real));
+    let mut copy = BoxOffice { fixture: real.fixture.clone(), ..real };
+    let take_over = || ChangeSuccession(SuccessionChange::TakeOver { is_confirmed: true }).into_command();
+    real.apply(take_over()).unwrap();
+    assert!(is_live(&real));
+
+    copy.apply(ChangeSuccession(SuccessionChange::OpenAsCopy).into_command()).unwrap();
+    copy.sell(1, all_by(Method::Cash)).unwrap();
+    assert_eq!(copy.apply(take_over()), Err(Conflict::SalesAlreadyOpen.into()));
+    assert!(!is_live(&copy));
+    // A copy that was chosen by mistake is restored again.
+    copy.apply(mark(MIDNIGHT_MS, true)).unwrap();
+    copy.apply(take_over()).unwrap();
+    assert!(is_live(&copy));
+}
+
+#[test]
+fn the_days_until_sales_are_opened_do_not_count_against_a_waiting_message() {
+    let mut office = BoxOffice::new();
+    office.sell(1, all_by(Method::Cash)).unwrap();
+    let message = office.fixture.state.messages_from(MessageId(0)).next().unwrap().clone();
+    office.advance(DAY_MS);
+    office.apply(mark(office.fixture.now_ms, true)).unwrap();
+    office.advance(5 * DAY_MS);
+    let is_late_in =
+        |office: &BoxOffice, ms| office.fixture.state.is_message_late(&message, office.fixture.now_ms + ms);
+    assert!(!is_late_in(&office, 0));
+    office.apply(Command::OpenSales(OpenSales)).unwrap();
+    assert_eq!([DAY_MS - 1, DAY_MS].map(|ms| is_late_in(&office, ms)), [false, true]);
+}
+
+#[test]
+fn nothing_is_sold_or_opened_while_the_clocks_deny_the_date() {
+    let (mut office, mismatch) = (BoxOffice::new(), Some(Conflict::DateMismatch.into()));
+    let earlier = office.hold(SHOW, 1);
+    office.apply(ReportDateMismatch(true).into_command()).unwrap();
+    assert_eq!(office.apply(place_hold(900, SHOW, PLAN, &[5])).err(), mismatch);
+    assert_eq!(office.place_order(vec![earlier], Pay::Cash).err(), mismatch);
+    assert!(!office.restored(MIDNIGHT_MS).fixture.state.awaits_opening(), "the date is another matter");
+
+    office.apply(mark(MIDNIGHT_MS, true)).unwrap();
+    assert_eq!(office.apply(Command::OpenSales(OpenSales)).err(), mismatch);
+    office.apply(ReportDateMismatch(false).into_command()).unwrap();
+    assert_eq!(office.place_order(vec![earlier], Pay::Cash).err(), Some(Conflict::SalesClosed.into()));
+    office.apply(Command::OpenSales(OpenSales)).unwrap();
+    office.place_order(vec![earlier], Pay::Cash).unwrap();
+}
+
+#[test]
+fn the_waitlist_gets_its_offers_once_the_date_is_confirmed() {
+    let (mut fixture, showtime) = waitlist::sold_out();
+    waitlist::join(&mut fixture, 1, showtime, waitlist::preferences(1));
+    fixture.must(ReportDateMismatch(true).into_command());
+    waitlist::refund_seats(&mut fixture, &[3]);
+    waitlist::advance(&mut fixture, 1_000);
+    assert_eq!(waitlist::offered(&fixture, 1), [0; 0]);
+    fixture.must(Command::SetTime(fixture.state.set_time_command(1_000)));
     waitlist::advance(&mut fixture, 1_000);
     assert_eq!(waitlist::offered(&fixture, 1), [3]);
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use backup::restore::{WaitingMessages, commands};
 use booking::Command;
-use booking::command::{MarkRestored, OpenSales};
+use booking::command::OpenSales;
 use raft::network::MemNetwork;
 use storage::{Disk, MemDisk, OsDisk};
 
@@ -12,8 +12,7 @@ use crate::harness::{FAST, Node, Site, files_in, wait_for};
 
 pub(crate) async fn restore(site: &Site, to_ms: u64) -> Node {
     let (backup, disk) = (site.rebuild(Some(to_ms)).await.unwrap().state, Arc::new(MemDisk::new()) as Arc<dyn Disk>);
-    let mark = MarkRestored { restored_at_ms: to_ms, close_sales: true };
-    let commands = commands(backup.state(), mark, WaitingMessages::Unsent);
+    let commands = commands(backup.state(), to_ms, WaitingMessages::Unsent);
     backup.restore(commands, &disk, "127.0.0.1:7000", "http://node").unwrap();
     let node = site.start_node(&MemNetwork::default(), 0, disk, 64 << 20).await;
     node.ship(site, FAST);

@@ -8,7 +8,7 @@ use backup::later::{self, Known, Later, recall_differences};
 use backup::restore::{WaitingMessages, commands, copy_files};
 use booking::Command;
 use booking::catalogue::images::ImageFile;
-use booking::command::{AddImage, MarkRestored, RefundOrder, ReportMessage};
+use booking::command::{AddImage, RefundOrder, ReportMessage};
 use booking::ids::{ImageId, MessageId, OrderId, RefundId};
 use booking::limits::DAY_MS;
 use booking::operations::backups::restore::SET_ASIDE;
@@ -58,7 +58,7 @@ async fn any_moment_is_restored_with_its_pictures_and_later_sales_are_listed() {
     assert_eq!(later, [OrderId(4), OrderId(5)]);
 
     let reports = |waiting| {
-        let all = commands(early, MarkRestored { restored_at_ms: 0, close_sales: true }, waiting).into_iter();
+        let all = commands(early, 0, waiting).into_iter();
         all.filter_map(|command| if let Command::ReportMessage(report) = command { Some(report) } else { None })
     };
     assert_eq!(reports(WaitingMessages::AsIn(last)).collect::<Vec<_>>(), [ReportMessage { id: sent, error: None }]);

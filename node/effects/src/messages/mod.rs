@@ -20,7 +20,6 @@ use std::time::Duration;
 
 use booking::command::{DelayOffer, ReportMessage, ReportPause};
 use booking::ids::{MessageId, OrganizationId};
-use booking::limits::MESSAGE_RETRY_MS;
 use booking::messages::contacts::Channel;
 use booking::messages::pauses::PauseReason;
 use booking::messages::{DeliveryStatus, Message, MessageKind};
@@ -282,7 +281,7 @@ where
         }
         let message = self.cluster.state().message(id).filter(|message| message.is_waiting()).cloned();
         let Some(message) = message else { return skip(NextStep::Done) };
-        let is_late = self.cluster.now_ms().saturating_sub(message.queued_at_ms) >= MESSAGE_RETRY_MS;
+        let is_late = self.cluster.state().is_message_late(&message, self.cluster.now_ms());
         if !is_late && let Some(delay) = self.hold_back(&message).await {
             return skip(NextStep::Retry(delay));
         }

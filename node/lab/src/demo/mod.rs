@@ -19,7 +19,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use clap::Args;
-use client::{NegativeResult, Output, StopSignals, new_idempotency_key};
+use client::{NegativeResult, Output, RestClient, StopSignals, new_idempotency_key};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -222,6 +222,9 @@ async fn set_up(
         }
         saved.clerk.create_account(&first.address(), &saved).await.context("the demo's clerk")?;
         saved.filled = true;
+    } else if let Some(first) = cluster.nodes.first() {
+        let mut operator = RestClient::new(first.address(), Some(&saved.key));
+        clock.confirm_leap(&mut operator).await.context("confirming the date")?;
     }
     saved.write(cluster.folder())?;
     cluster.wait_ready(START_TIMEOUT).await?;

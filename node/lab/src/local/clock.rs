@@ -43,6 +43,13 @@ impl LaggingClock {
         Ok(())
     }
 
+    /// After a break of some days, a cluster sells nothing until the date is confirmed.
+    pub(crate) async fn confirm_leap(&self, operator: &mut RestClient) -> anyhow::Result<()> {
+        let preview = operator.get(TIME_PATH).await?;
+        let is_leap = preview.pointer("/time/condition").is_some_and(|condition| condition == "leap");
+        if is_leap { self.advance(operator, 0).await } else { Ok(()) }
+    }
+
     pub(crate) fn days_behind(&self) -> u64 {
         self.read_lag_ms() / DAY_MS
     }

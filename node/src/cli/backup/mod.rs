@@ -28,6 +28,8 @@ const FAILING_MAX: Duration = Duration::from_secs(15);
 const VERSIONED_BUCKET: &str = "\n\nWARNING: this bucket keeps old versions, so what Usher deletes stays there and is \
     billed, including personal data that you have erased. Add a lifecycle rule that expires old versions, but never \
     current ones.";
+const ON_A_COPY: &str =
+    "This cluster is a copy: it takes no online payments, pays no refunds to cards and sends nothing.";
 const ON_DATA_DISK: &str = "WARNING: the backup is on the same disk as the data, so one failure can lose both. Choose a bucket or another disk.";
 
 /// The subcommands of `usher backup`.
@@ -65,9 +67,10 @@ pub(crate) enum BackupCommand {
         #[arg(long, value_name = "FILE")]
         config: PathBuf,
     },
-    /// Open sales after a restore. The old cluster stops selling when it sees that in the backup.
+    /// Confirm that a restored cluster is the real one: open its sales, and start its payments and messages. The old
+    /// cluster stops selling when it sees that in the backup.
     OpenSales {
-        /// This is a trial or a copy: leave the real cluster alone, and turn this one's backup off.
+        /// This is a trial or a copy: it sells at the desk, but never moves money or sends anything, and has no backup.
         #[arg(long)]
         copy: bool,
         /// Replace the other cluster although it is running, or although it has replaced this one.
@@ -170,7 +173,8 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             // Sales are open by now, so a status that cannot be read is no failure.
             let warning = rest.get(STATUS).await.ok().and_then(|status| unblocked_warning(&status));
             output.result(&json!({ "sales_closed": false, "warning": warning }), || {
-                warning.iter().fold("Sales are open.".to_owned(), |text, warning| format!("{text}\n{warning}"))
+                let lines = ["Sales are open."].into_iter().chain(copy.then_some(ON_A_COPY));
+                lines.chain(warning.as_deref()).collect::<Vec<_>>().join("\n")
             });
         }
         BackupCommand::SendSetAside => {
@@ -254,7 +258,10 @@ fn describe(status: &Value) -> String {
         lines.push(format!("restored: {at}, as it was at {as_of}; invoice series {series}"));
     }
     if status.pointer("/restore/sales_closed") == Some(&Value::Bool(true)) {
-        lines.push("SALES ARE CLOSED: open them with `usher backup open-sales`".to_owned());
+        lines.push("SALES ARE CLOSED, and payments and messages wait: run `usher backup open-sales`".to_owned());
+    }
+    if status.pointer("/restore/copy") == Some(&Value::Bool(true)) {
+        lines.push(ON_A_COPY.to_owned());
     }
     lines.extend(field("/replaced/since").map(|since| {
         format!("REPLACED at {since} by a cluster that was restored from this backup: sales, messages and payments have stopped")

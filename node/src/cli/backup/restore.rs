@@ -10,12 +10,12 @@ use anyhow::Context as _;
 use backup::later::{self, Known, Later, LaterOrder};
 use backup::restore::{self, Rebuilt, WaitingMessages};
 use backup::{ClusterSecrets, History, OnProgress, Repository};
-use booking::command::{ChangeLostSalesSearch, MarkRestored, SearchChange};
+use booking::command::{ChangeLostSalesSearch, SearchChange};
 use booking::operations::backups::lost_changes::LossCount;
 use booking::{Payload as _, State};
 use clap::Args;
 use client::{NegativeResult, Output, table, text, timestamp};
-use raft::DetachedState;
+use raft::{DetachedState, MissingFiles};
 use rustix::fs::Mode;
 use serde_json::{Value, json};
 use storage::{Disk, Files};
@@ -24,11 +24,13 @@ use super::repository::{RepositoryArgs, parse_time, progress_printer};
 use crate::cli::{offline, read_config};
 use crate::config::{Config, read_secrets};
 
-pub(crate) const BEFORE_OPENING_SALES: &str = "Sales are closed after the restore. Next:
-  1. Go through the page Lost sales (/admin/lost-sales). It lists what has happened since the backup, blocks the seats
+pub(crate) const BEFORE_OPENING_SALES: &str = "\
+Sales are closed after the restore. Until you open them, no money moves and nothing is sent. Next:
+  1. If the backup is more than three days old, confirm the date with: usher cluster time
+  2. Go through the page Lost sales (/admin/lost-sales). It lists what has happened since the backup, blocks the seats
      of those sales, and says what only your colleagues can know.
-  2. Open sales on the page Today, or with: usher backup open-sales
-     That stops the old cluster, should it come back. For a trial or a copy, add --copy.";
+  3. If this is now your real box office, open sales on the page Today, or with: usher backup open-sales
+     To try selling on a trial or a copy, which never moves money or sends anything: usher backup open-sales --copy";
 
 /// What both ways to restore the continuous backup take.
 #[derive(Debug, Clone, Copy, Args)]
@@ -177,15 +179,14 @@ impl Restoration {
         let Self { repository, history, state, is_earlier, later, .. } = self;
         let missing =
             restore::copy_files(&repository, state.state(), &Files::open(disk.clone())?, &progress_printer()).await?;
-        let pictures = missing.iter().filter(|hash| !state.state().archive_files().contains(hash)).count();
+        let pictures = MissingFiles::count(state.state(), &missing).pictures;
         let lacking = offline::lacking_segments(state.state(), &missing.into_iter().collect());
         warnings.extend(lacking.filter(|lacking| Some(lacking) != self.lacking.as_ref()));
         warnings
             .extend((pictures > 0).then(|| format!("{pictures} picture files are missing: upload the pictures again")));
         let unknown = if is_earlier { WaitingMessages::Unknown } else { WaitingMessages::Unsent };
         let waiting = later.as_ref().map_or(unknown, |later| WaitingMessages::AsIn(later.state.state()));
-        let mark = MarkRestored { restored_at_ms: client::now_ms(), close_sales: true };
-        let mut commands = restore::commands(state.state(), mark, waiting);
+        let mut commands = restore::commands(state.state(), client::now_ms(), waiting);
         let read = SearchChange::HistoryRead { history: history.id.into(), index: state.index() };
         commands.push(ChangeLostSalesSearch(read).into_command());
         commands.extend(later.iter().flat_map(|later| later.commands(state.state())));

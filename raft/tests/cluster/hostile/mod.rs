@@ -565,7 +565,7 @@ async fn invalid_snapshots_are_refused() {
     // A valid snapshot file of the cluster's own state.
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("backup");
-    Box::pin(cluster.nodes[1].backup(&file)).await.unwrap();
+    cluster.nodes[1].detach().write(&file).unwrap();
     let snapshot = std::fs::read(&file).unwrap();
     let leader = Vote::new_committed(before.term, cluster.node_ids(0).node_id);
     let own_vote = Vote::new_committed(before.term, other);

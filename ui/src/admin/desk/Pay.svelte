@@ -128,7 +128,7 @@
   <Step number={3} at={step} title={word('desk.pay')}>
     <button class="button quiet" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
   </Step>
-  {#if meta('closed').length}<p class="note warn" role="status">{word('desk.sales_closed')}</p>{/if}
+  {#if meta('closed').length}<p class="note warn" role="status">{word(meta('closed')[0] === 'date' ? 'desk.date_mismatch' : 'desk.sales_closed')}</p>{/if}
   {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
   {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
   {#each ready ? sale.items : [] as { hold: { id, package: held } } (id)}{#if held}<Substitutes {held} />{/if}{/each}

@@ -15,4 +15,5 @@ test('an override is offered only when it applies', () => {
 test('a refusal says which override would help', () => {
   expect([{ code: 'not-on-sale', from: '2030' }, { code: 'not-on-sale' }, { code: 'too-many-places' }, { code: 'seats-taken' }].map(lifting)).toEqual(['before_sale', 'after_sale', 'group', undefined]);
   expect(lifting({ code: 'not-on-sale', reason: 'sales-closed' })).toBeUndefined();
+  expect(lifting({ code: 'not-on-sale', reason: 'date-mismatch' })).toBeUndefined();
 });

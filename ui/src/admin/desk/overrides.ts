@@ -18,7 +18,7 @@ export function needed(showtime: Showtime, tickets: number, now: number): Overri
 
 /** The override that would lift a refusal: the date may have changed since the page read it. */
 export function lifting({ code, from, reason }: Pick<Problem, 'code' | 'from' | 'reason'>): Override | undefined {
-  if (reason === 'sales-closed') return undefined;
+  if (reason === 'sales-closed' || reason === 'date-mismatch') return undefined;
   if (code === 'not-on-sale') return from ? 'before_sale' : 'after_sale';
   return code === 'too-many-places' ? 'group' : undefined;
 }

@@ -56,6 +56,11 @@
       </button>
     </p>
   </section>
+{:else if restore.copy}
+  <section class="note warn" aria-labelledby="copy-title" data-copy>
+    <h2 id="copy-title">{word('services.open.copy')}</h2>
+    <p>{word('services.open.copy.more')}</p>
+  </section>
 {:else if restore.messages_set_aside}
   <div class="note">{@render setAside()}</div>
 {/if}

@@ -1,4 +1,4 @@
-<!-- On Today, for operators: urgent alerts, an unconfirmed recovery key, and sales that are closed after a restore. -->
+<!-- On Today, for operators: urgent alerts, an unconfirmed recovery key, closed sales, and that this is a copy. -->
 <script lang="ts">
   import { stored } from '../../api/storage';
   import Urgent from '../health/Urgent.svelte';
@@ -19,7 +19,7 @@
 {/if}
 {#if backup?.replaced}
   <Replaced by={backup.replaced} reload={status.reload} />
-{:else if backup?.restore?.sales_closed}
+{:else if backup?.restore?.sales_closed || backup?.restore?.copy}
   <Restored
     restore={backup.restore}
     lostSales={backup.lost_sales}

@@ -149,8 +149,8 @@ pub(crate) fn import(
         return Err(Rejection::PlanChanged);
     } else if c.rows.iter().any(|row| row.is_paid.is_some()) {
         super::check_published(&PackageDates::new(state, &package, cx.now_ms))?;
-        if state.are_sales_closed() {
-            return Err(Conflict::SalesClosed.into());
+        if let Some(why) = state.why_sales_are_closed() {
+            return Err(why.into());
         }
     }
     let replaced = c.rows.iter().flat_map(|row| row.replaces.as_deref().unwrap_or_default());
