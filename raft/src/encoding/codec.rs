@@ -281,8 +281,3 @@ pub fn decode_record(bytes: &[u8]) -> Result<(RecordKey, Record), DecodeError> {
     let (key, value) = rest.split_at_checked(usize::from(*length)).ok_or(DecodeError::Malformed("record"))?;
     decode_pair(key, value)
 }
-
-pub(crate) fn decode_record_key(bytes: &[u8]) -> Option<RecordKey> {
-    let (length, rest) = bytes.split_first()?;
-    key_options().with_limit((*length).into()).deserialize(rest.get(..usize::from(*length))?).ok()
-}

@@ -8,7 +8,7 @@ use booking::{Command, Request};
 use raft::{Cluster, Dependencies, Error, Role};
 use storage::{Keep, MemDisk, OsDisk};
 
-use crate::harness::{Harness, address, make_organization, restore, secret, stable_leader, wait_for};
+use crate::harness::{Harness, make_organization, restore, secret, stable_leader, wait_for};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_power_cut_of_all_nodes_loses_nothing_acknowledged() {

@@ -246,7 +246,9 @@ fn an_encrypted_backup_is_verified_without_its_secret_and_read_only_with_it() {
     let path = folder.path().join("backup.usher");
     let all = [b"Ada Quillfeather".to_vec(), vec![1; 300_000], vec![2; 300_000]];
     let mut writer = snapshots::create_file(&path, header(7), Some(b"right")).unwrap();
-    all.iter().for_each(|record| writer.write_record(record).unwrap());
+    for record in &all {
+        writer.write_record(record).unwrap();
+    }
     assert!(writer.finish(|_| true).unwrap());
     let bytes = fs::read(&path).unwrap();
     assert!(!String::from_utf8_lossy(&bytes).contains("Quill") && bytes.len() < 10_000, "{} bytes", bytes.len());

@@ -62,7 +62,9 @@ async fn is_reported_and_corrected() {
 
     // After four weeks, the very first request is refused. Sales go on as soon as one clock is back at the old date.
     cluster.nodes.iter_mut().for_each(Node::kill);
-    clocks.iter().for_each(|clock| clock.jump(28 * DAY_S));
+    for clock in &clocks {
+        clock.jump(28 * DAY_S);
+    }
     cluster.nodes.iter_mut().for_each(Node::start);
     let answer = async || cluster.call(2, &place(3)).await.ok().filter(|response| response.status < 500);
     let refused = until("a node answers", WAIT_TIMEOUT, answer).await.expect(409);

@@ -178,7 +178,9 @@ async fn node_by_node_until_the_date_has_passed() {
     let created = shop.cluster.call_as_staff(Call::post("/api/v1/keys", &key_request)).await.expect(201);
     let first_key = std::mem::replace(&mut shop.cluster.key, text(&created, "secret"));
 
-    clocks.iter().for_each(|clock| clock.jump(80 * 366 * 86_400));
+    for clock in &clocks {
+        clock.jump(80 * 366 * 86_400);
+    }
     for sold in &shop.sold {
         let (opens, admits) = are_new(sold);
         shop.assert_validity(sold, &all, Validity { opens, admits }).await;

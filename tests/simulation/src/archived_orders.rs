@@ -92,13 +92,14 @@ fn write_note(order: OrderId, text: u32) -> Command {
 }
 
 impl PastSales {
-    pub(crate) async fn run(self: Arc<Self>, workload: Arc<Workload>, mut rng: Rng) {
+    /// An order that changes while its segment is stored is not archived, so slow disks need longer pauses.
+    pub(crate) async fn run(self: Arc<Self>, workload: Arc<Workload>, mut rng: Rng, pause_max_ms: u64) {
         workload.client_started();
-        self.sell_and_change(&workload, &mut rng).await;
+        self.sell_and_change(&workload, &mut rng, pause_max_ms).await;
         workload.client_finished();
     }
 
-    async fn sell_and_change(&self, workload: &Workload, rng: &mut Rng) -> Option<()> {
+    async fn sell_and_change(&self, workload: &Workload, rng: &mut Rng, pause_max_ms: u64) -> Option<()> {
         let machines = &workload.machines;
         for command in museum_commands(ID) {
             if let Err(rejection) = submit(workload, rng, command).await?.outcome {
@@ -124,7 +125,7 @@ impl PastSales {
                 }
             }
             self.check(machines, rng.index(machines.len()));
-            tokio::time::sleep(Duration::from_millis(rng.below(400))).await;
+            tokio::time::sleep(Duration::from_millis(rng.below(pause_max_ms))).await;
         }
         Some(())
     }

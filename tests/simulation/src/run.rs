@@ -114,7 +114,7 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>, is_extended: 
     machines.tasks.spawn(WaitlistClient::new(&workload, Rng::new(options.seed, 4_000)).run());
     let past_sales = Arc::new(PastSales::default());
     if is_extended {
-        machines.tasks.spawn(Arc::clone(&past_sales).run(Arc::clone(&workload), Rng::new(options.seed, 8_000)));
+        machines.tasks.spawn(Arc::clone(&past_sales).run(Arc::clone(&workload), Rng::new(options.seed, 8_000), 400));
         machines.tasks.spawn(QueueClient::new(&workload, Rng::new(options.seed, 5_000)).run());
         machines.tasks.spawn(Cashier::new(&workload, Rng::new(options.seed, 6_000)).run());
         machines.tasks.spawn(SubscriberClient::new(&workload, Rng::new(options.seed, 9_000)).run());

@@ -30,6 +30,7 @@ const DISK_DELAY_MS: u64 = 150;
 const UNUSED_FILE_GRACE: Duration = Duration::from_secs(12);
 /// Added to the seconds that are asked for, so that the grace period runs out in the shortest run too.
 const LEAD_TIME: Duration = Duration::from_secs(36);
+const SALE_PAUSE_MAX_MS: u64 = 5_000;
 const UPLOADERS: u64 = 3;
 /// So few that a picture is often uploaded again just as it is deleted.
 const PICTURES: u64 = 40;
@@ -70,7 +71,11 @@ async fn run_phases(options: RunOptions, machines: &Arc<Machines>) {
     }
 
     machines.tasks.spawn(check_majorities(Arc::clone(machines), voters));
-    machines.tasks.spawn(Arc::clone(&past_sales).run(Arc::clone(&workload), Rng::new(options.seed, 8_000)));
+    machines.tasks.spawn(Arc::clone(&past_sales).run(
+        Arc::clone(&workload),
+        Rng::new(options.seed, 8_000),
+        SALE_PAUSE_MAX_MS,
+    ));
     for nth in 0..UPLOADERS {
         machines.tasks.spawn(upload_pictures(Arc::clone(&workload), voters, Rng::new(options.seed, 11_000 + nth)));
     }

@@ -41,7 +41,7 @@ impl Records {
         assert_eq!(as_member["total"]["amount"], 3_600 + 250, "{as_member}");
 
         let partner = json!({ "name": format!("Partner {round}"), "number": format!("P-{round}"),
-            "household_of": joined["customer"] });
+            "household": joined["customer"] });
         let partner = create("/api/v1/customers", partner).await;
 
         self.orders.extend([&joined, &as_member].map(|order| text(order, "id")));

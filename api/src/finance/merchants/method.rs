@@ -75,7 +75,7 @@ pub(crate) struct MethodJson<'a> {
     /// With `transfer`: a showtime that begins in fewer days than this cannot be paid by transfer.
     #[serde(skip_serializing_if = "Option::is_none")]
     transfer_days: Option<u16>,
-    /// Whether nothing can be booked, because the cluster was restored or replaced, or its date differs from the clocks.
+    /// Whether nothing can be booked, because the cluster was restored or replaced, or its date is in doubt.
     sales_closed: bool,
 }
 

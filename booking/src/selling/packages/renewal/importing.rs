@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::rights::Origin;
 use super::seating::Seating;
 use super::{FIRST, Renewal, RightState, SeatRight, Work, rollover};
-use crate::command::rejection::{Conflict, Rejection, Resource, Violation};
+use crate::command::rejection::{Rejection, Resource, Violation};
 use crate::command::{ImportSubscribers, text};
 use crate::customers::CustomerDetails;
 use crate::customers::importing::{self, ImportedCustomer, RowOutcome};
