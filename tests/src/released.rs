@@ -22,11 +22,12 @@ use crate::waiting::until;
 /// are not. `original` is the wording that a version brings for an e-mail, which is not stored.
 const MAY_DIFFER: [&str; 5] = ["now", "index", "epoch", "last_used_at", "original"];
 /// For some routes, the fields that describe the dates which are still to come.
-const EXPIRING: [(&str, &[&str]); 4] = [
+const EXPIRING: [(&str, &[&str]); 5] = [
     ("memberships", &["uses"]),
     ("packages", &["status", "sale", "home", "max_places_per_order", "current_price", "single_price", "phase", "map"]),
+    ("packages", &["untold_overdue"]),
     ("season-tickets", &["status"]),
-    ("seat-rights", &["can", "price", "single_price", "number"]),
+    ("seat-rights", &["can", "price", "single_price", "number", "answer_by_if_told", "wishes"]),
 ];
 /// How long after the fixture's last write the wall clock is set, in seconds.
 const CLOCK_ADVANCE_S: i64 = 60;
@@ -108,15 +109,25 @@ impl ReleaseFixture {
         }
     }
 
-    /// Advances the clock by `years`; call it before any node starts. Reservations and waitlists end with their
-    /// showtime, so they are no longer compared.
+    /// Advances the clock by `years`; call it before any node starts. Reservations, waitlists, letters to post and the
+    /// count of imported tickets are about showtimes to come, so they are no longer compared.
     pub fn years_later(mut self, years: i64) -> Self {
-        self.responses.retain(|path, _| !path.ends_with("/reservations") && !path.ends_with("/waitlist/entries"));
+        let ended = ["/reservations", "/waitlist/entries", "/letters", "/imports"];
+        self.responses.retain(|path, _| !ended.iter().any(|end| path.ends_with(end)));
         for (path, response) in &mut self.responses {
-            let of_route = EXPIRING.iter().find(|(route, _)| path.starts_with(&format!("/api/v1/{route}")));
-            remove_expiring_fields(response, of_route.map_or(&[], |(_, names)| names));
+            let of_route = EXPIRING.iter().filter(|(route, _)| path.starts_with(&format!("/api/v1/{route}")));
+            remove_expiring_fields(response, &of_route.flat_map(|(_, names)| *names).copied().collect::<Vec<_>>());
         }
         self.clock.jump(self.clock_offset_s + years * 365 * 86_400);
+        self
+    }
+
+    /// A restore pauses every open renewal until staff have confirmed its deadlines.
+    pub fn restored(mut self) -> Self {
+        let renewals = self.responses.iter_mut().filter(|(path, _)| path.ends_with("/renewal"));
+        for (_, renewal) in renewals.filter(|(_, renewal)| renewal["paused"] == false) {
+            renewal["paused"] = true.into();
+        }
         self
     }
 

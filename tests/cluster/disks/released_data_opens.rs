@@ -92,7 +92,7 @@ async fn the_backup() {
         return;
     }
     for commit in ReleaseFixture::commits() {
-        let released = ReleaseFixture::open(&commit);
+        let released = ReleaseFixture::open(&commit).restored();
         let setup = released.configure(Setup::nodes(1), 1);
         let cluster = Cluster::start_from_data(setup, &released.operator_key, |node| released.restore_to(node)).await;
         cluster.cli_ok(1, &["backup", "open-sales"]).await;
@@ -110,7 +110,7 @@ async fn the_continuous_backup() {
     let mut releases: Vec<_> = ReleaseFixture::commits().iter().map(|commit| ReleaseFixture::open(commit)).collect();
     releases.retain(ReleaseFixture::has_continuous_backup);
     assert!(!releases.is_empty());
-    for released in releases {
+    for released in releases.into_iter().map(ReleaseFixture::restored) {
         let setup = released.configure(Setup::nodes(1), 1);
         let cluster =
             Cluster::start_from_data(setup, &released.operator_key, |node| released.restore_continuous_backup_to(node))
