@@ -86,7 +86,7 @@ async fn force_snapshot_catch_up(cluster: &mut Cluster, buyers: &mut Buyers, num
 async fn node_by_node_while_sales_go_on() {
     let old = old_binary();
     // Start from the released version's backup, restored by the old binary.
-    let released = ReleaseFixture::open(&ReleaseFixture::commits()[0]);
+    let released = ReleaseFixture::open(&ReleaseFixture::commits()[0]).restored();
     let stripe = Stripe::start().await;
     let setup = stripe.configure(released.configure(Setup::nodes(3).small_snapshots().binary(&old).exclusive(), 3));
     let mut cluster = Cluster::start_from_data(setup, &released.operator_key, |node| released.restore_to(node)).await;

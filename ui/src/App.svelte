@@ -103,6 +103,8 @@
 </header>{/if}
 {#if !online}
   <div class="band" role="status"><div class="wrap"><strong>{say('offline')}</strong><span>{say('offline.more')}</span></div></div>
+{:else if meta('copy').length}
+  <div class="band" role="status"><div class="wrap"><strong>{say('practice')}</strong><span>{say('practice.more')}</span></div></div>
 {:else if meta('closed').length}
   <div class="band" role="status"><div class="wrap"><strong>{say('paused')}</strong><span>{say('paused.more')}</span></div></div>
 {/if}

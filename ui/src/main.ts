@@ -16,10 +16,11 @@ import { reloadIfUpgraded } from './upgrade';
 async function start(): Promise<void> {
   addEventListener('vite:preloadError', reloadIfUpgraded);
   Object.assign(globalThis, { usherTexts });
-  setHasMailServer(!meta('no-mail').length);
   followTranslation(document.body);
   // Buyers load nothing of the pages for staff.
   const staff = routeOf(location.pathname).page === 'admin';
+  // After a restore, a link that somebody asks for waits until sales are opened.
+  setHasMailServer(!meta('no-mail').length && (staff || meta('closed')[0] !== 'restore'));
   const root = document.documentElement;
   // A language that only the shop speaks would be mixed with English there.
   if (staff) root.lang = matchLanguage([root.lang, ...navigator.languages], STAFF_LANGUAGES);

@@ -31,9 +31,13 @@ fn open(config: &Config) -> anyhow::Result<(&Path, Arc<dyn Disk>)> {
 
 /// Like `open`, but fails at once if the folder belongs to a cluster.
 pub(super) fn open_empty(config: &Config) -> anyhow::Result<Arc<dyn Disk>> {
-    let (data, disk) = open(config)?;
+    let (data, disk) = open(config).context("a restore needs a stopped node with an empty data folder")?;
     if Identity::load(disk.as_ref())?.is_some() {
-        return Err(raft::Error::AlreadyJoined).with_context(|| format!("node.data_dir = {}", data.display()));
+        anyhow::bail!(
+            "node.data_dir = {}: the node already belongs to a cluster, so nothing has been changed. To restore here, \
+             move that folder away",
+            data.display()
+        );
     }
     Ok(disk)
 }
@@ -74,7 +78,15 @@ fn open_backup(file: &Path, config: &Config) -> anyhow::Result<SnapshotReader> {
     if !backup.is_encrypted() {
         return Ok(backup);
     }
-    let secrets = read_secrets(&config.cluster).context("the backup is encrypted with its cluster's secret")?;
+    // The advice for a missing secret is to make a new one, which could never open the file.
+    if !config.cluster.secret_file.exists() {
+        return Err(NegativeResult(format!(
+            "the backup is encrypted with its cluster's secret. Put the old cluster's secret into {}",
+            config.cluster.secret_file.display()
+        ))
+        .into());
+    }
+    let secrets = read_secrets(&config.cluster)?;
     let backup = backup.with_secrets(&all_secrets(&secrets));
     if let Err(storage::Error::Encrypted { .. }) = backup.for_each(|_| {}) {
         return Err(NegativeResult(format!(

@@ -88,7 +88,14 @@ async fn until_it_is_confirmed_as_the_real_cluster() {
     restore_and_refund(&mut cluster, &outside, &file, &order).await;
     assert_eq!(backups::lost_sales(&mut cluster).await.len(), 1, "the provider is read");
     outside.assert_nobody_is_reached(&cluster).await;
+    let account = json!({ "offered": true, "holder": "House", "iban": "DE89370400440532013000", "bic": "",
+        "currency": "EUR", "days": 7, "grace_days": 3, "share": 25 });
+    cluster.call_as_staff(Call::new("PUT", "/api/v1/bank-account").json(&account)).await.expect(200);
+    let house = cluster.call_as_staff(Call::get("/api/v1/organizations")).await.expect(200)["items"][0].take();
+    let ways = Call::get(&format!("/api/v1/organizations/{}/payment-method", text(&house, "id")));
+    assert_eq!(cluster.call(1, &ways).await.unwrap().expect(200)["transfer"], true);
     cluster.cli_ok(1, &["backup", "open-sales", "--copy"]).await;
+    assert_eq!(cluster.call(1, &ways).await.unwrap().expect(200)["transfer"], false);
     assert_eq!(backups::status(&mut cluster).await["restore"]["copy"], true);
     assert_eq!(order_by_card(&cluster, &stage, 20).await.status, 422);
     let held = cluster.call_as_staff(hold(&stage.showtimes[0], &[&stage.places[30]], &unique_key())).await.expect(201);

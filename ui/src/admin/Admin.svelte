@@ -12,6 +12,7 @@
 </script>
 
 <script lang="ts">
+  import { meta } from '../api/client';
   import { say, STAFF_LANGUAGES } from '../i18n/words.svelte';
   import Choices from '../parts/Choices.svelte';
   import { followPages } from '../parts/focus.svelte';
@@ -68,6 +69,7 @@
 <a class="skip" href="#main" onclick={(e) => { e.preventDefault(); main?.focus(); }}>{say('skip')}</a>
 {#if works()}<Side {address} onfind={find} />{/if}
 <div class="page">
+  {#if meta('copy').length}<div class="band no-print" role="status"><strong>{say('practice')}</strong> {say('practice.more')}</div>{/if}
   {#if !online}<div class="band" role="status"><strong>{say('offline')}</strong></div>{/if}
   {#if house}{#await import('./payments/TestBand.svelte').catch(() => undefined) then band}{#if band}{#key house}<band.default organization={house} />{/key}{/if}{/await}{/if}
   <main id="main" tabindex="-1" bind:this={main}>

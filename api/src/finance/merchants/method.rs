@@ -82,7 +82,7 @@ pub(crate) struct MethodJson<'a> {
 impl<'a> MethodJson<'a> {
     pub(crate) fn new(app: &'a App, state: &State, organization: OrganizationId) -> Self {
         let online = online(app, state, organization);
-        let account = state.bank_account(organization).filter(|account| account.is_offered);
+        let account = state.offered_bank_account(organization);
         Self {
             test: online.as_ref().is_some_and(|found| found.is_test),
             method: online.map(|found| found.method),

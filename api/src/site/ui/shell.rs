@@ -325,6 +325,9 @@ async fn render(app: &App, request: &Parts, shell: &str, preloads: String, is_kn
         let reason = if why == Conflict::DateMismatch { "date" } else { "restore" };
         let _ = write!(content.head, "<meta name=\"usher-closed\" content=\"{reason}\">");
     }
+    if app.cluster.state().is_copy() {
+        content.head.push_str("<meta name=\"usher-copy\" content=\"yes\">");
+    }
     if !app.config.sends(&app.cluster.state(), Channel::Email) {
         content.head.push_str("<meta name=\"usher-no-mail\" content=\"yes\">");
     }

@@ -321,4 +321,5 @@ reasons! {
     OthersWaiting => "the hold cannot be extended again while others are waiting for places",
     DateMismatch => "sales are closed, because cluster time is more than a day from the clock of every machine: an \
         operator has to correct the clocks, or confirm the date with `usher cluster time`",
+    DataOfCopy => "this is the data of a copy, which cannot become the real box office: restore a backup of the real one",
 }

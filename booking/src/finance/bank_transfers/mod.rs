@@ -124,4 +124,9 @@ impl State {
     pub fn bank_account(&self, organization: OrganizationId) -> Option<&Arc<BankAccount>> {
         self.bank.accounts.get(&organization)
     }
+
+    /// The account that buyers may pay into. A copy offers none, because the real box office would get the money.
+    pub fn offered_bank_account(&self, organization: OrganizationId) -> Option<&Arc<BankAccount>> {
+        self.bank_account(organization).filter(|account| account.is_offered && !self.is_copy())
+    }
 }

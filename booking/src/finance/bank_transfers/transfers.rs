@@ -75,8 +75,7 @@ impl State {
         parts: &[OrderPart],
         now_ms: u64,
     ) -> Option<Transfer> {
-        let account =
-            self.bank_account(organization).filter(|account| account.is_offered && account.currency == currency)?;
+        let account = self.offered_bank_account(organization).filter(|account| account.currency == currency)?;
         let pay_by_ms = now_ms + u64::from(account.days) * DAY_MS;
         let kept_until_ms = pay_by_ms + u64::from(account.grace_days) * DAY_MS;
         let fits = |id: ShowtimeId| {

@@ -57,7 +57,10 @@ pub(crate) fn mark(state: &mut State, cx: &mut Context, c: &MarkRestored) {
         opened_at_ms: Added(None),
     };
     if state.follows(rules_version::LOST_SALES) {
-        state.backups.succession.remove(&mut cx.journal, ());
+        // A copy's data has practice sales and refunds, which must never become real.
+        if !state.is_copy() {
+            state.backups.succession.remove(&mut cx.journal, ());
+        }
         lost_sales::search::begin(state, cx, cx.now_ms, restore.restored_at_ms);
     }
     if restore.sales_closed && state.follows(rules_version::LOST_CHANGES) {

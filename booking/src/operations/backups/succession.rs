@@ -42,6 +42,7 @@ pub struct Successor {
 
 pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeSuccession) -> Result<(), Rejection> {
     match &c.0 {
+        SuccessionChange::TakeOver { .. } if state.is_copy() => return Err(Conflict::DataOfCopy.into()),
         SuccessionChange::TakeOver { is_confirmed } => {
             if let Some(since_ms) = state.replaced_by().filter(|_| *is_confirmed).map(|other| other.since_ms) {
                 time::check_date(state)?;

@@ -112,12 +112,13 @@ fn only_a_cluster_that_was_opened_as_the_real_one_is_live() {
 
     copy.apply(ChangeSuccession(SuccessionChange::OpenAsCopy).into_command()).unwrap();
     copy.sell(1, all_by(Method::Cash)).unwrap();
-    assert_eq!(copy.apply(take_over()), Err(Conflict::SalesAlreadyOpen.into()));
+    assert_eq!(copy.apply(take_over()), Err(Conflict::DataOfCopy.into()));
     assert!(!is_live(&copy));
-    // A copy that was chosen by mistake is restored again.
+    // A backup of the copy has its practice sales.
     copy.apply(mark(MIDNIGHT_MS, true)).unwrap();
-    copy.apply(take_over()).unwrap();
-    assert!(is_live(&copy));
+    assert_eq!(copy.apply(take_over()), Err(Conflict::DataOfCopy.into()));
+    copy.apply(ChangeSuccession(SuccessionChange::OpenAsCopy).into_command()).unwrap();
+    assert!(!is_live(&copy));
 }
 
 #[test]

@@ -30,6 +30,7 @@ const VERSIONED_BUCKET: &str = "\n\nWARNING: this bucket keeps old versions, so 
     current ones.";
 const ON_A_COPY: &str =
     "This cluster is a copy: it takes no online payments, pays no refunds to cards and sends nothing.";
+const STOP_THE_OLD: &str = "Switch the old machines off for good. They only stop selling by themselves if they can reach the continuous backup.";
 const ON_DATA_DISK: &str = "WARNING: the backup is on the same disk as the data, so one failure can lose both. Choose a bucket or another disk.";
 
 /// The subcommands of `usher backup`.
@@ -173,7 +174,7 @@ pub(super) async fn run(command: BackupCommand, globals: &Globals) -> anyhow::Re
             // Sales are open by now, so a status that cannot be read is no failure.
             let warning = rest.get(STATUS).await.ok().and_then(|status| unblocked_warning(&status));
             output.result(&json!({ "sales_closed": false, "warning": warning }), || {
-                let lines = ["Sales are open."].into_iter().chain(copy.then_some(ON_A_COPY));
+                let lines = ["Sales are open.", if copy { ON_A_COPY } else { STOP_THE_OLD }].into_iter();
                 lines.chain(warning.as_deref()).collect::<Vec<_>>().join("\n")
             });
         }

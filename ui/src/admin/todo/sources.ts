@@ -1,5 +1,5 @@
 // The lists in which something may wait for a person, the most urgent first.
-import { client, given, type Schemas } from '../../api/client';
+import { client, given, meta, type Schemas } from '../../api/client';
 import { every } from '../../api/every';
 import { now } from '../../api/now.svelte';
 import { date, dayKey, dayShort } from '../../i18n/format';
@@ -38,7 +38,7 @@ async function lostSales(): Promise<Chore[]> {
 
 async function selling(): Promise<Chore[]> {
   const found = await readPaymentMethod();
-  const chores: Chore[] = found.sales_closed ? [{ kind: 'closed' }] : [];
+  const chores: Chore[] = found.sales_closed ? [{ kind: meta('closed')[0] === 'date' ? 'date' : 'closed' }] : [];
   // Managers have this on their checklist.
   if (!found.method && !found.transfer && !may('manage')) chores.push({ kind: 'no_payment' });
   return chores;
