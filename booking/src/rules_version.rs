@@ -218,3 +218,7 @@ pub const TIME_FROM_PAGE: u32 = 12;
 pub const COPIES: u32 = 13;
 /// Nothing is sold while every clock is more than a day from cluster time.
 pub const DATE_MISMATCH: u32 = 13;
+/// A holder is told when their ticket is taken back, and owners when a webhook is switched off.
+pub const LOSS_NOTICES: u32 = 13;
+/// The deadlines of a renewal are before the package's next performance.
+pub const DEADLINE_BEFORE_START: u32 = 13;

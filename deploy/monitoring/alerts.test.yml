@@ -118,8 +118,8 @@ tests:
   - name: holds become slow
     interval: 1m
     input_series:
-      - {series: 'usher_http_request_seconds_bucket{job="usher", instance="a", route="place_hold", le="0.500000"}', values: 0+1000x10 10900+900x14}
-      - {series: 'usher_http_request_seconds_bucket{job="usher", instance="a", route="place_hold", le="1.000000"}', values: 0+1000x25}
+      - {series: 'usher_http_request_seconds_bucket{job="usher", instance="a", route="place_hold", le="0.5"}', values: 0+1000x10 10900+900x14}
+      - {series: 'usher_http_request_seconds_bucket{job="usher", instance="a", route="place_hold", le="1"}', values: 0+1000x25}
       - {series: 'usher_http_request_seconds_bucket{job="usher", instance="a", route="place_hold", le="+Inf"}', values: 0+1000x25}
     promql_expr_test:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
@@ -272,11 +272,11 @@ tests:
   - name: one disk is slow
     interval: 1m
     input_series:
-      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="a", le="0.050000"}', values: 0+90x15}
-      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="a", le="0.100000"}', values: 0+100x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="a", le="0.05"}', values: 0+90x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="a", le="0.1"}', values: 0+100x15}
       - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="a", le="+Inf"}', values: 0+100x15}
-      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="b", le="0.050000"}', values: 0+10x15}
-      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="b", le="0.100000"}', values: 0+100x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="b", le="0.05"}', values: 0+10x15}
+      - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="b", le="0.1"}', values: 0+100x15}
       - {series: 'usher_log_sync_seconds_bucket{job="usher", instance="b", le="+Inf"}', values: 0+100x15}
     promql_expr_test:
       - expr: *firing

@@ -45,7 +45,7 @@ def season(demo):
     event = demo.staff("POST", "/api/v1/events", {"title": TITLE, "state": "published"})
     tier = {"id": "t", "name": "All", "price": {"amount": 1999, "currency": "EUR"}, "categories": ["All"]}
     date = {"plan": plan["id"], "zone": "Europe/Vienna", "state": "on_sale", "price_tiers": [tier]}
-    date["taxes"] = [{"name": "VAT", "basis_points": 1300, "included": True}]
+    date["taxes"] = [{"name": "VAT", "kind": "vat", "basis_points": 1300, "included": True}]
     holds = []
     for day in range(1, DATES + 1):
         starts = {"starts_at": f"2099-01-{day:02}T18:30:00Z"}
@@ -57,7 +57,7 @@ def season(demo):
 
 def invoices(demo, order):
     seller = {"name": "Théâtre Ltd", "address": "1 Tallow Lane\nVienna", "tax_id": "ATU12345678"}
-    settings = {"seller": seller, "prefix": "R-", "footer": "IBAN AT00 1234", "due_days": 14, "tax_rounding": "per_rate"}
+    settings = {"seller": seller, "prefix": "R-", "footer": "IBAN AT00 1234", "due_days": 14}
     demo.staff("PUT", "/api/v1/invoice-settings", settings)
     buyer = {"name": "Schule Süd", "address": "Ring 2"}
     invoice = demo.staff("POST", f"/api/v1/orders/{order['id']}/invoices", {"buyer": buyer, "language": "de"})

@@ -28,7 +28,7 @@ HOSTILE = "</ram:Name>&amp; ]]> \"'<?xpacket begin endstream </rdf:RDF> \u202eæ¼
 
 
 def vat(basis_points, **more):
-    return {"name": f"VAT {basis_points}", "basis_points": basis_points, "included": True, **more}
+    return {"name": f"VAT {basis_points}", "kind": "vat", "basis_points": basis_points, "included": True, **more}
 
 
 def broken_rules(xml):
@@ -121,7 +121,7 @@ class House:
         return body
 
     def settings(self, seller, **more):
-        settings = {"seller": seller, "prefix": "R-", "footer": "", "due_days": 14, "tax_rounding": "per_ticket"}
+        settings = {"seller": seller, "prefix": "R-", "footer": "", "due_days": 14}
         self.demo.staff("PUT", "/api/v1/invoice-settings", settings | more)
 
     def bank_account(self, iban):

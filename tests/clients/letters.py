@@ -101,19 +101,13 @@ class Run:
         return order
 
     def again(self, order):
-        """Staff send it again; the buyer has the way to it sent."""
+        """Staff send it again."""
         self.settled()
         self.demo.staff("POST", f"/api/v1/orders/{order}/letters")
         until("the tickets sent anew", lambda: self.post.to("zoe@example.org")[1:])
-        for address in ["nobody@example.org", "ZOE@example.org"]:
-            status, _ = call("POST", f"{self.demo.url}/api/v1/orders/find", {"email": address})
-            expect(202, status, "asking for one's orders")
-        found = until("the letter that was asked for", lambda: self.post.to("zoe@example.org")[2:])[0]
-        expect(order, opened(texts(found)[0])["id"], "the order that was found")
-        expect(3, len({letter["message-id"] for letter in self.post.to("zoe@example.org")}), "names of three letters")
-        expect([], self.post.to("nobody@example.org"), "letters to whoever bought nothing")
+        expect(2, len({letter["message-id"] for letter in self.post.to("zoe@example.org")}), "names of two letters")
         sent = self.demo.staff("GET", f"/api/v1/orders/{order}/letters")["items"]
-        expect(["tickets", "tickets", "orders"], [letter["about"] for letter in sent], "what staff see")
+        expect(["tickets", "tickets"], [letter["about"] for letter in sent], "what staff see")
 
     def killed(self):
         """The server wants them later; the leader dies meanwhile."""

@@ -51,7 +51,7 @@ class Reading:
 def row(before: Reading, after: Reading) -> list[str]:
     added = after.metrics - before.metrics
     holds, cpu, answers = added[created("place_hold")], after.cpu - before.cpu, added[f"{TIMES}_count{{{HOLDS}}}"]
-    slow = answers - added[f'{TIMES}_bucket{{{HOLDS},le="0.025000"}}']
+    slow = answers - added[f'{TIMES}_bucket{{{HOLDS},le="0.025"}}']
     return [
         f"{after.metrics[created('place_order')]:,.0f}",
         f"{holds / (after.at - before.at):,.0f}",

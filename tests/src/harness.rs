@@ -407,7 +407,7 @@ impl Cluster {
 
     /// The value of the node's first metric line that contains `name`.
     pub async fn metric(&self, number: usize, name: &str) -> f64 {
-        let response = self.call(number, &Call::get("/metrics")).await.unwrap();
+        let response = self.call(number, &Call::get("/metrics").bearer(&self.key)).await.unwrap();
         let page = String::from_utf8_lossy(&response.body);
         let line = page.lines().find(|l| !l.starts_with('#') && l.contains(name));
         line.and_then(|l| l.rsplit(' ').next()?.parse().ok()).unwrap_or_else(|| panic!("no metric {name}:\n{page}"))

@@ -21,6 +21,8 @@ use crate::waiting::until;
 /// JSON fields whose values may differ from the recording. New fields are allowed too; missing fields and other changes
 /// are not. `original` is the wording that a version brings for an e-mail, which is not stored.
 const MAY_DIFFER: [&str; 5] = ["now", "index", "epoch", "last_used_at", "original"];
+/// Fields that the API no longer has. The changelog names them.
+const REMOVED: [&str; 1] = ["tax_rounding"];
 /// For some routes, the fields that describe the dates which are still to come.
 const EXPIRING: [(&str, &[&str]); 5] = [
     ("memberships", &["uses"]),
@@ -344,6 +346,7 @@ pub fn compare(path: &str, old: &Value, new: &Value, differences: &mut Vec<Strin
         (Value::Object(old), Value::Object(new)) => {
             for (name, value) in old {
                 match new.get(name) {
+                    None if REMOVED.contains(&name.as_str()) => {}
                     None => differences.push(format!("{path}: {name} is gone, which was {value}")),
                     Some(_) if MAY_DIFFER.contains(&name.as_str()) => {}
                     Some(now) => compare(&format!("{path}: {name}"), value, now, differences),
@@ -366,7 +369,6 @@ mod tests {
 
     use super::*;
 
-    /// The OpenAPI comparison iterates over the folders, so a release without a folder would not be compared.
     #[test]
     fn the_table_of_releases_names_exactly_the_folders() {
         let entries = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("released")).unwrap();

@@ -67,7 +67,6 @@ export const deskExchanges = (demo) => ({
       footer: '',
       exemption_reason: 'Exempt from VAT',
       due_days: 14,
-      tax_rounding: 'per_ticket',
     });
     const { id, tickets } = await sell(Array(6).fill('child'), 'cash', BUYER);
     await call('POST', `/orders/${id}/invoices`, { buyer: { name: BUYER.name } });

@@ -319,7 +319,7 @@ export const desk = (demo) => ({
   'desk: a group buys on invoice after sales have closed, pays, and gets new tickets on ticket stock': async () => {
     const { house, owner, date } = await studio(demo);
     await api(house, 'PATCH', `/api/v1/showtimes/${date}`, { state: 'closed', max_places_per_order: 2 });
-    await api(house, 'PUT', '/api/v1/invoice-settings', { seller: { name: 'Studio Ltd', address: '1 Tallow Lane', tax_id: 'GB1' }, prefix: 'S-', footer: '', exemption_reason: 'Exempt from VAT', due_days: 14, tax_rounding: 'per_ticket' });
+    await api(house, 'PUT', '/api/v1/invoice-settings', { seller: { name: 'Studio Ltd', address: '1 Tallow Lane', tax_id: 'GB1' }, prefix: 'S-', footer: '', exemption_reason: 'Exempt from VAT', due_days: 14 });
     const page = await clerk(demo, `/admin/desk/${date}`, owner);
     const dialog = page.getByRole('dialog');
     await page.locator('[data-cell]').fill('3');

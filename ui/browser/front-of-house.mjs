@@ -71,7 +71,7 @@ export const frontOfHouse = (demo) => ({
       await page.getByText('Bo Reed').waitFor();
       assert.doesNotMatch(await page.locator('main').innerText(), /7946|late train|€|Hand over|Undo/);
       await signIn(demo, page, await house.member('accountant'));
-      await page.goto(`${demo.url}/admin/interval/${showtime}`);
+      await page.goto(`${demo.url}/admin/front-of-house/${showtime}`);
       await page.getByText('Nobody has ordered extras').waitFor();
       assert.deepEqual([refused, page.complaints], [[], []]);
     },

@@ -71,7 +71,7 @@ async function goLive(cluster, folder, emails) {
   const { house, owner, invite } = await newOperator(cluster);
   await invite('cy@example.org');
   const page = await clerk(cluster, '/admin', { ...owner }, DESK);
-  await page.getByText('0 of 7 done').waitFor();
+  await page.getByText('0 of 8 done').waitFor();
   await page.getByText('certified cash register').waitFor();
   await step(page, 'payments').getByText('How to take cards').click();
   await page.getByText('own_accounts = true').waitFor();
@@ -81,6 +81,7 @@ async function goLive(cluster, folder, emails) {
   const event = page.url().split('/').pop();
 
   await reach(page, 'seller');
+  assert.equal(await step(page, 'taxes').getAttribute('data-state'), 'done', 'the first prices chose the VAT');
   await nav(page, 'Add the seller’s details');
   await page.getByLabel('Registered company or owner').fill('Lindenhof GmbH');
   assert.equal(await page.getByLabel('Postal address').inputValue(), 'Lindengasse 4\nVienna');
@@ -188,7 +189,7 @@ export const goingLive = (demo) => ({
     }
     await look(page, 'donations');
 
-    await page.goto(`${demo.url}/admin/looks#seller`);
+    await page.goto(`${demo.url}/admin/seller`);
     await page.getByLabel('Registered company or owner').fill('Paper Mill Ltd');
     await button(page, 'Save').click();
     await page.getByText(/^Saved\./).waitFor();

@@ -6,7 +6,7 @@ import { signInByLink } from './sign-in-link.mjs';
 import { smallHouse } from './small-house.mjs';
 import { PHONE, visitor } from './visitor.mjs';
 
-const FRIENDS = { name: 'Friends', price: { amount: 6_000, currency: 'EUR' } };
+const FRIENDS = { name: 'Friends', price: { amount: 6_000, currency: 'EUR' }, vat_rate: 0 };
 const HOME = 'Lindenweg 4\n10115 Berlin';
 
 const textbox = (within, name) => within.getByRole('textbox', { name });

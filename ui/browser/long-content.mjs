@@ -51,7 +51,7 @@ async function addProgramme(call) {
     call('POST', `/events/${event}/showtimes`, {
       plan: hall.plan,
       price_tiers,
-      taxes: [{ name: 'Umsatzsteuer', basis_points: 1300, included: true }],
+      taxes: [{ name: 'Umsatzsteuer', kind: 'vat', basis_points: 1300, included: true }],
       state: 'on_sale',
       ...more,
     });
@@ -125,6 +125,7 @@ async function addLines(call, { event, showtime }) {
   const { id: extra } = await call('POST', '/extras', {
     name: 'Pausengetränk im Hauptfoyer',
     price: euros(6.5),
+    vat_rate: 1300,
     variants: [{ name: variant }, { name: 'Winzersekt', price: euros(12) }],
     events: [event],
   });
@@ -134,6 +135,7 @@ async function addLines(call, { event, showtime }) {
   const { id: scheme } = await call('POST', '/membership-schemes', {
     name: 'Freundeskreis des Großen Hauses',
     price: euros(120),
+    vat_rate: 0,
     discount: { basis_points: 1_500 },
     waives_fees: true,
   });

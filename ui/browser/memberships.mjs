@@ -37,6 +37,7 @@ async function withFriends(demo) {
   const scheme = await call('POST', '/membership-schemes', {
     name: 'Friends',
     price,
+    vat_rate: 0,
     discount: { basis_points: 2_500 },
   });
   const voucher = await call('POST', '/vouchers', { code: 'EARLY', discount: { basis_points: 1_000 } });

@@ -38,7 +38,7 @@ async function sell(house, month) {
   const order = async (date, quantity, method) => {
     await api(house, 'PATCH', `/api/v1/showtimes/${date}`, {
       price_tiers: [{ id: 'all', name: 'All', price: { amount: 10_700, currency: 'EUR' }, categories: ['Standing'] }],
-      taxes: [{ name: 'VAT', basis_points: 700, included: true }],
+      taxes: [{ name: 'VAT', kind: 'vat', basis_points: 700, included: true }],
       max_places_per_order: 30,
     });
     const hold = await api(house, 'POST', `/api/v1/showtimes/${date}/holds`, {

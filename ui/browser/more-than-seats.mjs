@@ -30,7 +30,7 @@ export async function theatre(demo) {
   };
   const showtime = await addDate('01-13');
   const offer = (name, amount, rest) =>
-    call('POST', '/extras', { name, price: euros(amount), events: [event.id], ...rest });
+    call('POST', '/extras', { name, price: euros(amount), vat_rate: 0, events: [event.id], ...rest });
   const variants = [{ name: 'red' }, { name: 'white', price: euros(700) }];
   await offer('Wine', 650, { variants, description: 'Waiting at the stalls bar in the interval.' });
   await offer('Programme', 400, { one_per_ticket: true });

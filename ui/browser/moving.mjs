@@ -17,7 +17,7 @@ export const moving = (demo) => ({
     const file = { name: 'karten.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\r\n').replaceAll('€', 'EUR'), 'latin1') };
     const page = await visitor(DESK);
     await signIn(demo, page);
-    await page.goto(`${demo.url}/admin/moving`);
+    await page.goto(`${demo.url}/admin/move-in/tickets`);
     const take = async (wrong) => {
       await page.locator('input[type=file]').first().setInputFiles(file);
       await page.locator('[data-sample]').getByText('Zoë Öz', { exact: true }).first().waitFor();

@@ -20,6 +20,7 @@ async function withFriends(demo) {
   const scheme = await call('POST', '/membership-schemes', {
     name: 'Friends',
     price,
+    vat_rate: 0,
     discount: { basis_points: 2_500 },
   });
   async function sell(showtime, quantity, buyer) {

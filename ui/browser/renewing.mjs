@@ -28,7 +28,7 @@ export async function theatre(demo, continuing, house = undefined) {
   const tier = (name, price) => ({ id: name.toLowerCase(), name, categories: [name], price: euros(price) });
   if (continuing) {
     const seller = { name: 'Harrowick GmbH', address: 'Ufer 2\n1020 Wien', country: 'AT', tax_id: 'ATU12345678' };
-    const settings = { prefix: 'H-', footer: '', exemption_reason: 'Exempt', due_days: 14, tax_rounding: 'per_ticket' };
+    const settings = { prefix: 'H-', footer: '', exemption_reason: 'Exempt', due_days: 14 };
     await call('PUT', '/invoice-settings', { seller, ...settings });
   }
   async function addSeason(year, titles) {

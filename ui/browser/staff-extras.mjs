@@ -125,7 +125,7 @@ export const staffExtras = (demo) => ({
     await open(`door/${showtime}`);
     await page.getByRole('link', { name: 'Front of house' }).click();
     await shows(toCollect, '2', '1');
-    await open(`interval/${showtime}`);
+    await open(`front-of-house/${showtime}`);
     await button(page, 'Scan for extras').click();
     await scan(tickets[0]);
     await verdict('ok').getByText('2 × Wine, red').waitFor();
@@ -192,17 +192,8 @@ export const staffExtras = (demo) => ({
     await page.keyboard.press('Enter');
     const id = await page.locator('[data-sold]').getAttribute('data-sold');
     const price = { amount: 400, currency: 'EUR' };
-    await call('POST', '/extras', { name: 'Programme', price, events: [event], one_per_ticket: true });
+    await call('POST', '/extras', { name: 'Programme', price, vat_rate: 0, events: [event], one_per_ticket: true });
     await call('POST', '/funds', { name: 'New roof' });
-
-    await open('extras');
-    await page.locator('[data-extra=Programme]').getByText('VAT rate needed').waitFor();
-    await open('');
-    await page.locator('[data-need=extras_vat]', { hasText: '“Programme”' }).getByRole('link').click();
-    await page.getByLabel('VAT rate').and(page.locator('[aria-invalid=true]')).fill('0');
-    await button(page, 'Save').click();
-    await page.locator('[data-extra=Programme]').waitFor();
-    assert.equal(await page.getByText('VAT rate needed').count(), 0);
 
     await open(`desk/${showtime}`);
     await hold(page, 1);

@@ -10,7 +10,8 @@ const dialog = (page) => page.getByRole('dialog');
 const closed = (page) => dialog(page).waitFor({ state: 'detached' });
 const total = (page) => page.locator('[data-total]');
 const GENERAL_SALE = '2099-03-01T09:00:00Z';
-const FRIENDS = { name: 'Friends', price: { amount: 4_000, currency: 'EUR' }, discount: { basis_points: 2_000 } };
+const PRICE = { amount: 4_000, currency: 'EUR' };
+const FRIENDS = { name: 'Friends', price: PRICE, vat_rate: 0, discount: { basis_points: 2_000 } };
 
 /** A house with one customer and a run of two performances, whose tickets cost €10. */
 async function openHouse(demo, title) {
@@ -125,21 +126,6 @@ export const staffMemberships = (demo) => ({
   'staff memberships: prices follow the customer on the desk, who joins, renews and is refunded': async () => {
     const { page, call, open, run, ada } = await openHouse(demo, 'Revue');
     await call('POST', '/membership-schemes', FRIENDS);
-    const review = async () => {
-      await open('');
-      await page.locator('[data-need=schemes_vat]', { hasText: '“Friends”' }).getByRole('link').click();
-      assert.equal(await page.getByLabel('VAT rate').inputValue(), '');
-    };
-    await review();
-    await page.getByLabel('On sale online').uncheck();
-    await button(page, 'Save').click();
-    await page.locator('[data-scheme=Friends]').getByText('VAT rate needed').waitFor();
-    await review();
-    await page.getByLabel('VAT rate').fill('0');
-    await page.getByLabel('On sale online').check();
-    await button(page, 'Save').click();
-    await page.locator('[data-scheme=Friends]').waitFor();
-    assert.equal(await page.getByText('VAT rate needed').count(), 0);
 
     await open(`desk/${run[0]}`);
     await hold(page, 2);

@@ -14,7 +14,7 @@ const SIZES = {
   tablet: { width: 1024, height: 768, density: 'comfortable' },
 };
 const ENTRIES = { owner: 12, staff: 12, box_office: 6, accountant: 3, scanner: 1 };
-const FOR_OPERATORS = ['services', 'health', 'cluster'];
+const FOR_OPERATORS = ['services', 'health'];
 
 /** Read from the source, so that a new page is checked without being listed here. */
 function allAddresses({

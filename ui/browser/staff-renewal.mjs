@@ -36,7 +36,7 @@ export const staffRenewal = (demo) => ({
   'staff: a continuing renewal warns of a missing bank account and of a waiting cancellation': async () => {
     const { owner, call, addPerformance } = await smallHouse(demo, 'No Account');
     const seller = { name: 'No Account GmbH', address: 'Ufer 2\n10115 Berlin', country: 'DE', tax_id: 'DE123456789' };
-    const settings = { prefix: 'N-', footer: '', exemption_reason: 'Exempt', due_days: 14, tax_rounding: 'per_ticket' };
+    const settings = { prefix: 'N-', footer: '', exemption_reason: 'Exempt', due_days: 14 };
     await call('PUT', '/invoice-settings', { seller, ...settings });
     const { id, organization } = await call('POST', '/packages', {
       name: 'Fridays',

@@ -435,8 +435,7 @@ export const staff = (demo) => ({
   }),
 
   'staff: leadership moves after a question, and the page tells it': onThreeNodes(alone(async () => {
-    const page = await clerk(demo, '/admin/cluster');
-    await page.waitForURL('**/admin/health');
+    const page = await clerk(demo, '/admin/health');
     await page.getByText('Technical details').click();
     await page.locator('[data-member]').first().waitFor();
     const before = await page.locator('[data-role=leader]').getAttribute('data-node');

@@ -62,6 +62,10 @@ export const today = (demo) => ({
     await page.locator('[data-step=purchase][data-state=skipped]').waitFor();
     await page.goto(`${demo.url}/admin/event/${event}`);
     await page.getByText('Customers can’t pay online yet.').waitFor();
+    await page.getByRole('link', { name: 'Whether you charge VAT' }).click();
+    await button(page, 'Save').click();
+    await page.getByText('Saved.').waitFor();
+    assert.equal((await call('GET', '/price-defaults?consistency=linearizable')).chosen, true);
 
     const customer = await visitor(INTERCEPTED);
     await buy(customer, demo.url, showtime);

@@ -14,7 +14,7 @@ const folder = join(root, 'src/widget');
 const UNREACHABLE = /^problem\.(amount-too-small|too-many-for-buyer|voucher|no-wheelchair)/;
 
 /** The reasons for which a hold is refused. The widget carries their texts, instead of loading those of all reasons. */
-const OF_HOLDS = /^reason\.(quota-exceeded|companion-without-space|resale-price|(tier|ticket-type)-quantity|turn-used-up|sales-closed|hold-(released|ordered)|no-extension-left|others-waiting|plan-changed)$/;
+const OF_HOLDS = /^reason\.(quota-exceeded|companion-without-space|resale-price|(tier|ticket-type)-quantity|queue-allowance-exceeded|sales-closed|hold-(released|already-ordered)|no-extension-left|others-waiting|plan-changed)$/;
 const reasonsIn = (language) => Object.fromEntries(Object.entries(compiled(language, 'reasons')).filter(([key]) => OF_HOLDS.test(key)));
 
 /** Keeps the pages' texts whose key is in the finished script, whole or as a prefix such as `live.${status}`. */

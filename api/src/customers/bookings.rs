@@ -50,7 +50,7 @@ pub(super) fn command(
 
 #[utoipa::path(post, path = "/api/v1/customers/{customer}/bookings/preview", tag = "Customers",
     summary = "Count the bookings that an update would change",
-    description = "Takes the same patch as updating the customer, and says what `update_bookings` would do.",
+    description = "Takes the same patch as updating the customer, and changes nothing.",
     request_body = DetailsJson, responses((status = 200, description = "The numbers", body = UpdatedJson)))]
 pub(crate) async fn preview(
     AxumState(app): AxumState<App>,

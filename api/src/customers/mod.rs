@@ -113,17 +113,15 @@ pub(crate) async fn read(
 
 #[derive(Debug, serde::Deserialize)]
 struct UpdateQuery {
-    #[serde(default)]
-    update_bookings: bool,
+    update_bookings: Option<bool>,
 }
 
 #[utoipa::path(patch, path = "/api/v1/customers/{customer}", tag = "Customers", summary = "Update a customer",
-    description = "JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed. With it, a \
-        booking for somebody else keeps that person's name, and an institution's bookings keep their own phone number, \
-        and their own e-mail address unless the patch removes it. Removing an address ends the links that went to \
-        it and sends new ones; those of orders and waitlist entries only with `update_bookings`.",
-    params(("update_bookings" = Option<bool>, Query, description = "Also give the new name, e-mail address and phone \
-        number to the customer's upcoming orders, reservations and waitlist entries")),
+    description = "JSON merge patch. The customer's upcoming orders, reservations and waitlist entries get the new name, \
+        e-mail address and phone number too. A booking for somebody else keeps that person's name, and an institution's \
+        bookings keep their own phone number, and their own e-mail address unless the patch removes it. Removing an \
+        address ends the links that went to it and sends new ones.",
+    params(("update_bookings" = Option<bool>, Query, description = "False leaves the bookings and their links as they are")),
     request_body = DetailsJson,
     responses((status = 200, description = "The customer", body = ProfileJson)))]
 pub(crate) async fn update(
@@ -134,7 +132,9 @@ pub(crate) async fn update(
     let before = find(&app, &request.caller, id).await?;
     let details = patch::merge(&request, &DetailsJson::new(&before.details))?.into_details(&before.details)?;
     let expected = conditional::expected_version(request.headers())?.unwrap_or(before.version);
-    if request.query::<UpdateQuery>()?.update_bookings {
+    let old = &before.details;
+    let has_new_contact = details.name != old.name || details.emails != old.emails || details.phone != old.phone;
+    if request.query::<UpdateQuery>()?.update_bookings.unwrap_or(has_new_contact) {
         return propose(&app, &request, id, bookings::command(&app, &before, expected, details)).await;
     }
     change(&app, &request, id, CustomerChange::Edit { expected, details }).await

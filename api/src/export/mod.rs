@@ -124,7 +124,6 @@ pub(crate) async fn download(
     let caller = &request.caller;
     caller.authorized()?.must_work_for(organization)?;
     [Scope::Sell, Scope::Members].into_iter().try_for_each(|scope| caller.must_have_scope(&[scope]))?;
-    caller.must_act_for_owner("export everything")?;
     request.consistency(Consistency::Linearizable)?;
     confirmation::require(&app, caller, &request.headers)?;
     app.must_have_memory()?;

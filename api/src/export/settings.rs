@@ -45,7 +45,6 @@ pub(super) fn gaps(source: &Source) -> Vec<GapJson> {
 pub(super) fn organization(source: &Source, output: &mut Output, name: &str) -> Written {
     let (state, id) = (&source.state, source.organization);
     let (own, mailings) = (state.organization(id), state.mailing_settings(id));
-    let defaults = own.and_then(|own| own.price_defaults.as_deref());
     let json = json!({
         "id": id,
         "name": source.name(),
@@ -53,7 +52,7 @@ pub(super) fn organization(source: &Source, output: &mut Output, name: &str) -> 
         "log_index": source.index,
         "archive_gaps": gaps(source),
         "brand": own.map(|own| BrandBody::new(own)),
-        "price_defaults": defaults.map(|defaults| DefaultsJson::new(state, defaults)),
+        "price_defaults": DefaultsJson::new(state, id),
         "customers": crate::customers::settings::SettingsJson::new(&state.customer_settings(id)),
         "retention_months": state.retention_months(id),
         "reminder_hours": mailings.reminder_hours,
@@ -66,8 +65,8 @@ pub(super) fn organization(source: &Source, output: &mut Output, name: &str) -> 
         "invoices": invoices::SettingsJson::new(state.invoice_settings(id).map(|settings| &**settings)),
         "accounting": AccountingJson::new(&settings_of(state, id)),
         "report_schedule": schedule::schedule_json(state.report_schedule(id).map(|schedule| &**schedule)),
-        "bank_account": AccountJson::from_account(state.bank_account(id).map(|account| &**account)),
-        "gift_voucher_shop": ShopJson::new(state.gift_shop(id).map(|shop| &**shop)),
+        "bank_account": AccountJson::new(state, id),
+        "gift_voucher_shop": ShopJson::new(state, id),
     });
     output.json(name, &json)
 }

@@ -282,12 +282,6 @@ impl Caller {
         user?.role(self.organization()?)
     }
 
-    /// Whether the request comes from a page on which somebody is signed in. A check that is newer than its route
-    /// applies only then, because a script that signs in may be older. A page cannot leave out these headers.
-    pub(crate) fn is_on_page(&self, headers: &HeaderMap) -> bool {
-        self.signed_in.is_some() && (headers.contains_key("sec-fetch-site") || headers.contains_key("origin"))
-    }
-
     /// Whether the caller may see and use the till of this clerk.
     pub(crate) fn may_use_till_of(&self, clerk: Actor) -> bool {
         self.role() != Some(Role::BoxOffice) || clerk == self.actor()
@@ -331,17 +325,6 @@ impl Caller {
                 Err(Kind::RoleRequired.detail(format!("this needs the scope {name}")).with("scope", name))
             }
         }
-    }
-
-    /// Fails if the caller is a member who is not an owner, or an app that acts for one. API keys and apps that act for
-    /// themselves pass, because only owners can create them. `what` completes "only an owner can".
-    pub(crate) fn must_act_for_owner(&self, what: &str) -> Result<(), Problem> {
-        let organization = self.authorized()?.organization;
-        let user = self.signed_in.as_ref().map(|signed_in| &signed_in.user).or(self.delegating_user.as_ref());
-        if user.is_none_or(|user| user.role(organization) == Some(Role::Owner)) {
-            return Ok(());
-        }
-        Err(Kind::RoleRequired.detail(format!("only an owner can {what}")).with("role", "owner"))
     }
 
     /// Fails with 401 if the caller has no credentials at all.

@@ -44,7 +44,7 @@ pub(crate) async fn dispatch_request(app: &App, target: RouteMatch, mut parts: P
     };
     let is_private = target.route.is_some_and(|route| is_private(app, route, &parts));
     let gap = target.has(Flag::Archive).then(|| archive_gap(app)).flatten();
-    let masking = Masking::of_request(&mut parts);
+    let masking = Masking::of_request(&parts);
     let retry_parts = may_not_be_applied(app, &parts).then(|| Box::new(parts.clone()));
     let mut response = run(handler, Request::from_parts(parts, body), app).await;
     if let Some(parts) = retry_parts.filter(|_| response.status() == StatusCode::NOT_FOUND) {

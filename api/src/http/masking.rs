@@ -1,5 +1,5 @@
-//! Keeps what is as good as money from staff who only read: the link that activates a gift membership, and on the pages
-//! also the codes of gift vouchers.
+//! Keeps what is as good as money from staff who only read: the link that activates a gift membership, and the codes
+//! of gift vouchers.
 //!
 //! A code appears wherever its voucher was sold, spent or refunded to: in orders, postings, lost sales, change events
 //! and the texts of e-mails. So it is looked for in the finished response, and no new field can give one away.
@@ -24,8 +24,6 @@ const GIFT_URL: &str = "gift_url";
 pub(super) struct Masking {
     organization: OrganizationId,
     hides_links: bool,
-    /// Programs with the scope `read` have always been given the codes.
-    hides_codes: bool,
 }
 
 fn is_hidden_link(state: &State, organization: OrganizationId, fields: &Map<String, Value>) -> bool {
@@ -49,30 +47,31 @@ fn mask_text(text: &str, is_code: &impl Fn(&str) -> bool) -> String {
 }
 
 impl Masking {
-    pub(super) fn of_request(parts: &mut Parts) -> Option<Self> {
+    pub(super) fn of_request(parts: &Parts) -> Option<Self> {
         let caller = parts.extensions.get::<Caller>()?;
         let organization = caller.organization().filter(|own| !caller.can_sell(*own))?;
         // Staff who cannot read orders see only those that they have bought.
-        let (hides_links, hides_codes) = (caller.can_read_orders(organization), caller.is_on_page(&parts.headers));
-        if hides_codes {
-            // The `ETag` is that of the unmasked answer, which a browser may have kept from an older version.
-            parts.headers.remove(header::IF_NONE_MATCH);
-        }
-        (hides_links || hides_codes).then_some(Self { organization, hides_links, hides_codes })
+        Some(Self { organization, hides_links: caller.can_read_orders(organization) })
     }
 
-    fn mask(&self, state: &State, value: &mut Value) {
+    /// Returns whether anything was hidden.
+    fn mask(&self, state: &State, value: &mut Value) -> bool {
         let is_code = |word: &str| state.gift_by_code(self.organization, word).is_some_and(|gift| *gift.code == *word);
+        let mask_next = |has_hidden: bool, next: &mut Value| self.mask(state, next) || has_hidden;
         match value {
-            Value::String(text) if self.hides_codes => *text = mask_text(text, &is_code),
-            Value::Array(items) => items.iter_mut().for_each(|item| self.mask(state, item)),
+            Value::String(text) => {
+                let masked = mask_text(text, &is_code);
+                std::mem::replace(text, masked) != *text
+            }
+            Value::Array(items) => items.iter_mut().fold(false, mask_next),
             Value::Object(fields) => {
-                if self.hides_links && is_hidden_link(state, self.organization, fields) {
+                let hides_link = self.hides_links && is_hidden_link(state, self.organization, fields);
+                if hides_link {
                     fields.remove(GIFT_URL);
                 }
-                fields.values_mut().for_each(|field| self.mask(state, field));
+                fields.values_mut().fold(hides_link, mask_next)
             }
-            Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
+            Value::Null | Value::Bool(_) | Value::Number(_) => false,
         }
     }
 
@@ -82,12 +81,11 @@ impl Masking {
         }
         let (mut parts, body) = response.into_parts();
         let Ok(bytes) = to_bytes(body, usize::MAX).await else { return Kind::Internal.problem().into_response() };
-        if !self.hides_codes && !String::from_utf8_lossy(&bytes).contains(GIFT_URL) {
-            return Response::from_parts(parts, Body::from(bytes));
-        }
         let Ok(mut value) = serde_json::from_slice(&bytes) else { return Kind::Internal.problem().into_response() };
         let state = State::clone(&app.cluster.state());
-        self.mask(&state, &mut value);
+        if !self.mask(&state, &mut value) {
+            return Response::from_parts(parts, Body::from(bytes));
+        }
         parts.headers.remove(header::ETAG);
         parts.headers.remove(header::CONTENT_LENGTH);
         Response::from_parts(parts, Body::from(value.to_string()))

@@ -205,8 +205,8 @@ pub(crate) async fn read(
 
 #[utoipa::path(put, path = "/api/v1/organizations/{organization}/retention", tag = "Organization",
     summary = "Change how long buyers' personal data is kept",
-    description = "Also applies to past showtimes: data older than this is erased at once. Among members, only \
-        owners can change it. All owners get an e-mail.",
+    description = "Also applies to past showtimes: data older than this is erased at once. All owners get an \
+        e-mail.",
     request_body = RetentionJson, responses((status = 200, description = "The retention rule", body = RetentionJson)))]
 pub(crate) async fn update(
     AxumState(app): AxumState<App>,
@@ -215,7 +215,6 @@ pub(crate) async fn update(
 ) -> Result<ApiResponse, Problem> {
     request.caller.authorized()?.must_work_for(organization)?;
     let body: RetentionJson = request.json()?;
-    request.caller.must_act_for_owner("change how long personal data is kept")?;
     confirmation::require(&app, &request.caller, request.headers())?;
     let command = SetRetention { organization, months: body.months };
     app.commit(&request, organization, command).await?.ok(&body)

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 #[schema(as = Gap)]
 pub(crate) struct GapJson {
     /// One of `title`, `summary`, `description`, `image`, `image-alt`, `category`, `languages`, `accessibility`,
-    /// `showtimes`, `on-sale`, `over`, `prices`, `unpriced`, `sales-ended`, `address`.
+    /// `showtimes`, `on-sale`, `over`, `prices`, `unpriced`, `sales-ended`, `address`, `taxes`.
     code: &'static str,
     /// Whether the gap prevents publication; if not, it is only advice.
     pub(crate) blocks: bool,
@@ -46,6 +46,7 @@ pub(crate) fn gap_json(gap: &Gap) -> GapJson {
             ("sales-ended", Some(id.to_string()), "a later end of sales: they have already closed".into())
         }
         Gap::Address(id) => ("address", Some(id.to_string()), "the venue's address and city".into()),
+        Gap::Taxes => ("taxes", None, "the organization's VAT, or that it charges none: set /price-defaults".into()),
     };
     GapJson { code, blocks: gap.blocks_publication(), detail, of }
 }

@@ -142,15 +142,16 @@ pub(crate) struct BuyerJson {
     pub(crate) if_name_differs: Option<IfNameDiffers>,
 }
 
-/// Who is meant if the e-mail address is known only under other names. By default it is the oldest record, and an
-/// `other_person` becomes a new customer in that household. With `ask`, a membership or a new subscription is refused
-/// with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address.
-/// `same_person` is refused with `name-needed` if several people have the address.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+/// Who is meant if the e-mail address is known only under other names. By default (`ask`), a membership or a new
+/// subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has
+/// proved the address. An `other_person` becomes a new customer in that household. `same_person` is refused with
+/// `name-needed` if several people have the address.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum IfNameDiffers {
     SamePerson,
     OtherPerson,
+    #[default]
     Ask,
 }
 

@@ -190,7 +190,8 @@ pub(crate) struct TaxJson {
     /// What is taxed; by default both tickets and fees.
     #[serde(default = "both")]
     on: Vec<TaxedJson>,
-    /// Only one tax on tickets can be VAT, and one on fees. By default the name decides.
+    /// Required, except to keep a tax from before 0.5.0 that has none. Only one tax on tickets can be VAT, and one on
+    /// fees.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     kind: Option<TaxKindJson>,
@@ -281,7 +282,7 @@ pub(crate) fn fees(fees: &[Fee], currency: Option<Currency>) -> Vec<FeeJson> {
     fees.iter().map(fee).collect()
 }
 
-/// The taxes as they are shown and stored. Missing kinds are filled in only once every node knows the field, because
+/// The taxes as they are shown. Missing kinds are filled in only once every node knows the field, because
 /// clients send back what they have read, to any node.
 pub(crate) fn with_tax_kinds(state: &State, taxes: &[Tax]) -> Vec<Tax> {
     if state.follows(rules_version::TAX_KINDS) { vat::with_kinds(taxes) } else { taxes.to_vec() }
@@ -310,7 +311,6 @@ fn invalid_field(detail: &'static str, pointer: String) -> Problem {
 
 /// Converts tiers, fees and taxes to the domain type, and returns their common currency.
 pub(crate) fn parse_prices(
-    state: &State,
     tiers: Vec<TierJson>,
     fees: Vec<FeeJson>,
     taxes: Vec<TaxJson>,
@@ -337,15 +337,11 @@ pub(crate) fn parse_prices(
         Ok(PriceTier { id: t.id, name: t.name, fees, categories: t.categories, types })
     };
     let tiers = tiers.into_iter().enumerate().map(tier).collect::<Result<_, _>>()?;
-    let PriceDefaults { fees, taxes, .. } = parse_fees_and_taxes(state, fees, taxes)?;
+    let PriceDefaults { fees, taxes, .. } = parse_fees_and_taxes(fees, taxes)?;
     Ok((Arc::new(Prices { tiers, fees, taxes }), currency))
 }
 
-pub(crate) fn parse_fees_and_taxes(
-    state: &State,
-    fees: Vec<FeeJson>,
-    taxes: Vec<TaxJson>,
-) -> Result<PriceDefaults, Problem> {
+pub(crate) fn parse_fees_and_taxes(fees: Vec<FeeJson>, taxes: Vec<TaxJson>) -> Result<PriceDefaults, Problem> {
     let currency = fees.iter().any(|fee| fee.amount.is_some()).then(|| common_currency(&[], &fees)).transpose()?;
     let fee = |(nth, f): (usize, FeeJson)| {
         let amount = match (f.amount, f.basis_points) {
@@ -369,8 +365,19 @@ pub(crate) fn parse_fees_and_taxes(
         })),
     };
     let fees = fees.into_iter().enumerate().map(fee).collect::<Result<_, _>>()?;
-    let taxes: Vec<Tax> = taxes.into_iter().map(tax).collect();
-    Ok(PriceDefaults { fees, taxes: with_tax_kinds(state, &taxes), currency })
+    Ok(PriceDefaults { fees, taxes: taxes.into_iter().map(tax).collect(), currency })
+}
+
+/// Whether a tax is VAT decides what invoices and the books say, so it is not guessed from its name.
+pub(crate) fn check_tax_kinds(taxes: &[Tax]) -> Result<(), Problem> {
+    let Some(nth) = taxes.iter().position(|tax| tax.kind.is_none()) else { return Ok(()) };
+    let problem = invalid_field("say whether the tax is vat or a levy", format!("/taxes/{nth}/kind"));
+    Err(problem.with_reason("tax-kind-required"))
+}
+
+pub(crate) fn vat_rate_required() -> Problem {
+    let problem = invalid_field("name the VAT rate, or 0 for none", "/vat_rate".to_owned());
+    problem.with_reason("vat-rate-required")
 }
 
 /// The currency of all prices and fees. Fails if they differ.

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::editor::inline_pictures;
+use super::mail_server::delays;
 use crate::app::App;
 use crate::http::pagination::{Page, SortParam, page};
 use crate::http::problem::{Kind, Problem};
@@ -218,6 +219,11 @@ async fn parse_announcement(
     }
     let all: Vec<_> = recipients(&state, id, &announcement).collect();
     announcement.recipient_count = count(&all, &announcement.audience);
+    let people = u64::from(announcement.recipient_count);
+    if let Some(max) = delays::mailing_capacity(app, &state).filter(|max| people > *max) {
+        let detail = format!("the mail server's limits let a mailing reach {max} people in two days, not {people}");
+        return Err(Kind::RuleViolated.detail(detail).with_reason("mailing-too-large").with("max", max));
+    }
     Ok((view, announcement))
 }
 

@@ -30,13 +30,13 @@ pub(crate) mod unsubscribing;
 
 use axum::extract::State as AxumState;
 use booking::State;
-use booking::command::{FindOrders, SendTickets};
+use booking::command::SendTickets;
 use booking::ids::{MessageId, OrderId};
 use booking::messages::contacts::Channel;
 use booking::messages::{DeliveryStatus, Message, MessageKind};
 use composer::Composer;
 use documents::fonts::Fonts;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use std::sync::Arc;
 use utoipa::ToSchema;
 
@@ -48,7 +48,6 @@ use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::tokens::Tokens;
 use crate::http::write_request::WriteRequest;
-use crate::json::people;
 use crate::json::time::Time;
 
 pub(crate) struct MessagesState {
@@ -191,25 +190,4 @@ pub(crate) async fn send(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     Ok(app.commit(&request, organization, SendTickets { organization, order }).await?.accepted())
-}
-
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct FindBody {
-    #[schema(value_type = String, format = "email", max_length = 200)]
-    email: Box<str>,
-}
-
-#[utoipa::path(post, path = "/api/v1/orders/find", tag = "Holds and orders",
-    summary = "Request links to your orders by e-mail",
-    description = "Sends one e-mail with links to all upcoming orders of this address and with its credit, if it has \
-        any. The response does not reveal whether it has. Up to three e-mails an hour are sent to an address.",
-    request_body = FindBody, responses((status = 202, description = "An e-mail will be sent if there are orders")))]
-pub(crate) async fn find(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let body: FindBody = request.json()?;
-    // Orders from earlier versions may have an address that was never normalized.
-    let matches_as_typed = app.cluster.state().upcoming_orders(&body.email).next().is_some();
-    let email = if matches_as_typed { body.email } else { people::email_for_lookup(&body.email) };
-    app.http.email_attempts.admit(&email, request.client_ip())?;
-    Ok(app.commit(&request, None, FindOrders { email }).await?.accepted())
 }

@@ -1,13 +1,17 @@
-//! `/healthz`, `/readyz` and `/metrics`, for supervisors, load balancers and monitoring. They need no token.
+//! `/healthz`, `/readyz` and `/metrics`, for supervisors, load balancers and monitoring.
 
 use axum::extract::State as AxumState;
 use axum::http::StatusCode;
+use axum::http::request::Parts;
+use booking::identity::api_keys::Scope;
 use raft::{Role, Status};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::http::caller::Caller;
 use crate::http::problem::Problem;
+use crate::http::request_context::RequestContext;
 use crate::http::response::ApiResponse;
 use crate::json::time::Time;
 
@@ -78,8 +82,15 @@ pub(crate) fn why_not_ready(app: &App, status: &Status) -> Vec<&'static str> {
 }
 
 #[utoipa::path(get, path = "/metrics", tag = "Operation", summary = "Get metrics for Prometheus",
+    description = "From another machine or through a proxy, this needs a key with the scope `cluster`.",
     responses((status = 200, description = "Metrics in the Prometheus text format", body = String,
             content_type = "text/plain")))]
-pub(crate) async fn metrics(AxumState(app): AxumState<App>) -> ApiResponse {
-    ApiResponse::bytes("text/plain; version=0.0.4; charset=utf-8", super::metrics::render(&app).await.into())
+pub(crate) async fn metrics(AxumState(app): AxumState<App>, mut parts: Parts) -> Result<ApiResponse, Problem> {
+    let client = RequestContext::from_parts(&parts).and_then(|context| context.client);
+    let is_remote = client.is_some_and(|client| !client.address.to_canonical().is_loopback());
+    // A proxy on this machine that is not listed as trusted makes all its clients look local.
+    if is_remote || parts.headers.contains_key(app.config.proxy_header.as_str()) {
+        Caller::identify(&app, &mut parts).await?.must_have_scope(&[Scope::Cluster])?;
+    }
+    Ok(ApiResponse::bytes("text/plain; version=0.0.4; charset=utf-8", super::metrics::render(&app).await.into()))
 }

@@ -169,7 +169,7 @@ pub(crate) struct BulkBody {
     #[serde(default)]
     #[schema(max_length = 19, examples("PRESS"))]
     prefix: String,
-    /// The vouchers' settings, without `code`.
+    /// The vouchers' settings, without `code`. Here `max_uses` is 1 by default, and `null` allows any number.
     voucher: VoucherBody,
 }
 
@@ -272,7 +272,10 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
 pub(crate) async fn bulk(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let body: BulkBody = request.json()?;
+    let mut body: BulkBody = request.json()?;
+    if request.json::<serde_json::Value>()?.pointer("/voucher/max_uses").is_none() {
+        body.voucher.max_uses = Some(1);
+    }
     let invalid = |detail: String, pointer: &str| Err(Kind::RuleViolated.detail(detail).with("pointer", pointer));
     if body.voucher.code.is_some() {
         return invalid("these vouchers get random codes: leave code out".to_owned(), "/voucher/code");

@@ -236,8 +236,10 @@ async fn a_cancellation_goes_to_the_new_address_only_if_the_bookings_were_update
         json!({"orders": 0, "reservations": 0, "waitlist_entries": 0})
     );
     assert_eq!(preview(&patch).await, json!({"orders": 1, "reservations": 1, "waitlist_entries": 1}));
-    node.staff("PATCH", &format!("{ada}?update_bookings=true"), &patch).await.expect(200);
-    node.staff("PATCH", &ben, &json!({"emails": ["ben@example.com"]})).await.expect(200);
+    node.staff("PATCH", &ada, &patch).await.expect(200);
+    node.staff("PATCH", &format!("{ben}?update_bookings=false"), &json!({"emails": ["ben@example.com"]}))
+        .await
+        .expect(200);
     assert_eq!(get(&node, "reservations").await["items"][0]["phone"], "01632 960204");
     let entries = get(&node, &format!("showtimes/{}/waitlist/entries", full.showtime)).await;
     assert_eq!(entries["items"][0]["buyer"]["email"], "ada@example.com");

@@ -292,7 +292,7 @@ async fn subscribers_and_members_move_to_another_usher() {
     let open_house = async || {
         let node = Node::start().await;
         let season = crate::selling::packages::Season::create(&node, &Fixture::build(&node).await).await;
-        let friends = json!({"name": "Friends", "price": {"amount": 3_000, "currency": "EUR"}});
+        let friends = json!({"name": "Friends", "price": {"amount": 3_000, "currency": "EUR"}, "vat_rate": 0});
         let scheme = id(&node.staff("POST", "/api/v1/membership-schemes", &friends).await.expect(201));
         let paths = [format!("packages/{}", season.package), format!("membership-schemes/{scheme}")];
         (node, season, paths)

@@ -42,6 +42,8 @@ pub enum Gap {
     SalesEnded(ShowtimeId),
     /// A venue lacks an address or a city.
     Address(VenueId),
+    /// Tickets are sold without any tax, and the organization has never said whether it charges VAT.
+    Taxes,
 }
 
 impl Gap {
@@ -60,7 +62,8 @@ impl Gap {
             | Self::Over
             | Self::Unpriced(..)
             | Self::SalesEnded(_)
-            | Self::Address(_) => false,
+            | Self::Address(_)
+            | Self::Taxes => false,
         }
     }
 }
@@ -99,6 +102,14 @@ pub fn gaps(state: &State, event: EventId, details: &EventDetails, now_ms: u64) 
     }
     let overall = [(!any, Gap::Showtimes), (any && on_sale == 0, Gap::OnSale), (any && !has_upcoming, Gap::Over)];
     gaps.extend(overall.into_iter().filter(|(lacks, _)| *lacks).map(|(_, gap)| gap));
+    let is_untaxed = |showtime: &Showtime| {
+        let has_chosen = state.organization(showtime.organization).is_some_and(|own| own.price_defaults.is_some());
+        let prices = &showtime.details.prices;
+        !has_chosen && prices.taxes.is_empty() && prices.costs_money() && showtime.details.starts_at_ms > now_ms
+    };
+    if state.showtimes_of(event).any(|showtime| is_untaxed(showtime)) {
+        gaps.push(Gap::Taxes);
+    }
     for id in venues {
         let lacks_address =
             |v: &crate::catalogue::VenueDetails| v.address.trim().is_empty() || v.city.trim().is_empty();

@@ -14,7 +14,7 @@ use crate::finance::gift_vouchers::withdrawal::WithdrawalMessage;
 use crate::identity::accounts::LinkPurpose;
 use crate::identity::accounts::known_devices::SignInMessage;
 use crate::ids::{
-    EntryId, LinkId, OrderId, OrganizationId, RefundId, SeasonTicketId, ShowtimeId, TerminationId, TicketId,
+    EntryId, LinkId, OrderId, OrganizationId, RefundId, SeasonTicketId, ShowtimeId, TerminationId, TicketId, WebhookId,
 };
 use crate::messages::contacts::{Channel, ContactId};
 use crate::messages::mailings::MailingItem;
@@ -103,6 +103,10 @@ pub enum MessageKind {
     SignIn(Box<SignInMessage>),
     /// Acknowledges a notice of withdrawal or cancellation, and says what has become of it.
     Termination(Box<(OrganizationId, TerminationId)>),
+    /// The buyer or staff have taken a transferred ticket from the recipient.
+    TicketTakenBack(OrderId, TicketId),
+    /// Tells an owner that Usher has switched a webhook off.
+    WebhookOff(Box<(OrganizationId, WebhookId)>),
 }
 
 #[derive(Clone, Copy)]
@@ -163,6 +167,7 @@ impl MessageKind {
             Self::PaymentFailed(order) => row("payment_failed", Buyer(*order), O::PaymentFailed, &[]),
             Self::TicketTransferred(order, ..) => row("passed_on", Holder(*order), O::Transferred, &[]),
             Self::TicketsVoided(order, _) => row("void", Holder(*order), O::Void, &[Bulk]),
+            Self::TicketTakenBack(order, _) => row("void", Holder(*order), O::Void, &[]),
             Self::Reseated(order, ticket) => row("reseated", to(*order, *ticket), O::Reseated, &[Sms, Push]),
             Self::Showtime(m) => match m.kind {
                 ScheduleChange::Moved(_) => row("moved", to(m.order, m.ticket), O::Moved, &[Bulk, Sms]),
@@ -201,6 +206,7 @@ impl MessageKind {
             Self::Member(m) => row("membership", Organization(m.organization), None, &[]),
             Self::ConfirmConsent(m) => row("consent", Organization(m.organization), None, &[]),
             Self::Report(m) => row("report", Organization(m.organization), None, &[Staff]),
+            Self::WebhookOff(m) => row("account", Organization(m.0), None, &[Staff]),
             Self::IbanChanged(m) => row("account", Organization(m.organization), None, &[Staff]),
         }
     }

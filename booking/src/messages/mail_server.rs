@@ -12,6 +12,9 @@ use crate::identity::audit::{Action, AuditLog};
 use crate::limits;
 use crate::state::{Context, State};
 
+/// Bulk messages leave one part in this many of each sending limit unused.
+pub const RESERVED_ONE_IN: usize = 5;
+
 /// How connections are encrypted. Append-only.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum MailSecurity {

@@ -38,6 +38,16 @@ pub(crate) fn notify_transferred(state: &mut State, cx: &mut Context, order: Ord
     }
 }
 
+/// Notifies the holder that `former` had, unless they are the buyer or have been given the ticket again.
+pub(crate) fn notify_taken_back(state: &mut State, cx: &mut Context, order: &Order, former: &Ticket) {
+    let Some(holder) = former.holder.as_ref().filter(|_| state.follows(rules_version::LOSS_NOTICES)) else { return };
+    let present = state.order(order.id).and_then(|order| order.ticket(former.id)?.holder.as_ref());
+    let has_it = |email: &str| text::is_same_address(email, &holder.email);
+    if !has_it(&order.buyer.email) && !present.is_some_and(|present| has_it(&present.email)) {
+        messages::enqueue(state, cx, &holder.email, MessageKind::TicketTakenBack(order.id, former.id));
+    }
+}
+
 /// Notifies the buyer, and the holders of transferred tickets, that staff moved their tickets. Skips a recipient for
 /// whom the same message is still waiting.
 pub(crate) fn notify_reseated(state: &mut State, cx: &mut Context, id: OrderId, moved: &[TicketId]) {

@@ -65,7 +65,7 @@ pub(crate) struct VoucherArgs {
     /// Unlock the seats of this block.
     #[arg(long)]
     block: Option<String>,
-    /// How many holds and orders can use the voucher.
+    /// How many holds and orders can use the voucher; by default any number, or with --count one.
     #[arg(long)]
     max_uses: Option<u32>,
     /// How many times one buyer can use the voucher.

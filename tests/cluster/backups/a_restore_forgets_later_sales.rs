@@ -43,8 +43,8 @@ async fn open_house(cluster: &mut Cluster) -> SalesFixture {
     let stage = SalesFixture::create(cluster, FixtureSpec { rows: 1, ..FixtureSpec::default() }).await;
     let seller =
         json!({ "name": "Theatre", "address": "Ring 1\n10115 Berlin", "tax_id": "DE123456789", "country": "DE" });
-    let settings = json!({ "seller": seller, "prefix": "A", "footer": "", "due_days": 14,
-        "tax_rounding": "per_rate", "exemption_reason": "Culture" });
+    let settings =
+        json!({ "seller": seller, "prefix": "A", "footer": "", "due_days": 14, "exemption_reason": "Culture" });
     cluster.call_as_staff(Call::new("PUT", "/api/v1/invoice-settings").json(&settings)).await.expect(200);
     stage
 }

@@ -19,7 +19,7 @@ async fn a_hundred_buyers_of_the_last_parking_space() {
     let stage =
         SalesFixture::create(&mut cluster, FixtureSpec { rows: 5, seats_per_row: 20, ..FixtureSpec::default() }).await;
     let price = json!({ "amount": 800, "currency": "EUR" });
-    let parking = json!({ "name": "Parking", "price": price, "stock": 1, "events": [stage.event] });
+    let parking = json!({ "name": "Parking", "price": price, "vat_rate": 0, "stock": 1, "events": [stage.event] });
     let parking = text(&cluster.call_as_staff(Call::post("/api/v1/extras", &parking)).await.expect(201), "id");
     let (leader, path) = (cluster.leader().await, format!("/api/v1/showtimes/{}", stage.showtimes[0]));
     let addresses: Vec<_> = cluster.nodes.iter().map(|node| node.http).collect();

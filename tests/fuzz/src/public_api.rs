@@ -25,7 +25,7 @@ const ID_PREFIXES: [&str; 6] = ["ven", "pln", "evt", "sht", "hld", "ord"];
 const PRICES: &str = r#"{"price_tiers":[{"id":"t1","name":"All","categories":["All"],"ticket_types":[{"id":"child",
     "name":"Child","price":{"amount":100,"currency":"EUR"},"early_prices":[{"until":"2098-01-01T00:00:00Z",
     "price":{"amount":50,"currency":"EUR"}}],"max_per_order":3,"hidden":true}]}],"fees":[{"name":"F","basis_points":250,
-    "per":"order"}],"taxes":[{"name":"VAT","basis_points":1900,"included":true,"on":["tickets"]}]}"#;
+    "per":"order"}],"taxes":[{"name":"VAT","kind":"vat","basis_points":1900,"included":true,"on":["tickets"]}]}"#;
 const KEY: &str = "KEY";
 const TOKEN: &str = "TOKEN";
 

@@ -144,7 +144,8 @@ impl Records {
         let event = format!("/api/v1/events/{}", self.stage.event);
         let showtime = format!("/api/v1/showtimes/{}", self.stage.showtimes[0]);
         let briefing = format!("{showtime}/briefing");
-        let taxes = json!({ "taxes": [{ "name": "VAT", "basis_points": 700 + round, "included": true }] });
+        let taxes =
+            json!({ "taxes": [{ "name": "VAT", "kind": "vat", "basis_points": 700 + round, "included": true }] });
         let image = format!("/api/v1/images/{}", self.image);
         let views = json!({ "views": [{ "section": "Stalls", "picture": { "image": self.image, "alt": label } }] });
         let sites = json!({ "origins": [format!("https://site-{round}.example")] });

@@ -6,7 +6,6 @@
   import { say, sayIf } from '../i18n/words.svelte';
   import { readable } from '../parts/colour';
   import { Work } from '../parts/work.svelte';
-  import { go } from '../router.svelte';
   import Links from './branding/Links.svelte';
   import Preview from './branding/Preview.svelte';
   import { word } from 'texts:admin-branding';
@@ -56,8 +55,7 @@
       await given(asked);
       take(await asked);
     });
-  // The seller's details were once part of this page.
-  onMount(() => void (location.hash === '#seller' ? go('/admin/seller', true) : load()));
+  onMount(load);
 
   async function choose(part: Part, input: HTMLInputElement): Promise<void> {
     const file = input.files?.[0];

@@ -87,7 +87,7 @@ export interface paths {
         put?: never;
         /**
          * Confirm your password
-         * @description For a request that was refused with the reason `password-required`: changing the bank account, the Stripe keys or mode, or retention, exporting customers or the organization, and creating an API key or saving an app. API keys and apps need no confirmation.
+         * @description For a request that was refused with the reason `password-required`: changing the bank account, the Stripe keys or mode, or retention, exporting customers or the organization, and creating an API key or saving an app. Every session is asked; API keys and apps have no password.
          */
         post: operations["post_account_confirmation"];
         delete?: never;
@@ -511,7 +511,7 @@ export interface paths {
         get: operations["get_bank-account"];
         /**
          * Change the bank account
-         * @description Among members, only owners can change `holder`, `iban` and `bic`. All owners get an e-mail when one of them changes.
+         * @description Changing `holder`, `iban` or `bic` also needs the scope `keys`, which only owners have. All owners then get an e-mail.
          */
         put: operations["put_bank-account"];
         post?: never;
@@ -901,7 +901,7 @@ export interface paths {
         put?: never;
         /**
          * Download a backup
-         * @description A consistent copy of all data, in one file with a checksum. Restore it with `usher cluster restore`.
+         * @description A consistent copy of all data and pictures, in one file with a checksum. It is encrypted with the cluster secret, and cannot be restored without it. Restore it with `usher cluster restore`.
          */
         post: operations["post_cluster_backup"];
         delete?: never;
@@ -921,7 +921,7 @@ export interface paths {
         put?: never;
         /**
          * Open sales after a restore
-         * @description The continuous backup resumes, and tells the old cluster to stop selling. 409 if sales are open.
+         * @description Confirms that this is the real cluster. Payments and messages start, and the continuous backup resumes and tells the old cluster to stop selling. 409 if sales are open, or the date must be confirmed first.
          */
         post: operations["post_cluster_backup_open-sales"];
         delete?: never;
@@ -1530,7 +1530,7 @@ export interface paths {
         head?: never;
         /**
          * Update a customer
-         * @description JSON merge patch. Without `update_bookings`, orders keep their buyer as it was typed. With it, a booking for somebody else keeps that person's name, and an institution's bookings keep their own phone number, and their own e-mail address unless the patch removes it. Removing an address ends the links that went to it and sends new ones; those of orders and waitlist entries only with `update_bookings`.
+         * @description JSON merge patch. The customer's upcoming orders, reservations and waitlist entries get the new name, e-mail address and phone number too. A booking for somebody else keeps that person's name, and an institution's bookings keep their own phone number, and their own e-mail address unless the patch removes it. Removing an address ends the links that went to it and sends new ones.
          */
         patch: operations["patch_customers_customer"];
         trace?: never;
@@ -1546,7 +1546,7 @@ export interface paths {
         put?: never;
         /**
          * Count the bookings that an update would change
-         * @description Takes the same patch as updating the customer, and says what `update_bookings` would do.
+         * @description Takes the same patch as updating the customer, and changes nothing.
          */
         post: operations["post_customers_customer_bookings_preview"];
         delete?: never;
@@ -2826,26 +2826,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/member-links": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Ask for a member's link
-         * @description E-mails it if the address is that of a member or a subscriber, at most three times an hour. The response is the same either way.
-         */
-        post: operations["post_member-links"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/membership-orders": {
         parameters: {
             query?: never;
@@ -3167,26 +3147,6 @@ export interface paths {
         get: operations["get_orders_csv"];
         put?: never;
         post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/orders/find": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Request links to your orders by e-mail
-         * @description Sends one e-mail with links to all upcoming orders of this address and with its credit, if it has any. The response does not reveal whether it has. Up to three e-mails an hour are sent to an address.
-         */
-        post: operations["post_orders_find"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4086,7 +4046,7 @@ export interface paths {
         get: operations["get_organizations_organization_retention"];
         /**
          * Change how long buyers' personal data is kept
-         * @description Also applies to past showtimes: data older than this is erased at once. Among members, only owners can change it. All owners get an e-mail.
+         * @description Also applies to past showtimes: data older than this is erased at once. All owners get an e-mail.
          */
         put: operations["put_organizations_organization_retention"];
         post?: never;
@@ -4769,7 +4729,7 @@ export interface paths {
         get: operations["get_price-defaults"];
         /**
          * Set the default fees and taxes
-         * @description The staff pages fill them in for new events. Existing showtimes, and those that programs create, are not affected.
+         * @description A new showtime that leaves out `fees` or `taxes` gets these. Existing showtimes are not affected.
          */
         put: operations["put_price-defaults"];
         post?: never;
@@ -4983,26 +4943,6 @@ export interface paths {
          * @description Ending gives up the right to the seat. It refunds nothing, and the tickets and the card stay valid. Refunding all its tickets ends a season ticket too.
          */
         patch: operations["patch_season-tickets_season_ticket"];
-        trace?: never;
-    };
-    "/api/v1/season-tickets/{season_ticket}/cancellation": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Cancel a continuing subscription
-         * @description For all seats that were bought together, by the buyer or by staff with the scope `sell`. It also ends their undecided right in the next season. Evenings that are past, used or transferred are not refunded, and with `now` they cost their single price. A buyer's `now` is refused while it would leave a companion alone, or tickets from the subscribers' presale (`presale-tickets-kept`).
-         */
-        post: operations["post_season-tickets_season_ticket_cancellation"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
         trace?: never;
     };
     "/api/v1/season-tickets/{season_ticket}/card": {
@@ -6507,7 +6447,7 @@ export interface paths {
         post: operations["post_tickets_ticket_transfer"];
         /**
          * Take a transferred ticket back
-         * @description For the buyer, and for staff with the scope `sell`, until the ticket has been used. It gets a new code, and the holder's code and token stop working. The holder is not told.
+         * @description For the buyer, and for staff with the scope `sell`, until the ticket has been used. It gets a new code, and the holder's code and token stop working. The holder gets an e-mail.
          */
         delete: operations["delete_tickets_ticket_transfer"];
         options?: never;
@@ -7249,26 +7189,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/withdrawal-links": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /**
-         * Request withdrawal links by e-mail
-         * @description Sends links for the gift voucher orders of this address that are still in their withdrawal period. The response does not reveal whether there are any. Up to three e-mails an hour are sent to an address.
-         */
-        post: operations["post_withdrawal-links"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/docs": {
         parameters: {
             query?: never;
@@ -7367,7 +7287,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get metrics for Prometheus */
+        /**
+         * Get metrics for Prometheus
+         * @description From another machine or through a proxy, this needs a key with the scope `cluster`.
+         */
         get: operations["get_metrics"];
         put?: never;
         post?: never;
@@ -8442,7 +8365,7 @@ export interface components {
              * @example PRESS
              */
             prefix?: string;
-            /** @description The vouchers' settings, without `code`. */
+            /** @description The vouchers' settings, without `code`. Here `max_uses` is 1 by default, and `null` allows any number. */
             voucher: components["schemas"]["VoucherBody"];
         };
         Buyer: {
@@ -8539,8 +8462,6 @@ export interface components {
          * @enum {string}
          */
         CancellationRefunds: "later" | "full" | "without_fees";
-        /** @enum {string} */
-        CancellationTime: "now" | "season_end";
         CapacityBody: {
             /** @description The new number of places in each of these areas. */
             areas: components["schemas"]["AreaBody"][];
@@ -10114,10 +10035,6 @@ export interface components {
              */
             width: number;
         };
-        FindBody: {
-            /** Format: email */
-            email: string;
-        };
         FirstTimers: {
             /** @description For those to come. */
             booked: components["schemas"]["Visitors"];
@@ -10292,7 +10209,7 @@ export interface components {
         Gap: {
             /** @description Whether the gap prevents publication; if not, it is only advice. */
             blocks: boolean;
-            /** @description One of `title`, `summary`, `description`, `image`, `image-alt`, `category`, `languages`, `accessibility`, `showtimes`, `on-sale`, `over`, `prices`, `unpriced`, `sales-ended`, `address`. */
+            /** @description One of `title`, `summary`, `description`, `image`, `image-alt`, `category`, `languages`, `accessibility`, `showtimes`, `on-sale`, `over`, `prices`, `unpriced`, `sales-ended`, `address`, `taxes`. */
             code: string;
             detail: string;
             /** @description The ID of the showtime or venue concerned, or a JSON pointer to the image. */
@@ -10699,7 +10616,7 @@ export interface components {
             name: string;
         };
         /**
-         * @description Who is meant if the e-mail address is known only under other names. By default it is the oldest record, and an `other_person` becomes a new customer in that household. With `ask`, a membership or a new subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address. `same_person` is refused with `name-needed` if several people have the address.
+         * @description Who is meant if the e-mail address is known only under other names. By default (`ask`), a membership or a new subscription is refused with the reason `name-differs`, and with the `customers` if the caller is staff or has proved the address. An `other_person` becomes a new customer in that household. `same_person` is refused with `name-needed` if several people have the address.
          * @enum {string}
          */
         IfNameDiffers: "same_person" | "other_person" | "ask";
@@ -10943,8 +10860,6 @@ export interface components {
             /** @description The prefix of each invoice number. */
             prefix: string;
             seller: components["schemas"]["Party"];
-            /** @description Applies only to invoices issued before the cluster follows rules version 9; their credit notes keep the value that the invoice had. Later invoices always calculate VAT once for each rate, as EN 16931 requires. The value is still stored and returned. Receipts and reports always round for each ticket. */
-            tax_rounding: components["schemas"]["TaxRounding"];
         };
         JoinQueue: {
             /** @description The members' code, or that of a voucher with a presale. Either gives access to the members' line. */
@@ -10990,12 +10905,15 @@ export interface components {
             /** @description The moment that was restored. Whatever happened between this and `at` is missing. */
             as_of: components["schemas"]["Time"];
             at: components["schemas"]["Time"];
+            /** @description Whether sales were opened as a trial or a copy, which never moves money or sends anything. */
+            copy: boolean;
             /** @description Part of every invoice number since. */
             invoice_series: string;
             /** @description Messages that waited in the backup, and are not sent because they may have been sent already. */
             messages_set_aside: number;
             /** @description Whether another cluster has written to the backup since. */
             other_cluster_seen: boolean;
+            /** @description While they are closed, no money moves and nothing is sent. */
             sales_closed: boolean;
         };
         LateScan: {
@@ -11486,14 +11404,6 @@ export interface components {
             /** @description In the order of the request. `completed` means that a member's period was extended. */
             rows: components["schemas"]["CustomerImportRow"][];
         };
-        MemberLinkRequest: {
-            email: string;
-            /** @description A BCP 47 language tag. */
-            language?: string | null;
-            organization: string;
-            /** @description Where the link is to lead on to. */
-            showtime?: string | null;
-        };
         MemberPatch: {
             role: components["schemas"]["Role"];
         };
@@ -11537,9 +11447,9 @@ export interface components {
             ticket_types?: string[];
             /** @description How many tickets for one showtime can have the discount or a hidden type; by default 2. */
             tickets_per_performance?: number;
-            /** @description In basis points. It is 0 until a request names it. */
+            /** @description In basis points; 0 for none. Required with a `price`, except to leave a scheme from before 0.7.0 without one. */
             vat_rate?: number;
-            /** @description False until a request has named `vat_rate`. */
+            /** @description False if `vat_rate` has never been named. */
             vat_rate_chosen: boolean;
             /** Format: int64 */
             version: number;
@@ -11988,7 +11898,7 @@ export interface components {
             variants?: components["schemas"]["ExtraVariant"][];
             /**
              * Format: int32
-             * @description In basis points. By default the rate of the showtime's tickets.
+             * @description In basis points; 0 for none. Required, except to leave an extra from before 0.7.0 without one.
              */
             vat_rate?: number | null;
         };
@@ -12037,7 +11947,7 @@ export interface components {
             ticket_types?: string[];
             /** @description How many tickets for one showtime can have the discount or a hidden type; by default 2. */
             tickets_per_performance?: number;
-            /** @description In basis points. It is 0 until a request names it. */
+            /** @description In basis points; 0 for none. Required with a `price`, except to leave a scheme from before 0.7.0 without one. */
             vat_rate?: number;
             /** @description Whether a member's tickets and order have no fees. */
             waives_fees?: boolean;
@@ -12099,11 +12009,6 @@ export interface components {
             name: string;
             /** @description The account's password. */
             password: string;
-        };
-        NewSubscriptionCancellation: {
-            /** @description `now` refunds the remaining dates; `season_end` keeps this season's tickets. */
-            at: components["schemas"]["CancellationTime"];
-            preview?: boolean;
         };
         NewSwapRound: {
             /** @description The `plan` of a preview. If the result is another one by now, nothing is applied. */
@@ -13123,7 +13028,7 @@ export interface components {
         PaymentMethod: {
             /** @description The value to send as `payment.method` of an order. Absent if online payment is not available. */
             method?: string | null;
-            /** @description Whether nothing can be booked, because the cluster was restored or replaced. */
+            /** @description Whether nothing can be booked, because the cluster was restored or replaced, or its date is in doubt. */
             sales_closed: boolean;
             /** @description Whether Stripe is in test mode, where no money moves. */
             test: boolean;
@@ -13399,6 +13304,10 @@ export interface components {
             voucher?: string | null;
         };
         PriceDefaults: {
+            /** @description False until the defaults have been set, even to none. */
+            readonly chosen?: boolean;
+            /** @description That of the next showtime that costs money, or else of the last. Absent if nothing has a price yet. */
+            readonly currency?: string | null;
             fees: components["schemas"]["Fee"][];
             taxes: components["schemas"]["Tax"][];
         };
@@ -13885,7 +13794,7 @@ export interface components {
             lines?: components["schemas"]["RefundedLine"][];
             repaid_to_sellers?: components["schemas"]["Money"] | null;
             returned: components["schemas"]["ExchangeReturn"];
-            /** @description For staff. On the pages, such a refund needs a `reason`. */
+            /** @description For staff. Such a refund needs a `reason`. */
             unusual?: components["schemas"]["Unusual"][];
         };
         /** @description When buyers can get a refund without asking staff. */
@@ -14602,7 +14511,7 @@ export interface components {
             doors_at?: components["schemas"]["Time"] | null;
             ends_at?: components["schemas"]["Time"] | null;
             event: string;
-            /** @description In addition to the fees of the price tiers. */
+            /** @description In addition to the fees of the price tiers. By default those of `/price-defaults`; `[]` for none. */
             fees?: components["schemas"]["Fee"][];
             hold_ttl_seconds?: number;
             id: string;
@@ -14644,6 +14553,7 @@ export interface components {
             reason?: string;
             starts_at: components["schemas"]["Time"];
             state?: components["schemas"]["ShowtimeState"];
+            /** @description By default those of `/price-defaults`; `[]` for none. */
             taxes?: components["schemas"]["Tax"][];
             tickets: components["schemas"]["TicketsLeft"];
             /** @description `true` if this is an entry slot; see the event. */
@@ -14657,7 +14567,7 @@ export interface components {
         };
         ShowtimeBody: {
             ends_at?: components["schemas"]["Time"] | null;
-            /** @description In addition to the fees of the price tiers. */
+            /** @description In addition to the fees of the price tiers. By default those of `/price-defaults`; `[]` for none. */
             fees?: components["schemas"]["Fee"][];
             hold_ttl_seconds?: number;
             /** @description How often a hold can be extended; by default 10. Above 3, only the first is granted while others are waiting. */
@@ -14685,6 +14595,7 @@ export interface components {
             reason?: string;
             starts_at: components["schemas"]["Time"];
             state?: components["schemas"]["ShowtimeState"];
+            /** @description By default those of `/price-defaults`; `[]` for none. */
             taxes?: components["schemas"]["Tax"][];
             /** @description IANA time zone; by default the venue's. */
             zone?: string | null;
@@ -14954,16 +14865,6 @@ export interface components {
             organization: string;
             subscribed: boolean;
         };
-        SubscriptionCancellation: {
-            ended_saving?: components["schemas"]["Money"] | null;
-            /** @description The number of dates that are given up. */
-            evenings: number;
-            /** @description The part of `refund` that was really paid, and so comes back. The rest is taken off the invoice. */
-            owed_back: components["schemas"]["Money"];
-            refund: components["schemas"]["Money"];
-            /** @description The labels of the party's seats. */
-            seats: string[];
-        };
         /** @description The cluster that sells instead of this one. */
         Successor: {
             nodes: string[];
@@ -15070,7 +14971,7 @@ export interface components {
             basis_points: number;
             /** @description Whether prices and fees include it; otherwise it is added. */
             included?: boolean;
-            /** @description Only one tax on tickets can be VAT, and one on fees. By default the name decides. */
+            /** @description Required, except to keep a tax from before 0.5.0 that has none. Only one tax on tickets can be VAT, and one on fees. */
             kind?: components["schemas"]["TaxKind"];
             /**
              * @description Shown on receipts; unique in the showtime.
@@ -15082,8 +14983,6 @@ export interface components {
         };
         /** @enum {string} */
         TaxKind: "vat" | "levy";
-        /** @enum {string} */
-        TaxRounding: "per_ticket" | "per_rate";
         TaxSum: {
             /** Format: int64 */
             gross: number;
@@ -15624,8 +15523,8 @@ export interface components {
         TransferBody: {
             email?: string;
             name: string;
-            /** @description For the buyer and staff: refuses with `ticket-transferred` if the ticket has a holder already, instead of taking it from them. It has no effect until every node runs 0.5.0. */
-            unless_transferred?: boolean;
+            /** @description For the buyer and staff: takes the ticket from its present holder, who is told. Without this, a ticket that has a holder is refused with `ticket-transferred`. */
+            replace_holder?: boolean;
         };
         Transferred: components["schemas"]["PassedOn"] | components["schemas"]["PassedOnAgain"];
         TypeBody: {
@@ -16327,10 +16226,6 @@ export interface components {
             /** @description `open` or `withdrawn`; or why it is not possible: `expired`, `spent`, `reserved` (by an unpaid order), `being_paid` or `closed` (the order has ended). */
             state: string;
             withdrawn_at?: components["schemas"]["Time"] | null;
-        };
-        WithdrawalLinksBody: {
-            /** Format: email */
-            email: string;
         };
         /** @description Use `{{ event }}` for a value, and `{% if reason %}…{% endif %}` for optional parts. */
         Wording: {
@@ -18646,7 +18541,7 @@ export interface operations {
     "post_cluster_backup_open-sales": {
         parameters: {
             query?: {
-                /** @description `copy` turns the backup off instead. `successor` takes over even from a cluster that is running, or that has replaced this one */
+                /** @description A `copy` sells, but has no backup, and never moves money or sends anything. `successor` takes over even from a cluster that is running, or that has replaced this one */
                 as?: string;
             };
             header?: {
@@ -19629,7 +19524,7 @@ export interface operations {
     patch_customers_customer: {
         parameters: {
             query?: {
-                /** @description Also give the new name, e-mail address and phone number to the customer's upcoming orders, reservations and waitlist entries */
+                /** @description False leaves the bookings and their links as they are */
                 update_bookings?: boolean;
             };
             header?: {
@@ -21847,31 +21742,6 @@ export interface operations {
             };
         };
     };
-    "post_member-links": {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
-                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
-            };
-            path?: never;
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["MemberLinkRequest"];
-            };
-        };
-        responses: {
-            /** @description Accepted */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-        };
-    };
     "post_membership-orders": {
         parameters: {
             query?: never;
@@ -22420,31 +22290,6 @@ export interface operations {
         requestBody?: never;
         responses: {
             200: components["responses"]["200-6"];
-        };
-    };
-    post_orders_find: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
-                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
-            };
-            path?: never;
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["FindBody"];
-            };
-        };
-        responses: {
-            /** @description An e-mail will be sent if there are orders */
-            202: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
         };
     };
     get_orders_order: {
@@ -25480,43 +25325,6 @@ export interface operations {
         };
         responses: {
             200: components["responses"]["200-33"];
-        };
-    };
-    "post_season-tickets_season_ticket_cancellation": {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
-                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
-            };
-            path: {
-                /** @description ID of the season_ticket */
-                season_ticket: components["parameters"]["season_ticket"];
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["NewSubscriptionCancellation"];
-            };
-        };
-        responses: {
-            /** @description What is given up */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["SubscriptionCancellation"];
-                };
-            };
-            /** @description The request was repeated */
-            204: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
         };
     };
     "post_season-tickets_season_ticket_card": {
@@ -29384,31 +29192,6 @@ export interface operations {
         requestBody?: never;
         responses: {
             /** @description The test is waiting to be sent */
-            202: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-        };
-    };
-    "post_withdrawal-links": {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
-                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
-            };
-            path?: never;
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["WithdrawalLinksBody"];
-            };
-        };
-        responses: {
-            /** @description An e-mail will be sent if there are such orders */
             202: {
                 headers: {
                     [name: string]: unknown;

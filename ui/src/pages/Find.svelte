@@ -1,6 +1,5 @@
 <!-- "My tickets": the orders of this browser and everything of the proved address, and ways to get at others. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import AskForLink from '../account/AskForLink.svelte';
   import { checkSession } from '../account/session';
   import { say } from '../i18n/words.svelte';
@@ -16,8 +15,6 @@
   const session = $derived(token ? undefined : checkSession());
   let link = $state('');
   let wrong = $state(false);
-  // Houses may have linked to this older address of the cancellation form.
-  if (new URLSearchParams(here.query).has('cancel')) onMount(() => go(`/withdraw${here.query}`, true));
 
   function open(event: SubmitEvent): void {
     event.preventDefault();

@@ -1,7 +1,7 @@
 //! E-mails to the people to whom a ticket was transferred. Each e-mail is about that ticket only, and says nothing
 //! about the rest of the order or the buyer's money.
 
-use booking::ids::RefundId;
+use booking::ids::{RefundId, TicketId};
 use booking::selling::orders::Ticket;
 
 use super::{EmailContent, OrderContext};
@@ -39,6 +39,12 @@ impl OrderContext<'_> {
             content.variables.push(("giver", self.order.buyer.name.trim().into()));
         }
         content
+    }
+
+    /// `None` if the ticket has been transferred to the recipient again in the meantime.
+    pub(super) fn taken_back(&self, id: TicketId, to: &str) -> Option<EmailContent> {
+        self.order.ticket(id).filter(|ticket| !is_held_by(ticket, to))?;
+        Some(self.ticket_content("", |ticket| ticket.id == id))
     }
 
     /// The content that tells a holder that a refund has voided tickets transferred to them.

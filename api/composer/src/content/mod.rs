@@ -214,6 +214,7 @@ impl EmailContent {
             MessageKind::Report(report) => report::content(composer, state, report),
             MessageKind::IbanChanged(change) => owners::iban(composer, state, change, to),
             MessageKind::SettingChanged(change) => owners::setting(composer, state, change, to),
+            MessageKind::WebhookOff(about) => owners::webhook_off(composer, state, about.1, to),
             MessageKind::QueueLink(id, language) => {
                 queue::content(composer, state, *id, language.as_deref(), to, links)
             }
@@ -248,6 +249,7 @@ impl EmailContent {
             MessageKind::OrderLinks(_) => order(&|o| o.order_list(message)),
             MessageKind::Reseated(_, ticket) => order(&|o| o.reseated(*ticket, to)),
             MessageKind::TicketsVoided(_, refund) => order(&|o| o.void(*refund, to)),
+            MessageKind::TicketTakenBack(_, ticket) => order(&|o| o.taken_back(*ticket, to)),
             MessageKind::Reminder(item) => order(&|o| o.reminder(item, to)),
             MessageKind::Thanks(item) => order(&|o| o.thanks(item, to)),
             MessageKind::Announcement(item) => order(&|o| o.sent_announcement(item, to)),

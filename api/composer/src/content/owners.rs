@@ -1,7 +1,9 @@
-//! The e-mails that tell an organization's owners that a sensitive setting was changed.
+//! The e-mails that tell an organization's owners that a sensitive setting was changed, or a webhook switched off.
 
 use booking::finance::bank_transfers::IbanChange;
 use booking::finance::merchants::Mode;
+use booking::ids::WebhookId;
+use booking::integrations::webhooks::OffReason;
 use booking::messages::owners::{Setting, SettingChange};
 use booking::{Actor, State};
 use translations::{Messages, fill};
@@ -65,6 +67,29 @@ pub(super) fn setting(composer: &Composer, state: &State, change: &SettingChange
         subject: subject.to_owned(),
         before: vec![now, changed_by(state, messages, change.actor), texts.if_unexpected.to_owned()],
         link: Some((texts.button, format!("{}/admin/{page}", composer.base_url))),
+        ..EmailContent::default()
+    })
+}
+
+/// `None` if the webhook has been switched on again or deleted in the meantime.
+pub(super) fn webhook_off(composer: &Composer, state: &State, id: WebhookId, to: &str) -> Option<EmailContent> {
+    let messages = texts_for(state, to);
+    let texts = &messages.webhook_off;
+    let webhook = state.webhook(id)?;
+    let why = match webhook.off? {
+        OffReason::Gone => texts.gone,
+        OffReason::Failing => texts.failing,
+        OffReason::Backlogged => texts.backlogged,
+        OffReason::ByStaff => return None,
+    };
+    // The rest of the URL may hold a secret.
+    let host = webhook.settings.url.split(['/', '?']).nth(2).unwrap_or_default();
+    Some(EmailContent {
+        language: messages.language,
+        from: state.organization(webhook.organization)?.name.to_string(),
+        subject: texts.subject.to_owned(),
+        before: vec![fill(why, &[("host", host)]), texts.next.to_owned()],
+        link: Some((texts.button, format!("{}/admin/webhooks", composer.base_url))),
         ..EmailContent::default()
     })
 }

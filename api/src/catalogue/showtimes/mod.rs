@@ -134,13 +134,14 @@ pub(crate) struct ShowtimeBody {
     orphan_rule_until_percent: u8,
     /// At least one, all in the same currency. A tier with held or sold seats must keep its ID and its position.
     price_tiers: Vec<TierJson>,
-    /// In addition to the fees of the price tiers.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(max_items = 10)]
-    fees: Vec<FeeJson>,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(max_items = 10)]
-    taxes: Vec<TaxJson>,
+    /// In addition to the fees of the price tiers. By default those of `/price-defaults`; `[]` for none.
+    #[serde(default)]
+    #[schema(value_type = Vec<FeeJson>, required = false, max_items = 10)]
+    fees: Option<Vec<FeeJson>>,
+    /// By default those of `/price-defaults`; `[]` for none.
+    #[serde(default)]
+    #[schema(value_type = Vec<TaxJson>, required = false, max_items = 10)]
+    taxes: Option<Vec<TaxJson>>,
     #[serde(default)]
     state: ShowtimeStateJson,
     /// Why the showtime was cancelled, postponed or moved; shown to buyers.
@@ -234,8 +235,8 @@ impl ShowtimeBody {
             },
             orphan_rule_until_percent: d.orphan_rule_until_percent,
             price_tiers: prices::tiers(d, &prices::visible_to(is_staff)),
-            fees: prices::fees(&d.prices.fees, Some(d.currency)),
-            taxes: prices::taxes(state, &d.prices.taxes),
+            fees: Some(prices::fees(&d.prices.fees, Some(d.currency))),
+            taxes: Some(prices::taxes(state, &d.prices.taxes)),
             state: ShowtimeStateJson::from_state(d.state),
             reason: d.reason.clone(),
         }
@@ -265,6 +266,21 @@ impl ShowtimeBody {
         }
     }
 
+    fn into_new(
+        mut self,
+        state: &booking::State,
+        organization: OrganizationId,
+        resolved: &ResolvedPlan,
+    ) -> Result<ShowtimeDetails, Problem> {
+        if let Some(defaults) = state.organization(organization).and_then(|own| own.price_defaults.as_deref()) {
+            self.fees.get_or_insert_with(|| prices::fees(&defaults.fees, defaults.currency));
+            self.taxes.get_or_insert_with(|| prices::taxes(state, &defaults.taxes));
+        }
+        let details = self.into_details(state, resolved.plan, resolved.zone.as_deref())?;
+        prices::check_tax_kinds(&details.prices.taxes)?;
+        Ok(details)
+    }
+
     fn into_update(self, state: &booking::State, current: &ShowtimeDetails) -> Result<ShowtimeDetails, Problem> {
         let (Some(plan), None, true) = (self.plan, self.venue, self.areas.is_empty()) else {
             let detail = "venue and areas cannot be changed directly: give the showtime another plan instead";
@@ -274,6 +290,8 @@ impl ShowtimeBody {
         // Storing the kinds of unchanged taxes would make any edit count as a change of prices.
         if details.prices.taxes == prices::with_tax_kinds(state, &current.prices.taxes) {
             Arc::make_mut(&mut details.prices).taxes.clone_from(&current.prices.taxes);
+        } else {
+            prices::check_tax_kinds(&details.prices.taxes)?;
         }
         Ok(details)
     }
@@ -288,7 +306,8 @@ impl ShowtimeBody {
     ) -> Result<ShowtimeDetails, Problem> {
         let zone: Box<str> = self.zone.or_else(|| default_zone.map(Into::into)).unwrap_or_else(|| "UTC".into());
         check_zone(&zone, default_zone)?;
-        let (prices, currency) = prices::parse_prices(state, self.price_tiers, self.fees, self.taxes)?;
+        let (prices, currency) =
+            prices::parse_prices(self.price_tiers, self.fees.unwrap_or_default(), self.taxes.unwrap_or_default())?;
         Ok(ShowtimeDetails {
             plan,
             starts_at_ms: self.starts_at.0,
@@ -381,7 +400,7 @@ pub(crate) async fn create(
     app.must_have_memory()?;
     let body: ShowtimeBody = request.json()?;
     let resolved = body.resolve_plan(&app, organization).await?;
-    let mut details = body.into_details(&app.cluster.state(), resolved.plan, resolved.zone.as_deref())?;
+    let mut details = body.into_new(&app.cluster.state(), organization, &resolved)?;
     let warnings = resolved.match_categories(&mut details);
     let id = app.mint(ShowtimeId::mint);
     let command = CreateShowtime { id, organization, event, details, plan: resolved.to_create };
@@ -494,8 +513,6 @@ pub(crate) async fn delete(
 ) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     request.no_body()?;
-    if request.caller.is_on_page(request.headers()) {
-        crate::selling::front_of_house::calls::check_all_rung(&app, organization, id)?;
-    }
+    crate::selling::front_of_house::calls::check_all_rung(&app, organization, id)?;
     Ok(app.commit(&request, organization, DeleteShowtime { organization, id }).await?.no_content())
 }

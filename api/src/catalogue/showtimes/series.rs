@@ -304,7 +304,7 @@ pub(crate) async fn create(
         }
         _ => problem,
     })?;
-    let mut details = shared.into_details(&app.cluster.state(), resolved.plan, resolved.zone.as_deref())?;
+    let mut details = shared.into_new(&app.cluster.state(), organization, &resolved)?;
     let warnings = resolved.match_categories(&mut details);
     let (local_times, unused_exceptions) = wall_times(&body)?;
     if body.duration_minutes.is_some_and(|m| !(1..=10_080).contains(&m)) {

@@ -18,6 +18,8 @@ use booking::State;
 use booking::command::SetBankAccount;
 use booking::finance::bank_transfers::BankAccount;
 use booking::finance::money::Currency;
+use booking::identity::api_keys::Scope;
+use booking::ids::OrganizationId;
 use booking::selling::orders::Order;
 use composer::BankTransfer;
 use documents::qr::QrMatrix;
@@ -26,6 +28,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::catalogue::price_defaults::house_currency;
 use crate::finance::books::settlement;
 use crate::http::pagination::Page;
 use crate::http::problem::{Kind, Problem};
@@ -59,13 +62,19 @@ pub(crate) struct AccountJson {
 }
 
 impl AccountJson {
-    pub(crate) fn from_account(account: Option<&BankAccount>) -> Self {
+    /// The organization's account, or what a new one starts with.
+    pub(crate) fn new(state: &State, organization: OrganizationId) -> Self {
+        let currency = house_currency(state, organization).unwrap_or(Currency::EUR);
+        Self::from_account(state.bank_account(organization).map(|account| &**account), currency)
+    }
+
+    fn from_account(account: Option<&BankAccount>, default_currency: Currency) -> Self {
         Self {
             offered: account.is_some_and(|bank_account| bank_account.is_offered),
             holder: account.map(|bank_account| bank_account.holder.to_string()).unwrap_or_default(),
             iban: account.map(|bank_account| bank::grouped(&bank_account.iban)).unwrap_or_default(),
             bic: account.map(|bank_account| bank_account.bic.to_string()).unwrap_or_default(),
-            currency: account.map_or(Currency::EUR, |bank_account| bank_account.currency),
+            currency: account.map_or(default_currency, |bank_account| bank_account.currency),
             days: account.map_or(7, |bank_account| bank_account.days),
             grace_days: account.map_or(3, |bank_account| bank_account.grace_days),
             share: account.map_or(25, |bank_account| bank_account.share),
@@ -87,18 +96,18 @@ impl AccountJson {
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let state = app.read(request.consistency(Consistency::Linearizable)?).await?;
-    state.ok(&AccountJson::from_account(state.bank_account(organization).map(|bank_account| &**bank_account)))
+    state.ok(&AccountJson::new(&state, organization))
 }
 
 #[utoipa::path(put, path = "/api/v1/bank-account", tag = "Desk and books", summary = "Change the bank account",
-    description = "Among members, only owners can change `holder`, `iban` and `bic`. All owners get an e-mail when \
-        one of them changes.",
+    description = "Changing `holder`, `iban` or `bic` also needs the scope `keys`, which only owners have. All owners \
+        then get an e-mail.",
     request_body = AccountJson, responses((status = 200, description = "The account", body = AccountJson)))]
 pub(crate) async fn set(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let account = request.json::<AccountJson>()?.into_account()?;
-    let as_owner = request.caller.must_act_for_owner("change the account holder, IBAN or BIC");
-    if let Err(refusal) = as_owner.and_then(|()| confirmation::require(&app, &request.caller, request.headers())) {
+    let as_owner = request.caller.staff(Scope::Keys);
+    if let Err(refusal) = as_owner.and_then(|_| confirmation::require(&app, &request.caller, request.headers())) {
         app.cluster.linearizable().await?;
         let is_same =
             |old: &BankAccount| old.holder == account.holder && old.iban == account.iban && old.bic == account.bic;
@@ -106,7 +115,7 @@ pub(crate) async fn set(AxumState(app): AxumState<App>, request: WriteRequest) -
             return Err(refusal);
         }
     }
-    let json = AccountJson::from_account(Some(&account));
+    let json = AccountJson::from_account(Some(&account), account.currency);
     app.commit(&request, organization, SetBankAccount { organization, account }).await?.ok(&json)
 }
 

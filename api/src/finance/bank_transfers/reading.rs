@@ -2,7 +2,6 @@
 
 use bank::{Notice, SkipCause};
 use booking::finance::bank_transfers::statements::Doubt;
-use booking::finance::money::Currency;
 use booking::ids::OrganizationId;
 use booking::{State, rules_version};
 use documents::money::decimal_places;
@@ -175,7 +174,7 @@ pub(super) fn read(
     file: &[u8],
     mapping: Option<bank::ColumnMapping>,
 ) -> Reading {
-    let currency = state.bank_account(organization).map_or(Currency::EUR, |account| account.currency).to_string();
+    let currency = super::AccountJson::new(state, organization).currency.to_string();
     let decimals = |code: &str| u8::try_from(decimal_places(code.parse().ok()?)).ok();
     let recognised = bank::read(file, &currency, decimals);
     let saved = columns_of(&recognised).and_then(|columns| state.column_mapping(organization, columns.fingerprint));

@@ -77,14 +77,6 @@ impl PartyJson {
 }
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = TaxRounding)]
-enum RoundingJson {
-    PerTicket,
-    PerRate,
-}
-
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = InvoiceSettings)]
 pub(crate) struct SettingsJson {
@@ -94,10 +86,6 @@ pub(crate) struct SettingsJson {
     /// Text at the bottom of each invoice, such as the company's registration.
     footer: String,
     due_days: u16,
-    /// Applies only to invoices issued before the cluster follows rules version 9; their credit notes keep the value
-    /// that the invoice had. Later invoices always calculate VAT once for each rate, as EN 16931 requires. The value
-    /// is still stored and returned. Receipts and reports always round for each ticket.
-    tax_rounding: RoundingJson,
     /// Why no VAT is charged on lines at 0 %, in up to 300 characters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     exemption_reason: Option<String>,
@@ -105,13 +93,11 @@ pub(crate) struct SettingsJson {
 
 impl SettingsJson {
     pub(crate) fn new(settings: Option<&InvoiceSettings>) -> Self {
-        let per_rate = settings.is_some_and(|invoicing| invoicing.tax_rounding == TaxRounding::PerRate);
         Self {
             seller: PartyJson::new(&settings.map(|invoicing| invoicing.seller.clone()).unwrap_or_default(), None),
             prefix: settings.map(|invoicing| invoicing.prefix.to_string()).unwrap_or_default(),
             footer: settings.map(|invoicing| invoicing.footer.to_string()).unwrap_or_default(),
             due_days: settings.map_or(DUE_DAYS, |invoicing| invoicing.due_days),
-            tax_rounding: if per_rate { RoundingJson::PerRate } else { RoundingJson::PerTicket },
             exemption_reason: settings.and_then(|invoicing| invoicing.exemption_reason.as_deref()).map(Into::into),
         }
     }
@@ -122,10 +108,7 @@ impl SettingsJson {
             prefix: tidy(&self.prefix).into(),
             footer: tidy_lines(&self.footer),
             due_days: self.due_days,
-            tax_rounding: match self.tax_rounding {
-                RoundingJson::PerTicket => TaxRounding::PerTicket,
-                RoundingJson::PerRate => TaxRounding::PerRate,
-            },
+            tax_rounding: TaxRounding::PerRate,
             exemption_reason: added(self.exemption_reason.as_deref()),
         }
     }

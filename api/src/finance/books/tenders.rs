@@ -94,6 +94,13 @@ pub(crate) struct TenderBody {
     reference: String,
 }
 
+impl TenderBody {
+    /// Pays everything in cash.
+    pub(crate) fn cash() -> Self {
+        Self { method: Method::Cash.into(), amount: None, reference: String::new() }
+    }
+}
+
 /// The accountant has no till and no terminal, and so records only what goes through the bank.
 pub(super) fn check_role(caller: &Caller, mut methods: impl Iterator<Item = Method>) -> Result<(), Problem> {
     if caller.role() != Some(Role::Accountant) || methods.all(|method| method == Method::Transfer) {

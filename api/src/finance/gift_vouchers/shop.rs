@@ -6,12 +6,13 @@ use booking::finance::gift_vouchers::shop::GiftShop;
 use booking::finance::money::{Currency, Money};
 use booking::finance::payments::remote::GiftPurchase;
 use booking::ids::{HoldId, OrderId, OrganizationId};
-use booking::{Rejection, Resource};
+use booking::{Rejection, Resource, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::gift_changes::StateJson;
 use crate::app::App;
+use crate::catalogue::price_defaults::house_currency;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -39,14 +40,14 @@ pub(crate) struct ShopJson {
 }
 
 impl ShopJson {
-    pub(crate) fn new(shop: Option<&GiftShop>) -> Self {
-        match shop.cloned() {
+    pub(crate) fn new(state: &State, organization: OrganizationId) -> Self {
+        match state.gift_shop(organization).map(|shop| GiftShop::clone(shop)) {
             Some(GiftShop { is_offered, currency, amounts, min, max }) => {
                 Self { offered: is_offered, currency, amounts, min, max }
             }
             None => Self {
                 offered: false,
-                currency: Currency::EUR,
+                currency: house_currency(state, organization).unwrap_or(Currency::EUR),
                 amounts: vec![2_500, 5_000, 10_000],
                 min: 1_000,
                 max: 50_000,
@@ -60,16 +61,16 @@ impl ShopJson {
 pub(crate) async fn settings(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let state = app.read(request.consistency(Consistency::Linearizable)?).await?;
-    state.ok(&ShopJson::new(state.gift_shop(organization).map(|shop| &**shop)))
+    state.ok(&ShopJson::new(&state, organization))
 }
 
 #[utoipa::path(put, path = "/api/v1/gift-shop", tag = "Desk and books", summary = "Change the settings of the gift shop",
     request_body = ShopJson, responses((status = 200, description = "The settings", body = ShopJson)))]
 pub(crate) async fn set(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
-    let ShopJson { offered, currency, amounts, min, max } = request.json()?;
-    let shop = GiftShop { is_offered: offered, currency, amounts, min, max };
-    let json = ShopJson::new(Some(&shop));
+    let json: ShopJson = request.json()?;
+    let ShopJson { offered, currency, min, max, .. } = json;
+    let shop = GiftShop { is_offered: offered, currency, amounts: json.amounts.clone(), min, max };
     app.commit(&request, organization, SetGiftShop { organization, shop }).await?.ok(&json)
 }
 

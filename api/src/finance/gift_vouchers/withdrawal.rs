@@ -1,12 +1,12 @@
-//! Withdrawing from the online purchase of a gift voucher, and asking for the link to do so.
+//! Withdrawing from the online purchase of a gift voucher.
 
 use axum::extract::State as AxumState;
 use booking::State;
-use booking::command::{SendWithdrawalLinks, WithdrawOrder};
+use booking::command::WithdrawOrder;
 use booking::finance::gift_vouchers::withdrawal::WithdrawalStatus;
 use booking::ids::{OrderId, RefundId};
 use booking::selling::orders::Order;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::app::App;
@@ -15,7 +15,6 @@ use crate::http::read_request::Id;
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::json::money::MoneyJson;
-use crate::json::people;
 use crate::json::time::Time;
 use crate::selling::orders::view::{OrderJson, OrderViewer};
 use crate::selling::orders::{authorize_change, respond_with_order};
@@ -75,24 +74,4 @@ pub(crate) async fn withdraw(
         ApiResponse::ok(order)
     })
     .await
-}
-
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct WithdrawalLinksBody {
-    #[schema(value_type = String, format = "email", max_length = 200)]
-    email: Box<str>,
-}
-
-#[utoipa::path(post, path = "/api/v1/withdrawal-links", tag = "Holds and orders",
-    summary = "Request withdrawal links by e-mail",
-    description = "Sends links for the gift voucher orders of this address that are still in their withdrawal period. \
-        The response does not reveal whether there are any. Up to three e-mails an hour are sent to an address.",
-    request_body = WithdrawalLinksBody,
-    responses((status = 202, description = "An e-mail will be sent if there are such orders")))]
-pub(crate) async fn send_links(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let body: WithdrawalLinksBody = request.json()?;
-    let email = people::email_for_lookup(&body.email);
-    app.http.email_attempts.admit(&email, request.client_ip())?;
-    Ok(app.commit(&request, None, SendWithdrawalLinks { email }).await?.accepted())
 }

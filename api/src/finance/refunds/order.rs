@@ -77,7 +77,7 @@ pub(crate) async fn create(
 ) -> Result<ApiResponse, Problem> {
     let (organization, tenant) = authorize_change(&app, &request, id).await?;
     let refund = command(&app, id, organization, request.json()?);
-    unusual::check_refund(&app, &request, &refund).await?;
+    unusual::check_refund(&app, &refund).await?;
     let result = app.propose(&request, tenant, refund).await?;
     respond_with_order(&app, &request, &result, OrderViewer::from_organization(organization), |order| {
         ApiResponse::created(order)
@@ -94,7 +94,7 @@ pub(crate) struct PreviewJson {
     /// The lines that are in `amount`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lines: Vec<RefundedLineJson>,
-    /// For staff. On the pages, such a refund needs a `reason`.
+    /// For staff. Such a refund needs a `reason`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     unusual: Vec<UnusualJson>,
     /// For staff: what those who had returned these places were repaid when they were sold. They keep it.

@@ -1,4 +1,4 @@
-//! `/api/v1/unusual-refunds`: refunds that a manager should look at. On the pages they need a reason.
+//! `/api/v1/unusual-refunds`: refunds that a manager should look at. They need a reason.
 
 use std::collections::BTreeSet;
 
@@ -60,8 +60,8 @@ fn require_reason(why: &BTreeSet<Unusual>) -> Result<(), Problem> {
         .with("unusual", serde_json::json!(UnusualJson::all(why))))
 }
 
-pub(crate) async fn check_refund(app: &App, request: &WriteRequest, c: &RefundOrder) -> Result<(), Problem> {
-    if c.organization.is_none() || !c.reason.trim().is_empty() || !request.caller.is_on_page(request.headers()) {
+pub(crate) async fn check_refund(app: &App, c: &RefundOrder) -> Result<(), Problem> {
+    if c.organization.is_none() || !c.reason.trim().is_empty() {
         return Ok(());
     }
     let now_ms = app.now_ms();
@@ -74,7 +74,7 @@ pub(crate) fn payout_reason(typed: &str) -> Added<Box<str>, 11> {
 }
 
 pub(crate) async fn check_payout(app: &App, request: &WriteRequest, c: &PayOut) -> Result<(), Problem> {
-    if c.reason.is_some() || !request.caller.is_on_page(request.headers()) {
+    if c.reason.is_some() {
         return Ok(());
     }
     let state = app.read(Consistency::Linearizable).await?;
@@ -87,7 +87,7 @@ pub(crate) async fn check_payout(app: &App, request: &WriteRequest, c: &PayOut) 
 
 /// For an exchange that pays a lower price out at once.
 pub(crate) fn check_exchange(app: &App, request: &WriteRequest, c: &ExchangeTickets) -> Result<(), Problem> {
-    if c.payout_reason.is_some() || !c.pay.is_at_desk() || !request.caller.is_on_page(request.headers()) {
+    if c.payout_reason.is_some() || !c.pay.is_at_desk() {
         return Ok(());
     }
     let tenders = vec![TenderInput { method: Method::Cash, amount: None, reference: Box::default() }];

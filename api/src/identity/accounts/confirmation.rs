@@ -32,7 +32,7 @@ struct ConfirmationJson {
 #[utoipa::path(post, path = "/api/v1/account/confirmation", tag = "Accounts", summary = "Confirm your password",
     description = "For a request that was refused with the reason `password-required`: changing the bank account, \
         the Stripe keys or mode, or retention, exporting customers or the organization, and creating an API key or \
-        saving an app. API keys and apps need no confirmation.",
+        saving an app. Every session is asked; API keys and apps have no password.",
     request_body = ConfirmationBody, responses((status = 200, description = "The token", body = ConfirmationJson)))]
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let signed_in = request.caller.must_be_signed_in()?;
@@ -43,14 +43,14 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     ApiResponse::ok(&ConfirmationJson { token })
 }
 
-/// Fails if the caller is signed in with a browser and has not just entered their password.
+/// Fails if the caller is signed in and has not just entered their password.
 pub(crate) fn require(app: &App, caller: &Caller, headers: &HeaderMap) -> Result<(), Problem> {
     let Some(session) = caller.signed_in().map(|signed_in| signed_in.session) else { return Ok(()) };
     let now_ms = app.now_ms();
     let token = headers.get("x-confirmation").and_then(|value| value.to_str().ok()).unwrap_or_default();
     let until_ms = token.split('_').nth(1).and_then(|time| time.parse().ok()).unwrap_or(0);
     let is_confirmed = now_ms < until_ms && app.tokens.is_genuine(token, |keys| keys.confirmation(session, until_ms));
-    if is_confirmed || !caller.is_on_page(headers) {
+    if is_confirmed {
         return Ok(());
     }
     Err(Kind::RoleRequired.detail("enter your password again to do this").with_reason("password-required"))

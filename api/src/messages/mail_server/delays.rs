@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use booking::State;
 use booking::ids::{MessageId, OrderId};
+use booking::limits::MESSAGE_RETRY_MS;
 use booking::messages::Message;
 use booking::messages::contacts::Channel;
+use booking::messages::mail_server::RESERVED_ONE_IN;
 
 use crate::app::App;
 
@@ -42,11 +44,24 @@ pub fn longest_wait_s(orders: u32, per_minute: u32, limits: &[(u32, u64)]) -> u6
     limits.iter().filter_map(wait_s).max().unwrap_or(0)
 }
 
-/// Like [`longest_wait_s`] in whole minutes, for the mail server in use. `None` if there is no server or no such wait.
-pub(crate) fn expected_minutes(app: &App, state: &State, orders: u32, per_minute: u32) -> Option<u32> {
+/// The limits of the mail server in use, as [`longest_wait_s`] takes them.
+fn limits_in_use(app: &App, state: &State) -> Option<[(u32, u64); 4]> {
     let service = app.config.mail.as_ref()?;
     let server = service.configured().or_else(|| Some(state.mail_settings()?.server.clone()))?;
-    let limits =
-        [(service.per_second(), 1), (server.per_minute, 60), (server.per_hour, 3_600), (server.per_day, 86_400)];
-    u32::try_from(longest_wait_s(orders, per_minute, &limits) / 60).ok().filter(|minutes| *minutes > 0)
+    Some([(service.per_second(), 1), (server.per_minute, 60), (server.per_hour, 3_600), (server.per_day, 86_400)])
+}
+
+/// Like [`longest_wait_s`] in whole minutes, for the mail server in use. `None` if there is no server or no such wait.
+pub(crate) fn expected_minutes(app: &App, state: &State, orders: u32, per_minute: u32) -> Option<u32> {
+    let wait_s = longest_wait_s(orders, per_minute, &limits_in_use(app, state)?);
+    u32::try_from(wait_s / 60).ok().filter(|minutes| *minutes > 0)
+}
+
+/// How many e-mails of a mailing the server in use takes before they are given up. `None` if nothing limits them.
+pub(crate) fn mailing_capacity(app: &App, state: &State) -> Option<u64> {
+    let capacity = |(limit, period_s): (u32, u64)| {
+        let per_period = u64::from(limit) - u64::from(limit) / RESERVED_ONE_IN as u64;
+        (limit > 0).then(|| per_period * (MESSAGE_RETRY_MS / 1_000 / period_s))
+    };
+    limits_in_use(app, state)?.into_iter().filter_map(capacity).min()
 }

@@ -115,15 +115,6 @@ impl Scrape {
         let mut page = String::with_capacity(32 * 1024);
         // Writing to a `String` cannot fail.
         let _ = prometheus_text::encode(&mut page, &self.0);
-        page.lines().map(|line| with_released_bound(line).unwrap_or_else(|| line.to_owned()) + "\n").collect()
+        page
     }
-}
-
-/// Rewrites a bucket's line so that `le` has six decimals. Released versions wrote it so, and queries that select a
-/// bucket compare the label as text. `None` for other lines, and for the infinite bucket.
-fn with_released_bound(line: &str) -> Option<String> {
-    let (series, rest) = line.split_once("le=\"").filter(|(series, _)| series.contains("_bucket{"))?;
-    let (bound, count) = rest.split_once('"')?;
-    let bound = bound.parse::<f64>().ok().filter(|bound| bound.is_finite())?;
-    Some(format!("{series}le=\"{bound:.6}\"{count}"))
 }

@@ -139,10 +139,10 @@ pub(crate) struct TransferBody {
     #[serde(default)]
     #[schema(value_type = String, max_length = 200)]
     email: Box<str>,
-    /// For the buyer and staff: refuses with `ticket-transferred` if the ticket has a holder already, instead of taking
-    /// it from them. It has no effect until every node runs 0.5.0.
+    /// For the buyer and staff: takes the ticket from its present holder, who is told. Without this, a ticket that has
+    /// a holder is refused with `ticket-transferred`.
     #[serde(default)]
-    unless_transferred: bool,
+    replace_holder: bool,
 }
 
 /// The order, with the transferred ticket's new token.
@@ -342,7 +342,7 @@ async fn transferrer(
     app: &App,
     request: &WriteRequest,
     id: TicketId,
-    unless_transferred: bool,
+    replace_holder: bool,
 ) -> Result<(OrganizationId, Transferrer), Problem> {
     let order = app.must_find(|s| s.order_of_ticket(id).cloned()).await?;
     let is_in_force = app.cluster.state().meta().rules_version >= rules_version::HOLDER_TRANSFERS;
@@ -351,7 +351,7 @@ async fn transferrer(
         // The rules decide whether the caller still holds the ticket, so that a retry gets the original result.
         (Err(_), Some(generation)) if is_in_force => Ok((order.organization, Transferrer::Holder(generation))),
         // A buyer who also holds the ticket is not taking it from anybody.
-        (Ok((None, _)), Some(generation)) if is_in_force && unless_transferred => {
+        (Ok((None, _)), Some(generation)) if is_in_force && !replace_holder => {
             Ok((order.organization, Transferrer::Holder(generation)))
         }
         (Ok((organization, tenant)), _) => Ok((tenant, Transferrer::Owner(organization))),
@@ -377,7 +377,7 @@ pub(crate) async fn transfer(
         email: people::parse_optional_email("/email", &body.email)?,
     };
     let sends_email = !holder.email.is_empty();
-    let (tenant, by) = transferrer(&app, &request, id, body.unless_transferred).await?;
+    let (tenant, by) = transferrer(&app, &request, id, body.replace_holder).await?;
     let staff = if let Transferrer::Owner(staff) = by { staff } else { None };
     if staff.is_none() && sends_email {
         request.limit_message_rate(&app)?;
@@ -385,7 +385,7 @@ pub(crate) async fn transfer(
     let result = match by {
         Transferrer::Owner(organization) => {
             let is_in_force = app.cluster.state().meta().rules_version >= rules_version::UNLESS_TRANSFERRED;
-            let unless_transferred = Added((body.unless_transferred && is_in_force).then_some(()));
+            let unless_transferred = Added((!body.replace_holder && is_in_force).then_some(()));
             app.propose(&request, tenant, TransferTicket { organization, ticket: id, holder, unless_transferred })
                 .await?
         }
@@ -407,7 +407,7 @@ pub(crate) async fn transfer(
 #[utoipa::path(delete, path = "/api/v1/tickets/{ticket}/transfer", tag = "Holds and orders",
     summary = "Take a transferred ticket back",
     description = "For the buyer, and for staff with the scope `sell`, until the ticket has been used. It gets a new \
-        code, and the holder's code and token stop working. The holder is not told.",
+        code, and the holder's code and token stop working. The holder gets an e-mail.",
     responses((status = 200, description = "The order", body = OrderJson)))]
 pub(crate) async fn undo_transfer(
     AxumState(app): AxumState<App>,

@@ -24,6 +24,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
 use crate::json::money::MoneyJson;
+use crate::json::prices::vat_rate_required;
 use crate::json::time::Time;
 use crate::json::yes;
 
@@ -50,7 +51,7 @@ pub(crate) struct ExtraBody {
     description: Box<str>,
     /// Including VAT. The extra is only offered with showtimes in this currency.
     price: MoneyJson,
-    /// In basis points. By default the rate of the showtime's tickets.
+    /// In basis points; 0 for none. Required, except to leave an extra from before 0.7.0 without one.
     #[schema(maximum = 10_000)]
     vat_rate: Option<u32>,
     /// If there are any, buyers must choose one. They share the stock.
@@ -93,7 +94,10 @@ impl ExtraBody {
         }
     }
 
-    fn into_details(self) -> Result<ExtraDetails, Problem> {
+    fn into_details(self, before: Option<&ExtraDetails>) -> Result<ExtraDetails, Problem> {
+        if self.vat_rate.is_none() && before.is_none_or(|before| before.vat_rate.is_some()) {
+            return Err(vat_rate_required());
+        }
         let MoneyJson { amount, currency } = self.price;
         if self.variants.iter().filter_map(|one| one.price.as_ref()).any(|price| price.currency != currency) {
             return Err(Kind::RuleViolated
@@ -170,7 +174,7 @@ async fn own_extra(app: &App, organization: OrganizationId, id: ExtraId) -> Resu
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let details = request.json::<ExtraBody>()?.into_details()?;
+    let details = request.json::<ExtraBody>()?.into_details(None)?;
     let command = SetExtra { id: app.mint(ExtraId::mint), organization, expected: None, details };
     let written = app.write(&request, organization, command).await?;
     Ok(written.created(&ExtraJson::new(&written.reply))?.version(written.reply.version))
@@ -215,7 +219,7 @@ pub(crate) async fn update(
     let organization = request.caller.authorized()?.organization;
     app.cluster.linearizable().await?;
     let extra = own_extra(&app, organization, id).await?;
-    let details = patch::merge(&request, &ExtraBody::new(&extra.details))?.into_details()?;
+    let details = patch::merge(&request, &ExtraBody::new(&extra.details))?.into_details(Some(&extra.details))?;
     let if_match = conditional::expected_version(request.headers())?;
     let command = SetExtra { id, organization, expected: Some(if_match.unwrap_or(extra.version)), details };
     let written = app.write(&request, organization, command).await;

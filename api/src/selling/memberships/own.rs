@@ -1,10 +1,10 @@
-//! What members do by themselves: ask for their link, see their card and their benefits, and activate a gift.
+//! What members do by themselves: see their card and their benefits, and activate a gift.
 
 use std::collections::BTreeSet;
 
 use axum::extract::State as AxumState;
 use booking::catalogue::prices::{Per, PriceTier, TicketType};
-use booking::command::{ActivateMembership, SendMemberLink};
+use booking::command::ActivateMembership;
 use booking::ids::{CustomerId, MembershipId, OrganizationId, PackageId, SchemeId, ShowtimeId};
 use booking::selling::memberships::MembershipState;
 use booking::selling::memberships::benefits::{Beneficiary, Entitlement};
@@ -30,31 +30,6 @@ use crate::json::people::{self, BuyerJson};
 use crate::json::prices::{self, TierJson, TierPricesJson};
 use crate::json::time::Time;
 use crate::selling::promo_codes::DiscountJson;
-
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-#[schema(as = MemberLinkRequest)]
-pub(crate) struct LinkBody {
-    #[schema(value_type = String)]
-    organization: OrganizationId,
-    email: String,
-    /// A BCP 47 language tag.
-    #[schema(value_type = Option<String>)]
-    language: Option<Box<str>>,
-    /// Where the link is to lead on to.
-    #[schema(value_type = Option<String>)]
-    showtime: Option<ShowtimeId>,
-}
-
-#[utoipa::path(post, path = "/api/v1/member-links", tag = "Memberships", summary = "Ask for a member's link",
-    description = "E-mails it if the address is that of a member or a subscriber, at most three times an hour. The \
-        response is the same either way.", request_body = LinkBody, responses((status = 204, description = "Accepted")))]
-pub(crate) async fn send_link(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    request.limit_message_rate(&app)?;
-    let LinkBody { organization, email, language, showtime } = request.json()?;
-    let command = SendMemberLink { organization, email: people::parse_email("/email", &email)?, language, showtime };
-    Ok(app.commit(&request, organization, command).await?.no_content())
-}
 
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -262,10 +237,9 @@ pub(crate) async fn activate(AxumState(app): AxumState<App>, request: WriteReque
     };
     let Some(member) = member else { return ApiResponse::ok(&json()?) };
     request.limit_message_rate(&app)?;
-    let (answer, member) = (member.if_name_differs, people::parse_buyer(&member)?);
-    if let Some(answer) = answer
-        && json()?.open
-    {
+    let answer = member.if_name_differs.unwrap_or_default();
+    let member = people::parse_buyer(&member)?;
+    if json()?.open {
         household::ask_who(&app.cluster.state(), &request.caller, organization, (&member, answer))?;
     }
     let written = app.write(&request, organization, ActivateMembership { id, member }).await?;

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use axum::extract::State as AxumState;
+use booking::Added;
 use booking::catalogue::prices::Per;
 use booking::command::SetScheme;
 use booking::finance::money::Money;
 use booking::ids::{EventId, OrganizationId, SchemeId};
 use booking::selling::memberships::schemes::{Benefits, Scheme, SchemeDetails};
-use booking::{Added, rules_version};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -20,6 +20,7 @@ use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::http::{conditional, patch};
 use crate::json::money::MoneyJson;
+use crate::json::prices::vat_rate_required;
 use crate::json::yes;
 use crate::selling::promo_codes::DiscountJson;
 
@@ -42,7 +43,7 @@ pub(crate) struct SchemeBody {
     description: Box<str>,
     /// Including VAT. Without a price, only staff can grant it.
     price: Option<MoneyJson>,
-    /// In basis points. It is 0 until a request names it.
+    /// In basis points; 0 for none. Required with a `price`, except to leave a scheme from before 0.7.0 without one.
     #[serde(default, deserialize_with = "patch::given", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = u32, required = false, maximum = 10_000)]
     vat_rate: Option<u32>,
@@ -103,21 +104,26 @@ impl SchemeBody {
         }
     }
 
-    fn into_details(self, app: &App) -> Result<SchemeDetails, Problem> {
+    fn lacks_vat_rate(&self) -> bool {
+        self.price.is_some() && self.vat_rate.is_none()
+    }
+
+    fn into_details(self, before: Option<&Self>) -> Result<SchemeDetails, Problem> {
+        if self.lacks_vat_rate() && !before.is_some_and(Self::lacks_vat_rate) {
+            return Err(vat_rate_required());
+        }
         let discount = self.discount.map(DiscountJson::parse).transpose()?;
         if discount.is_some_and(|(_, per)| per != Per::Ticket) {
             return Err(Kind::RuleViolated
                 .detail("a member's discount is for each ticket")
                 .with("pointer", "/discount/per"));
         }
-        // A rate of 0 is accepted during an upgrade too. It then has to be chosen again.
-        let is_zero_chosen = self.vat_rate == Some(0) && app.cluster.state().follows(rules_version::CHOSEN_VAT);
         Ok(SchemeDetails {
             name: self.name.trim().into(),
             description: self.description,
             price: self.price.map(|MoneyJson { amount, currency }| Money { amount, currency }),
             vat_rate: self.vat_rate.unwrap_or(0),
-            zero_vat_chosen: Added(is_zero_chosen.then_some(())),
+            zero_vat_chosen: Added((self.vat_rate == Some(0)).then_some(())),
             months: self.months,
             benefits: Benefits {
                 discount: discount.map(|(discount, _)| discount),
@@ -141,7 +147,7 @@ pub(crate) struct SchemeJson {
     organization: OrganizationId,
     #[serde(flatten)]
     body: SchemeBody,
-    /// False until a request has named `vat_rate`.
+    /// False if `vat_rate` has never been named.
     vat_rate_chosen: bool,
     version: u64,
 }
@@ -166,7 +172,7 @@ impl SchemeJson {
 pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.must_have_memory()?;
-    let details = request.json::<SchemeBody>()?.into_details(&app)?;
+    let details = request.json::<SchemeBody>()?.into_details(None)?;
     let command = SetScheme { id: app.mint(SchemeId::mint), organization, expected: None, details };
     let written = app.write(&request, organization, command).await?;
     super::house_time::update(&app).await;
@@ -215,7 +221,8 @@ pub(crate) async fn update(
     app.cluster.linearizable().await?;
     let scheme =
         app.must_find(|state| state.scheme(id).filter(|one| one.organization == organization).cloned()).await?;
-    let details = patch::merge(&request, &SchemeBody::new(scheme.details.clone()))?.into_details(&app)?;
+    let before = SchemeBody::new(scheme.details.clone());
+    let details = patch::merge(&request, &before)?.into_details(Some(&before))?;
     let if_match = conditional::expected_version(request.headers())?;
     let command = SetScheme { id, organization, expected: Some(if_match.unwrap_or(scheme.version)), details };
     let written = app.write(&request, organization, command).await;

@@ -208,9 +208,7 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;
     }
-    if let Some(answer) = body.buyer.if_name_differs {
-        ask_who(&app, &request.caller, &order, answer).await?;
-    }
+    ask_who(&app, &request.caller, &order, body.buyer.if_name_differs.unwrap_or_default()).await?;
     costs::check(&app, &request, &order, is_free).await?;
     let result = app.propose(&request, tenant, order).await?;
     result.accepted_or(|rejection| answers::rejection_problem(&request, rejection))?;
@@ -312,7 +310,7 @@ pub(crate) async fn cancel(
     let body: CancelBody = if request.body.is_empty() { CancelBody::default() } else { request.json()? };
     let refund = app.mint(RefundId::mint);
     let cancel = CancelOrder { order: id, organization, refund, reason: body.reason };
-    unusual::check_refund(&app, &request, &cancel.as_refund()).await?;
+    unusual::check_refund(&app, &cancel.as_refund()).await?;
     let result = app.propose(&request, tenant, cancel).await?;
     respond_with_order(&app, &request, &result, OrderViewer::from_organization(organization), |order| {
         ApiResponse::ok(order)

@@ -1,16 +1,15 @@
 //! The extras, donations, memberships and gift voucher that a request for an order or for its price asks for.
 
-use booking::State;
 use booking::command::{ExtraQuantity, NewDonation, NewLines, NewMembership};
-use booking::finance::money::Currency;
 use booking::finance::payments::remote::GiftPurchase;
 use booking::identity::api_keys::Scope;
-use booking::ids::{ExtraId, FundId, HoldId, MembershipId, OrderId, OrganizationId, SchemeId, ShowtimeId};
+use booking::ids::{ExtraId, FundId, HoldId, MembershipId, OrderId, SchemeId, ShowtimeId};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::paying::Seller;
 use crate::app::App;
+use crate::catalogue::price_defaults::house_currency;
 use crate::finance::gift_vouchers;
 use crate::http::problem::{Kind, Problem};
 use crate::http::write_request::WriteRequest;
@@ -99,13 +98,6 @@ pub(super) struct LinesBody {
     pub(super) adds_to: Option<OrderId>,
 }
 
-/// The currency of an order that has neither holds nor an earlier order to go by.
-fn usual_currency(state: &State, organization: OrganizationId) -> Option<Currency> {
-    let showtimes = || state.showtimes_by_start(Some(organization), (0, ShowtimeId(0)), u64::MAX);
-    let of_shop = state.gift_shop(organization).map(|shop| shop.currency);
-    of_shop.or_else(|| Some(showtimes().last()?.details.currency))
-}
-
 impl LinesBody {
     /// Checks the caller's access to `adds_to`. The lines are `None` if the request has none.
     pub(super) async fn parse(
@@ -150,7 +142,7 @@ impl LinesBody {
                 let no_currency =
                     || Kind::RuleViolated.detail("the organization has no showtime, and so no currency yet");
                 let of_scheme = scheme.and_then(|one| Some(one.details.price?.currency));
-                let currency = of_scheme.or_else(|| usual_currency(&state, organization)).ok_or_else(no_currency)?;
+                let currency = of_scheme.or_else(|| house_currency(&state, organization)).ok_or_else(no_currency)?;
                 (Seller::Known(organization, currency), Some(currency))
             }
         };

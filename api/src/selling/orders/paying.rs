@@ -88,30 +88,28 @@ pub(crate) async fn parse_payment(
                 "an order paid at the box office cannot have a return_url, token or gift_vouchers".to_owned(),
             ));
         }
-        let pay = match (body.kind, body.tenders) {
-            (Some(BoxOfficeKind::Cash), None) => Pay::Cash,
-            (Some(BoxOfficeKind::Comp), None) => Pay::Comp,
-            (None, Some(tenders)) => {
-                // If the hold is gone, the currency does not matter: the rules reject the order or, for a retry, return
-                // the recorded reply.
-                let currency = app
-                    .find(|state| match seller {
-                        Seller::OfHold(hold) => Some(state.hold(hold?)?.places.currency),
-                        Seller::OfOrder(id) => Some(state.order(id)?.total.currency),
-                        Seller::Known(_, currency) => Some(currency),
-                    })
-                    .await?;
-                let tendering = tendering(tenders, currency);
-                // During an upgrade the box office must still be able to take cash, so fall back to the older payment
-                // type.
-                let is_cash = matches!(&*tendering.tenders, [TenderInput { method: Method::Cash, amount: None, .. }]);
-                let is_upgraded = app.cluster.state().meta().rules_version >= rules_version::BOOKS;
-                if is_cash && !is_upgraded { Pay::Cash } else { Pay::Desk(Box::new(tendering)) }
-            }
+        let tenders = match (body.kind, body.tenders) {
+            (Some(BoxOfficeKind::Comp), None) => return Ok((Pay::Comp, Some(organization))),
+            (Some(BoxOfficeKind::Cash), None) => vec![TenderBody::cash()],
+            (None, Some(tenders)) => tenders,
             (None | Some(_), _) => {
                 return Err(Problem::malformed("body", "/payment/kind", "expected cash or comp, or tenders instead"));
             }
         };
+        // If the hold is gone, the currency does not matter: the rules reject the order or, for a retry, return the
+        // recorded reply.
+        let currency = app
+            .find(|state| match seller {
+                Seller::OfHold(hold) => Some(state.hold(hold?)?.places.currency),
+                Seller::OfOrder(id) => Some(state.order(id)?.total.currency),
+                Seller::Known(_, currency) => Some(currency),
+            })
+            .await?;
+        let tendering = tendering(tenders, currency);
+        // During an upgrade the box office must still be able to take cash, so fall back to the older payment type.
+        let is_cash = matches!(&*tendering.tenders, [TenderInput { method: Method::Cash, amount: None, .. }]);
+        let is_upgraded = app.cluster.state().meta().rules_version >= rules_version::BOOKS;
+        let pay = if is_cash && !is_upgraded { Pay::Cash } else { Pay::Desk(Box::new(tendering)) };
         return Ok((pay, Some(organization)));
     }
     let organization = match seller {

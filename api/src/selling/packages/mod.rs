@@ -6,7 +6,6 @@
 //! - `season_tickets`, `evenings`: what subscribers have
 //! - `cancellation`: ending a continuing subscription
 
-pub(crate) mod cancellation;
 mod evenings;
 pub(crate) mod holds;
 pub(crate) mod season_tickets;

@@ -1,6 +1,7 @@
 //! Tests of `api/src/catalogue`, through the router.
 
 pub(crate) mod brand;
+mod defaults;
 pub(crate) mod descriptions;
 mod example;
 pub(crate) mod images;

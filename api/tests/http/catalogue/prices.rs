@@ -16,7 +16,7 @@ fn sample_prices() -> Value {
             {"id": "child", "name": "Children", "description": "Up to 14", "price": eur(1999), "max_per_order": 3},
             {"id": "press", "name": "Press", "price": eur(0), "hidden": true}]}],
         "fees": [{"name": "Booking", "amount": eur(150)}, {"name": "Service", "basis_points": 250, "per": "order"}],
-        "taxes": [{"name": "VAT", "basis_points": 700}]
+        "taxes": [{"name": "VAT", "kind": "vat", "basis_points": 700}]
     })
 }
 
@@ -105,7 +105,8 @@ async fn a_fee_per_order_is_shown_separately_and_paid_once() {
     let fixture = Fixture::build(&node).await;
     let fees =
         [json!({"name": "Booking", "amount": eur(150)}), json!({"name": "Order", "amount": eur(300), "per": "order"})];
-    set_prices(&node, &fixture, &json!({"fees": fees, "taxes": [{"name": "VAT", "basis_points": 700}]})).await;
+    set_prices(&node, &fixture, &json!({"fees": fees, "taxes": [{"name": "VAT", "kind": "vat", "basis_points": 700}]}))
+        .await;
     let seen = node.buyer("GET", &format!("/api/v1/showtimes/{}", fixture.showtime), &Value::Null).await.expect(200);
     let price = &seen["prices"][0]["ticket_types"][0];
     let amount_of = |name: &str| price[name]["amount"].as_i64().unwrap();
@@ -175,8 +176,8 @@ async fn invalid_ticket_types_fees_and_taxes_are_rejected() {
         (with("fees", json!([{"name": "F"}])), "rule-violated"),
         (with("fees", json!([{"name": "F", "amount": eur(1), "basis_points": 1}])), "rule-violated"),
         (with("fees", json!([{"name": "F", "amount": {"amount": 1, "currency": "USD"}}])), "rule-violated"),
-        (with("taxes", json!([{"name": "T", "basis_points": 10_001}])), "rule-violated"),
-        (with("taxes", json!([{"name": "T", "basis_points": 1, "on": []}])), "rule-violated"),
+        (with("taxes", json!([{"name": "T", "kind": "vat", "basis_points": 10_001}])), "rule-violated"),
+        (with("taxes", json!([{"name": "T", "kind": "vat", "basis_points": 1, "on": []}])), "rule-violated"),
     ] {
         node.staff("POST", &path, &body).await.problem(422, code);
     }

@@ -203,7 +203,7 @@ async fn missing_prices_block_publishing_and_other_gaps_are_advisory() {
     assert_eq!(check["publishable"], false);
     assert_eq!(
         codes(&check),
-        ["prices", "summary", "description", "image", "category", "languages", "accessibility", "address"]
+        ["prices", "summary", "description", "image", "category", "languages", "accessibility", "taxes", "address"]
     );
     assert_eq!((&check["missing"][0]["of"], &check["missing"][0]["blocks"]), (&json!(showtime_id), &json!(true)));
     let refused = node.staff("PATCH", &path, &json!({"state": "published"})).await.problem(409, "conflict");

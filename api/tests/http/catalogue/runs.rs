@@ -97,14 +97,3 @@ async fn a_description_keeps_its_lists_and_links_in_the_readers_language() {
     }
     node.staff("PATCH", &path, &json!({"descriptions": {"in German": "x"}})).await.expect(422);
 }
-
-#[tokio::test]
-async fn default_fees_and_taxes_are_checked_and_kept() {
-    let (node, path) = (Node::start().await, "/api/v1/price-defaults");
-    let mut defaults = json!({"fees": [{"name": "Fee", "amount": {"amount": 150, "currency": "EUR"}, "per": "order"}],
-        "taxes": [{"name": "VAT", "basis_points": 10_001, "included": true, "on": ["tickets"], "kind": "vat"}]});
-    node.staff("PUT", path, &defaults).await.expect(422);
-    defaults["taxes"][0]["basis_points"] = json!(700);
-    node.staff("PUT", path, &defaults).await.expect(200);
-    assert_eq!(node.staff("GET", path, &Value::Null).await.expect(200), defaults);
-}

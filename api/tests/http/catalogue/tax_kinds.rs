@@ -1,12 +1,11 @@
-//! Whether a tax is VAT or a levy: in new prices, in prices of earlier versions, and during an upgrade.
+//! Whether a tax is VAT or a levy: in new prices, and in prices of earlier versions.
 
 use std::sync::Arc;
 
 use booking::catalogue::Showtime;
 use booking::catalogue::prices::TaxKind;
 use booking::command::UpdateShowtime;
-use booking::{Payload, Request, rules_version};
-use raft::SystemClock;
+use booking::{Payload, Request};
 use serde_json::{Value, json};
 
 use crate::finance::months::{download, enter_datev_numbers, sell, start};
@@ -40,11 +39,11 @@ async fn remove_kind(node: &Node, show: &str) {
 async fn a_new_tax_stores_its_kind_and_only_one_is_vat() {
     let (_, node, _, show) = start().await;
     assert_eq!(*stored(&node, &show).details.prices.taxes[0].kind, Some(TaxKind::Vat));
-    let saved = set_taxes(&node, &show, &[tax("Kurtaxe", Some("levy")), tax("DPH", None)]).await.expect(200);
-    assert_eq!(saved["taxes"], json!([tax("Kurtaxe", Some("levy")), tax("DPH", Some("vat"))]));
+    let unnamed = set_taxes(&node, &show, &[tax("VAT", Some("vat")), tax("Kurtaxe", None)]).await;
+    assert_eq!(unnamed.problem(422, "rule-violated")["pointer"], "/taxes/1/kind");
+    let named = [tax("Kurtaxe", Some("levy")), tax("DPH", Some("vat"))];
+    assert_eq!(set_taxes(&node, &show, &named).await.expect(200)["taxes"], json!(named));
 
-    // Programs that send no kinds are not affected by the check.
-    set_taxes(&node, &show, &[tax("VAT", None), tax("GST", None)]).await.expect(200);
     let mut two = [tax("VAT", Some("vat")), tax("GST", Some("vat"))];
     assert_eq!(set_taxes(&node, &show, &two).await.problem(422, "rule-violated")["reason"], "duplicate-vat");
     (two[0]["on"], two[1]["on"]) = (json!(["tickets"]), json!(["fees"]));
@@ -90,13 +89,4 @@ async fn an_old_tax_is_the_same_as_a_new_one_of_its_kind() {
     for row in 0..2 {
         assert_eq!(preview["showtimes"][row]["warnings"], json!([]), "neither has prices of its own");
     }
-}
-
-#[tokio::test]
-async fn kinds_wait_until_every_node_knows_them() {
-    let node = Node::start_with_rules(rules_version::TAX_KINDS - 1, Arc::new(SystemClock), |_| {}).await;
-    let show = Fixture::build(&node).await.showtime;
-    assert_eq!(set_taxes(&node, &show, &[tax("VAT", None)]).await.expect(200)["taxes"], json!([tax("VAT", None)]));
-    let refused = set_taxes(&node, &show, &[tax("VAT", Some("levy"))]).await;
-    assert_eq!(refused.problem(409, "conflict")["reason"], "upgrade-in-progress");
 }

@@ -28,8 +28,7 @@ impl Shop {
         let account = json!({ "offered": true, "holder": "House", "iban": "DE02100100100006820101", "bic": "",
             "currency": "EUR", "days": 7, "grace_days": 3, "share": 25 });
         node.staff("PUT", "/api/v1/bank-account", &account).await.expect(200);
-        let settings = json!({ "seller": party("House"), "prefix": "R-", "footer": "VAT exempt", "due_days": 14,
-            "tax_rounding": "per_ticket" });
+        let settings = json!({ "seller": party("House"), "prefix": "R-", "footer": "VAT exempt", "due_days": 14 });
         node.staff("PUT", "/api/v1/invoice-settings", &settings).await.expect(200);
         Self { node, fixture }
     }

@@ -66,7 +66,7 @@ async fn till_totals_add_up_and_do_not_change_after_closing() {
     let refund = &refunded.expect(201)["refunds"][0];
     assert_eq!((&refund["state"], &refund["to_pay_out"]), (&json!("pending"), &json!(true)));
     assert_eq!(get(&node, "/payouts").await["items"][0]["id"], order["id"]);
-    let payout = json!({ "refund": refund["id"], "tenders": [{ "method": "cash" }] });
+    let payout = json!({ "refund": refund["id"], "tenders": [{ "method": "cash" }], "reason": "No card" });
     let refund = &post(&node, &format!("{path}/payouts"), payout).await.expect(201)["refunds"][0];
     assert_eq!(
         (&refund["state"], &refund["paid_out"]),
@@ -238,7 +238,7 @@ async fn no_organization_sees_or_touches_the_books_of_another() {
     let gift = id(&post(&node, "/gift-vouchers", gift).await.expect(201));
     let order = id(&sell(&node, &hold(&node, &fixture, &["1-1"]).await, json!([{ "method": "invoice" }])).await);
     let seller = json!({ "name": "We", "address": "Ring 1", "tax_id": "ATU12345678" });
-    let settings = json!({ "seller": seller, "prefix": "", "footer": "Exempt from VAT", "due_days": 1, "tax_rounding": "per_rate" });
+    let settings = json!({ "seller": seller, "prefix": "", "footer": "Exempt from VAT", "due_days": 1 });
     node.staff("PUT", "/api/v1/invoice-settings", &settings).await.expect(200);
     post(&node, &format!("/orders/{order}/invoices"), json!({ "buyer": { "name": "B" } })).await.expect(201);
     let refund =

@@ -99,8 +99,7 @@ async fn an_order_lists_credit_notes_and_cancellations_as_such() {
     let node = Node::start().await;
     let fixture = Fixture::build(&node).await;
     let party = json!({ "name": "House", "address": "Ring 1", "tax_id": "DE123456789" });
-    let settings =
-        json!({ "seller": party, "prefix": "", "footer": "VAT exempt", "due_days": 1, "tax_rounding": "per_rate" });
+    let settings = json!({ "seller": party, "prefix": "", "footer": "VAT exempt", "due_days": 1 });
     node.staff("PUT", "/api/v1/invoice-settings", &settings).await.expect(200);
     let order = sell_on_invoice(&node, &fixture, ["1-1", "1-2"], "ada@example.org").await;
     post(&node, &format!("{order}/invoices"), json!({ "buyer": party })).await.expect(201);

@@ -143,3 +143,17 @@ async fn a_cached_account_does_not_hide_the_other_register() {
     let account = node.request("GET", "/api/v1/account", &headers, &Value::Null).await.expect(200);
     assert_eq!(account["organizations"][0]["time_zone"], "Pacific/Auckland");
 }
+
+#[tokio::test]
+async fn cash_is_rounded_in_either_form_of_the_payment() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    let till = json!({ "desk": "Foyer", "currency": "EUR", "float": 0, "cash_step": 100 });
+    let till = format!("/tills/{}", id(&post(&node, "/tills", till).await.expect(201)));
+    sell(&node, &fixture, "1-1", json!([{ "method": "cash" }])).await.expect(201);
+    let hold = node.staff("POST", &fixture.holds_path(), &json!({ "places": ["1-2"] })).await.expect(201);
+    let payment = json!({ "method": "box_office", "kind": "cash" });
+    post(&node, "/orders", json!({ "holds": [id(&hold)], "payment": payment })).await.expect(201);
+    // Twice 46.50, each rounded to 47.00. A count that differs would need a reason.
+    post(&node, &format!("{till}/close"), json!({ "counted": [{ "value": 200, "count": 47 }] })).await.expect(200);
+}

@@ -290,7 +290,7 @@ async fn a_membership_that_was_charged_back_is_to_do_until_it_is_refunded() {
     let node = start().await;
     let shop = Shop::new(&node).await;
     shop.use_account("live", "a").await;
-    let scheme = json!({"name": "Friends", "price": {"amount": 4_650, "currency": "EUR"}});
+    let scheme = json!({"name": "Friends", "price": {"amount": 4_650, "currency": "EUR"}, "vat_rate": 0});
     let scheme = id(&shop.request("POST", "membership-schemes", &scheme).await.expect(201));
     let joining = json!({"memberships": [{"scheme": scheme}], "buyer": {"name": "Ada", "email": "ada@example.com"},
         "payment": {"method": "stripe"}});

@@ -33,7 +33,7 @@ pub(crate) async fn start() -> (Arc<ManualClock>, Node, String, String) {
     body["starts_at"] = json!("2027-03-01T19:00:00Z");
     body["price_tiers"][0]["price"]["amount"] = json!(10_700);
     body["price_tiers"][0]["fees"]["amount"] = json!(0);
-    body["taxes"] = json!([{ "name": "VAT", "basis_points": 700, "included": true }]);
+    body["taxes"] = json!([{ "name": "VAT", "kind": "vat", "basis_points": 700, "included": true }]);
     let show = id(&call(&node, "POST", &format!("/events/{}/showtimes", fixture.event), body).await.expect(201));
     (clock, node, fixture.event, show)
 }

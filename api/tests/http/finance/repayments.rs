@@ -209,8 +209,7 @@ async fn an_invoice_that_an_exchange_leaves_incomplete_is_listed() {
     let node = Node::start().await;
     let fixture = Fixture::build(&node).await;
     let seller = json!({"name": "House", "address": "Ring 1", "tax_id": "DE123456789"});
-    let settings =
-        json!({"seller": seller, "prefix": "", "footer": "VAT exempt", "due_days": 14, "tax_rounding": "per_rate"});
+    let settings = json!({"seller": seller, "prefix": "", "footer": "VAT exempt", "due_days": 14});
     node.staff("PUT", "/api/v1/invoice-settings", &settings).await.expect(200);
     let (order, friday) = (sell(&node, &fixture, &["1-1"], "ada").await, friday(&node, &fixture, 40_000).await);
     let path = format!("/api/v1/orders/{}", id(&order));

@@ -165,10 +165,6 @@ async fn withdrawal_needs_the_link_from_the_buyers_email_and_is_acknowledged() {
     let order = shop.node.buyer("POST", "/api/v1/gift-orders", &body).await.expect(201)["order"].clone();
     shop.transfer(&order, "60,00").await;
     let link = format!("/withdraw?order={}#", id(&order));
-    assert!(shop.last_email(&order).text.contains(&link), "the voucher comes with the link");
-
-    let asked = shop.node.buyer("POST", "/api/v1/withdrawal-links", &json!({ "email": "Ada@example.org" })).await;
-    assert_eq!(asked.status, 202);
     let text = shop.last_email(&order).text;
     let token = text.split_once(&link).unwrap().1.split_whitespace().next().unwrap();
     let path = format!("/api/v1/orders/{}/withdrawal", id(&order));
@@ -246,7 +242,7 @@ async fn a_voucher_is_bought_spent_and_refunded_to_and_its_code_cannot_be_guesse
 async fn an_invoice_is_sent_with_its_pdf_and_paid_by_its_reference() {
     let shop = Shop::open().await;
     let party = |name| json!({ "name": name, "address": "Hill 1", "tax_id": "DE123456789" });
-    let settings = json!({ "seller": party("House"), "prefix": "R/", "footer": "VAT exempt", "due_days": 14, "tax_rounding": "per_ticket" });
+    let settings = json!({ "seller": party("House"), "prefix": "R/", "footer": "VAT exempt", "due_days": 14 });
     shop.node.staff("PUT", "/api/v1/invoice-settings", &settings).await.expect(200);
     let payment = json!({ "method": "box_office", "tenders": [{ "method": "invoice" }] });
     let sale = json!({ "holds": [shop.hold("1-1").await.0], "buyer": buyer(), "payment": payment });

@@ -119,11 +119,11 @@ async fn emails_triggered_without_payment_are_rate_limited() {
         statuses.push([
             post("/api/v1/account/links", "", json!({"email": to})).await,
             post("/api/v1/orders", &buyers, free_order(&hold)).await,
-            post(&transfer_path, &token, json!({"name": "Bea", "email": to})).await,
+            post(&transfer_path, &token, json!({"name": "Bea", "replace_holder": true, "email": to})).await,
             post(&invite, &node.key, json!({"email": to, "role": "scanner"})).await,
             // These do not count towards the limit: a transfer without an e-mail address, and a transfer by staff.
-            post(&transfer_path, &token, json!({"name": "Bea"})).await,
-            post(&transfer_path, &node.key, json!({"name": "Bea", "email": to})).await,
+            post(&transfer_path, &token, json!({"name": "Bea", "replace_holder": true})).await,
+            post(&transfer_path, &node.key, json!({"name": "Bea", "replace_holder": true, "email": to})).await,
         ]);
     }
     assert_eq!(statuses, [[202, 201, 200, 201, 200, 200], [429, 429, 429, 429, 200, 200]]);

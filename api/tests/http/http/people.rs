@@ -68,11 +68,9 @@ async fn invisible_characters_are_stripped_everywhere() {
     let follow = json!({"token": link, "name": NAME, "password": crate::identity::accounts::PASSWORD});
     let account = node.buyer("POST", "/api/v1/account/links/follow", &follow).await.expect(200);
     assert_eq!((&account["name"], &account["email"]), (&json!(name), &json!(email)));
-    // Signing in and finding orders match the same address, however it is typed.
+    // Signing in matches the same address, however it is typed.
     let sign_in = json!({"email": "ZOE@müller.example ", "password": crate::identity::accounts::PASSWORD});
     node.buyer("POST", "/api/v1/sessions", &sign_in).await.expect(201);
-    node.buyer("POST", "/api/v1/orders/find", &json!({"email": "zoe@müller.example"})).await.expect(202);
-    assert!(latest_link(&node, email).await.1["text"].as_str().unwrap().contains(&id(&bought)));
 }
 
 #[tokio::test]

@@ -114,7 +114,7 @@ async fn an_accountant_records_and_corrects_transfers_but_handles_no_cash() {
 }
 
 #[tokio::test]
-async fn an_accountant_sees_only_the_end_of_a_voucher_code_on_the_pages() {
+async fn whoever_cannot_sell_sees_only_the_end_of_a_voucher_code() {
     let office = Office::with("accountant").await;
     let code = "PRESENT-7KQ2";
     let sale = json!({"amount": 9_000, "currency": "EUR", "code": code, "tenders": [{"method": "cash"}]});
@@ -122,13 +122,19 @@ async fn an_accountant_sees_only_the_end_of_a_voucher_code_on_the_pages() {
     let (order, _) = office.sell("1-1", json!({"method": "gift", "reference": code})).await;
     office.by_key(&format!("{order}/refunds"), json!({})).await;
     let paths = ["gift-vouchers", &format!("gift-vouchers/{gift}"), "orders", &order, &format!("{order}/payments")];
-    for path in paths {
-        let shown = office.on_page("GET", path, Value::Null).await.expect(200).to_string();
-        assert!(!shown.contains(code) && shown.contains("…7KQ2"), "{path}: {shown}");
-        let script = [("cookie", office.member.cookie())];
-        let whole = office.node.request("GET", &format!("/api/v1/{path}"), &script, &Value::Null).await.expect(200);
-        assert!(whole.to_string().contains(code), "{path}");
+    let reader = office.by_key("keys", json!({"name": "Reports", "scopes": ["read"]})).await;
+    let bearer = format!("Bearer {}", reader["secret"].as_str().unwrap());
+    let by_key = [("authorization", bearer.as_str())];
+    for path in paths.map(|path| format!("/api/v1/{path}")) {
+        for headers in [[("cookie", office.member.cookie())], by_key] {
+            let shown = office.node.request("GET", &path, &headers, &Value::Null).await.expect(200).to_string();
+            assert!(!shown.contains(code) && shown.contains("…7KQ2"), "{path}: {shown}");
+        }
+        assert!(office.node.staff("GET", &path, &Value::Null).await.expect(200).to_string().contains(code), "{path}");
     }
+    let showtime = format!("/api/v1/showtimes/{}", office.fixture.showtime);
+    let unmasked = office.node.request("GET", &showtime, &by_key, &Value::Null).await;
+    assert!(unmasked.headers.contains_key("etag"), "conditional requests need it");
     for path in ["ledger", "orders.csv", "changes"] {
         let response = office.on_page("GET", path, Value::Null).await;
         assert!(response.status == 200 && !String::from_utf8_lossy(&response.body).contains(code), "{path}");
@@ -177,7 +183,7 @@ async fn only_the_buyer_and_staff_who_sell_get_the_link_of_a_gift_membership() {
 }
 
 #[tokio::test]
-async fn an_unusual_refund_needs_a_reason_on_the_pages_and_is_listed() {
+async fn an_unusual_refund_needs_a_reason_and_is_listed() {
     let office = Office::with("box_office").await;
     let (path, order) = office.sell("1-1", json!({"method": "card"})).await;
     let scans = format!("showtimes/{}/scans", office.fixture.showtime);
@@ -187,6 +193,8 @@ async fn an_unusual_refund_needs_a_reason_on_the_pages_and_is_listed() {
     for route in ["refunds", "cancel"] {
         let refused = office.on_page("POST", &format!("{path}/{route}"), json!({"reason": " "})).await.expect(422);
         assert_eq!((&refused["reason"], &refused["unusual"]), (&json!("reason-required"), &json!(["admitted"])));
+        let by_key = office.node.staff("POST", &format!("/api/v1/{path}/{route}"), &json!({})).await;
+        assert_eq!(by_key.expect(422)["reason"], "reason-required");
     }
     let refunded = office.on_page("POST", &format!("{path}/refunds"), json!({"reason": "Taken ill"})).await.expect(201);
     let mut payout = json!({"refund": refunded["refunds"][0]["id"], "tenders": [{"method": "cash"}]});
@@ -198,10 +206,11 @@ async fn an_unusual_refund_needs_a_reason_on_the_pages_and_is_listed() {
     let (path, order) = office.sell("1-2", json!({"method": "card"})).await;
     let cheaper = friday(&office.node, &office.fixture, 3_500).await;
     let hold = office.by_key(&format!("showtimes/{cheaper}/holds"), json!({"places": ["1-2"]})).await;
-    let exchange = json!({"tickets": [order["tickets"][0]["id"]], "holds": [id(&hold)], "lower_price": "refund",
+    let mut exchange = json!({"tickets": [order["tickets"][0]["id"]], "holds": [id(&hold)], "lower_price": "refund",
         "payment": {"method": "box_office", "tenders": [{"method": "cash"}]}});
     let exchanges = format!("{path}/exchanges");
     assert_eq!(office.on_page("POST", &exchanges, exchange.clone()).await.expect(422)["reason"], "reason-required");
+    exchange["reason"] = json!("No card");
     office.by_key(&exchanges, exchange).await;
 
     let placed_on: jiff::civil::Date = order["placed_at"].as_str().unwrap()[..10].parse().unwrap();
@@ -210,7 +219,7 @@ async fn an_unusual_refund_needs_a_reason_on_the_pages_and_is_listed() {
     let listed = office.node.staff("GET", &list, &Value::Null).await.expect(200);
     let row = |item: &Value| json!([item["unusual"][0], item["amount"]["amount"], item["reason"]]);
     let expected = json!([
-        ["other_method", 1_000, ""],
+        ["other_method", 1_000, "No card"],
         ["other_method", 4_650, "Terminal down"],
         ["admitted", 4_650, "Taken ill"]
     ]);
@@ -226,10 +235,8 @@ async fn an_owner_enters_the_password_before_a_program_gets_access() {
         assert_eq!(office.on_page("POST", path, key.clone()).await.expect(403)["reason"], "password-required");
     }
     let (cookie, confirmation) = (("cookie", office.member.cookie()), office.member.confirm(&office.node).await);
-    let confirmed = [cookie, ("sec-fetch-site", "same-origin"), ("x-confirmation", &confirmation)];
-    for headers in [&confirmed[..], &[cookie]] {
-        office.node.request("POST", "/api/v1/keys", headers, &key).await.expect(201);
-    }
+    office.node.request("POST", "/api/v1/keys", &[cookie], &key).await.expect(403);
+    office.node.request("POST", "/api/v1/keys", &[cookie, ("x-confirmation", &confirmation)], &key).await.expect(201);
 }
 
 #[tokio::test]

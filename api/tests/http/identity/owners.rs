@@ -40,7 +40,7 @@ async fn staff_change_the_terms_but_not_the_account() {
     staff.request(&node, "PUT", ACCOUNT, &account("House", FIRST, 7)).await.problem(403, "role-required");
     owner.put_with(&node, &owner.confirm(&node).await, ACCOUNT, &account("House", FIRST, 7)).await.expect(200);
     for changed in [account("House", SECOND, 7), account("Cy", FIRST, 7)] {
-        assert_eq!(staff.request(&node, "PUT", ACCOUNT, &changed).await.problem(403, "role-required")["role"], "owner");
+        assert_eq!(staff.request(&node, "PUT", ACCOUNT, &changed).await.problem(403, "role-required")["scope"], "keys");
     }
     staff.request(&node, "PUT", ACCOUNT, &account("House", FIRST, 14)).await.expect(200);
     assert_eq!(notices(&node, "bank account").await.len(), 1);
@@ -51,14 +51,21 @@ async fn staff_change_the_terms_but_not_the_account() {
 }
 
 #[tokio::test]
-async fn api_keys_keep_their_rights_and_every_owner_is_told() {
+async fn a_key_needs_a_scope_that_only_owners_have_and_every_owner_is_told() {
     let node = Node::start().await;
     node.staff("PUT", ACCOUNT, &account("House", FIRST, 7)).await.expect(200);
     let (organization, ..) = members(&node).await;
     invite_member(&node, &node.key, &organization, "bob@example.org", "owner").await;
-    let key = node.staff("POST", "/api/v1/keys", &json!({"name": "Accounting", "scopes": ["catalogue"]})).await;
-    let key = key.expect(201)["secret"].as_str().unwrap().to_owned();
+    let create_key = async |scopes: Value| {
+        let key = node.staff("POST", "/api/v1/keys", &json!({"name": "Accounting", "scopes": scopes})).await;
+        key.expect(201)["secret"].as_str().unwrap().to_owned()
+    };
     let retention = format!("/api/v1/organizations/{organization}/retention");
+    let key = create_key(json!(["catalogue"])).await;
+    node.with_token(&key, "PUT", &retention, &json!({"months": 12})).await.problem(403, "role-required");
+    node.with_token(&key, "PUT", ACCOUNT, &account("House", SECOND, 7)).await.problem(403, "role-required");
+    node.with_token(&key, "PUT", ACCOUNT, &account("House", FIRST, 14)).await.expect(200);
+    let key = create_key(json!(["catalogue", "keys"])).await;
     node.with_token(&key, "PUT", &retention, &json!({"months": 12})).await.expect(200);
     node.with_token(&key, "PUT", ACCOUNT, &account("House", SECOND, 7)).await.expect(200);
 
@@ -86,7 +93,7 @@ async fn no_notice_is_stored_that_an_older_node_could_not_read() {
 }
 
 #[tokio::test]
-async fn a_browser_is_asked_for_the_password_again() {
+async fn every_session_is_asked_for_the_password_again() {
     let clock = Arc::new(ManualClock::new(SystemClock.wall_ms()));
     let node = Node::start_at(clock.clone()).await;
     let (organization, owner, staff) = members(&node).await;
@@ -98,6 +105,8 @@ async fn a_browser_is_asked_for_the_password_again() {
         ("POST", "/api/v1/stripe/keys", json!({"mode": "test", "secret_key": "sk_test_1"})),
     ] {
         assert_eq!(owner.request(&node, method, path, &body).await.expect(403)["reason"], "password-required");
+        let by_script = node.request(method, path, &[("cookie", owner.cookie())], &body).await;
+        assert_eq!(by_script.expect(403)["reason"], "password-required");
     }
     owner.request(&node, "POST", "/api/v1/account/confirmation", &json!({"password": "mistyped"})).await.expect(422);
     owner.put_with(&node, &staff.confirm(&node).await, &retention, &months).await.expect(403);
@@ -111,7 +120,6 @@ async fn a_browser_is_asked_for_the_password_again() {
     clock.advance(6 * 60_000);
     node.staff("PUT", &retention, &months).await.expect(200);
     owner.put_with(&node, &token, &retention, &months).await.expect(403);
-    node.request("PUT", &retention, &[("cookie", owner.cookie())], &months).await.expect(200);
 }
 
 #[tokio::test]

@@ -88,7 +88,16 @@ impl TestCaller {
     async fn status_of(&self, node: &Node, method: &str, path: &str) -> u16 {
         let response = match self {
             Self::Anonymous => node.buyer(method, path, &Value::Null).await,
-            Self::SignedIn(browser) => browser.request(node, method, path, &Value::Null).await,
+            Self::SignedIn(browser) => {
+                let on_page = browser.request(node, method, path, &Value::Null).await;
+                // A request that has changed something may be answered differently the second time.
+                if method == "GET" || !on_page.status.is_success() {
+                    let by_script = node.request(method, path, &[("cookie", browser.cookie())], &Value::Null).await;
+                    let statuses = [&by_script, &on_page].map(access_status);
+                    assert_eq!(statuses[0], statuses[1], "{method} {path} without a browser's headers");
+                }
+                on_page
+            }
             Self::Key(key) => node.with_token(key, method, path, &Value::Null).await,
         };
         access_status(&response)

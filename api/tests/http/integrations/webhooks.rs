@@ -1,10 +1,14 @@
 //! Webhook configuration and the delivery log. Nothing is sent here; `tests/clients/changes.py` tests delivery to real
 //! servers.
 
+use booking::command::ReportDelivery;
 use booking::ids::WebhookId;
-use booking::integrations::webhooks::deliveries::DeliveryState;
+use booking::integrations::webhooks::deliveries::{DeliveryState, Outcome};
+use booking::{Command, Request};
 use serde_json::{Value, json};
 
+use crate::identity::accounts::invite_member;
+use crate::identity::owners::notices;
 use crate::integrations::changes::{field_values, get, sell};
 use crate::support::{Fixture, Node, id};
 
@@ -112,4 +116,25 @@ async fn webhooks_need_read_scope_and_are_private_to_their_organization() {
     }
     assert_eq!(node.staff("DELETE", &path, &Value::Null).await.status, 204);
     node.staff("GET", &path, &Value::Null).await.problem(404, "not-found");
+}
+
+#[tokio::test]
+async fn the_owners_are_told_once_when_a_webhook_is_switched_off() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    let organization = id(&get(&node, "organizations").await["items"][0]);
+    invite_member(&node, &node.key, &organization, "owner@example.org", "owner").await;
+    let created = node.staff("POST", WEBHOOKS, &body("https://shop.example/usher?token=private")).await.expect(201);
+    sell(&node, &fixture, &["1-1"]).await;
+    sell(&node, &fixture, &["1-2"]).await;
+    let webhook: WebhookId = id(&created).parse().unwrap();
+    let waiting: Vec<_> = node.cluster.state().deliveries_to(webhook, DeliveryState::Waiting, None).collect();
+    for id in waiting {
+        let gone = Command::ReportDelivery(ReportDelivery { id, took_ms: 5, outcome: Outcome::Status(410) });
+        node.cluster.propose_untyped(None, &Request::from_node(gone)).await.unwrap();
+    }
+    let [(to, text)] = &notices(&node, "webhook").await[..] else { panic!("expected one e-mail") };
+    assert_eq!(to, "owner@example.org");
+    assert!(text.contains("shop.example, because") && text.contains("/admin/webhooks"), "{text}");
+    assert!(!text.contains("private"), "{text}");
 }

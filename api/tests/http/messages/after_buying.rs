@@ -1,5 +1,7 @@
 //! What e-mails tell a buyer about refunds, credit and lost tickets, in the house's words and the buyer's language.
 
+use booking::command::FindOrders;
+use booking::{Payload, Request};
 use composer::Email;
 use serde_json::{Value, json};
 
@@ -33,8 +35,10 @@ async fn refund_as_credit(node: &Node, order: &Value, tickets: &[&Value]) -> Str
     refunded["credit"][0]["code"].as_str().unwrap().to_owned()
 }
 
+/// The list of orders that earlier versions sent on request, which may still wait in the outbox.
 async fn ask_for_tickets(node: &Node) -> Email {
-    node.buyer("POST", "/api/v1/orders/find", &json!({"email": "ada@example.org"})).await.expect(202);
+    let find = FindOrders { email: "ada@example.org".into() }.into_command();
+    node.cluster.propose_untyped(None, &Request::from_node(find)).await.unwrap().outcome.unwrap();
     newest_email(node)
 }
 

@@ -184,7 +184,7 @@ async fn only_the_latest_holder_gets_the_transfer_email() {
     let order = sell(&node, &fixture, &["1-1"]).await;
     let ticket = format!("/api/v1/tickets/{}", id(&order["tickets"][0]));
     let transfer_to = async |name: &str| {
-        let body = json!({"name": name, "email": format!("{name}@example.org")});
+        let body = json!({"name": name, "email": format!("{name}@example.org"), "replace_holder": true});
         node.staff("POST", &format!("{ticket}/transfer"), &body).await.expect(200);
         newest_message(&node)
     };
@@ -264,31 +264,4 @@ async fn showtime_change_emails_reflect_the_current_state() {
     assert_eq!(email.subject, "Abgesagt: Play");
     assert!(email.calendar.unwrap().contains("STATUS:CANCELLED"));
     assert_eq!(node.email(&moved), None, "nobody is told of a date that was cancelled since");
-}
-
-#[tokio::test]
-async fn order_lookup_does_not_reveal_whether_an_address_has_orders() {
-    let node = Node::start().await;
-    let fixture = Fixture::build(&node).await;
-    let order = sell(&node, &fixture, &["1-1"]).await;
-    let find = async |email: &str| node.buyer("POST", "/api/v1/orders/find", &json!({"email": email})).await;
-    let [known, unknown] = [find("ADA@example.org").await, find("nobody@example.org").await];
-    let observable = |response: &crate::support::TestResponse| {
-        let mut headers = response.headers.clone();
-        headers.remove("x-request-id");
-        headers.remove("x-log-index");
-        (response.status, headers, response.body.clone())
-    };
-    known.expect(202);
-    assert_eq!(observable(&known), observable(&unknown));
-    let mail = newest_message(&node);
-    let written = node.email(&mail).unwrap();
-    assert_eq!((&*mail.to, &*written.subject), ("ada@example.org", "Ihre Bestellungen"));
-    let path = format!("/api/v1/orders/{}", id(&order));
-    node.with_token(link_token(&written.text), "GET", &path, &Value::Null).await.expect(200);
-    find("no address").await.problem(422, "rule-violated");
-    for _ in 0..9 {
-        find("ada@example.org").await.expect(202);
-    }
-    find("ada@example.org").await.problem(429, "rate-limited");
 }

@@ -3,9 +3,12 @@
 
 use std::sync::Arc;
 
+use api::{MailAccount, MailFailure, MailService, TestEmail};
 use booking::ids::MessageId;
 use booking::messages::Message;
+use booking::messages::mail_server::{MailConnection, MailSecurity, MailServer};
 use booking::{Command, Request};
+use futures_util::future::BoxFuture;
 use raft::{Clock, ManualClock, SystemClock};
 use serde_json::{Value, json};
 
@@ -205,4 +208,40 @@ async fn ticket_holders_get_a_reminder_before_and_thanks_after_the_show() {
     let email = node.email(&thanks[0]).unwrap();
     assert_eq!(email.subject, "Thank you for coming: Play");
     assert!(email.text.contains("http://localhost/?organization=org_"), "{}", email.text);
+}
+
+/// A configured server that takes one e-mail a day.
+#[derive(Debug)]
+struct SlowServer;
+
+impl MailService for SlowServer {
+    fn configured(&self) -> Option<MailServer> {
+        let (host, user) = ("mail.example".into(), Box::default());
+        let connection = MailConnection { host, port: 465, security: MailSecurity::Tls, user, oauth: None };
+        let (sender, reply_to) = ("house@example.org".into(), Box::default());
+        Some(MailServer { connection, sender, reply_to, per_minute: 0, per_hour: 0, per_day: 1, connections: 1 })
+    }
+
+    fn per_second(&self) -> u32 {
+        10
+    }
+
+    fn try_server(&self, _: Option<MailAccount>, _: Option<TestEmail>) -> BoxFuture<'static, Result<(), MailFailure>> {
+        Box::pin(async { Ok(()) })
+    }
+}
+
+#[tokio::test]
+async fn a_mailing_that_cannot_go_out_within_two_days_is_refused() {
+    let node = Node::start_with_config(Arc::new(SystemClock), |config| config.mail = Some(Arc::new(SlowServer))).await;
+    let fixture = Fixture::build(&node).await;
+    let (path, body) = (format!("/api/v1/showtimes/{}/messages", fixture.showtime), announcement(&json!({})));
+    sell(&node, &fixture, &["1-1"], "ada").await;
+    sell(&node, &fixture, &["1-2"], "ben").await;
+    node.staff("POST", &format!("{path}/preview"), &body).await.expect(200);
+    sell(&node, &fixture, &["1-3"], "cy").await;
+    for path in [format!("{path}/preview"), path] {
+        let refused = node.staff("POST", &path, &body).await.expect(422);
+        assert_eq!(json!([refused["reason"], refused["max"]]), json!(["mailing-too-large", 2]));
+    }
 }

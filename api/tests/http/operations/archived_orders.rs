@@ -127,7 +127,8 @@ async fn a_months_download_stays_the_same() {
 async fn a_late_refund_brings_only_its_order_back() {
     let (node, _, _, orders) = past_season().await;
     archive(&node).await;
-    let refunded = post(&node, &format!("orders/{}/refunds", id(&orders[1])), json!({})).await.expect(201);
+    let refunded =
+        post(&node, &format!("orders/{}/refunds", id(&orders[1])), json!({"reason": "Ill"})).await.expect(201);
     assert_eq!((text(&refunded["state"]), node.cluster.state().archived_orders_len()), ("refunded", 5));
     assert_eq!(booking::state::invariants::check(&node.cluster.state()), [""; 0]);
 }

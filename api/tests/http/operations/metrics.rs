@@ -65,22 +65,22 @@ async fn holds_seats_and_rejections_are_counted() {
 async fn every_status_is_counted_under_its_own_number() {
     let node = Node::start().await;
     let lookup = json!({"email": "ada@example.org"});
-    node.buyer("POST", "/api/v1/orders/find", &lookup).await.expect(202);
-    wait_for_metrics(&node, &[r#"usher_http_requests_total{route="change",status="202"} 1"#]).await;
+    node.buyer("POST", "/api/v1/sign-in-links", &lookup).await.expect(202);
+    wait_for_metrics(&node, &[r#"usher_http_requests_total{route="sign_in",status="202"} 1"#]).await;
 }
 
 #[tokio::test]
-async fn histogram_buckets_keep_their_released_labels() {
+async fn histograms_have_their_buckets_before_the_first_request() {
     let node = Node::start().await;
     let lines = [
         "# TYPE usher_http_panics_total counter",
-        r#"usher_http_request_seconds_bucket{route="place_hold",le="0.000500"} 0"#,
-        r#"usher_http_request_seconds_bucket{route="place_hold",le="5.000000"} 0"#,
+        r#"usher_http_request_seconds_bucket{route="place_hold",le="0.0005"} 0"#,
+        r#"usher_http_request_seconds_bucket{route="place_hold",le="5"} 0"#,
         r#"usher_http_request_seconds_bucket{route="place_hold",le="+Inf"} 0"#,
         r#"usher_http_request_seconds_count{route="place_hold"} 0"#,
     ];
     wait_for_metrics(&node, &lines).await;
-    assert!(scrape(&node).await.contains(r#"usher_log_sync_seconds_bucket{le="0.000100"} "#));
+    assert!(scrape(&node).await.contains(r#"usher_log_sync_seconds_bucket{le="0.0001"} "#));
 }
 
 #[tokio::test]
@@ -194,4 +194,17 @@ async fn build_disk_and_the_certificate_in_use_are_shown() {
     let page = scrape(&node).await;
     let bytes = |name: &str| page.lines().find_map(|line| line.strip_prefix(name)).unwrap().parse::<u64>().unwrap();
     assert!((1..bytes("usher_disk_size_bytes ")).contains(&bytes("usher_disk_free_bytes ")), "{page}");
+}
+
+#[tokio::test]
+async fn a_request_through_a_proxy_needs_an_operators_key() {
+    let node = Node::start().await;
+    let reader = node.staff("POST", "/api/v1/keys", &json!({"name": "Reports", "scopes": ["read"]})).await.expect(201);
+    let forwarded = ("x-forwarded-for", "192.0.2.7");
+    node.request("GET", "/metrics", &[forwarded], &Value::Null).await.problem(401, "token-missing");
+    for (key, status) in [(reader["secret"].as_str().unwrap(), 403), (&node.key, 200)] {
+        let bearer = format!("Bearer {key}");
+        let headers = [forwarded, ("authorization", &bearer)];
+        assert_eq!(node.request("GET", "/metrics", &headers, &Value::Null).await.status, status);
+    }
 }

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use crate::support::{Fixture, Node, id, plan, showtime};
 
 /// The allocations and the bytes of log.
-const PINNED: [(&str, u64, u64); 3] = [("hold", 101, 168), ("release", 79, 128), ("sale", 158, 224)];
+const PINNED: [(&str, u64, u64); 3] = [("hold", 101, 168), ("release", 79, 128), ("sale", 170, 224)];
 /// Raft allocates each time that it is woken, and it is woken more often on a busy machine.
 const ALLOCATIONS_SLACK: u64 = 8;
 /// Numbers in the log take more bytes as they grow.

@@ -115,7 +115,7 @@ async fn a_cancellation_leaves_a_list_to_tick_off() {
 }
 
 #[tokio::test]
-async fn the_pages_do_not_delete_a_performance_whose_callers_have_not_been_rung() {
+async fn nobody_deletes_a_performance_whose_callers_have_not_been_rung() {
     let node = Node::start().await;
     let fixture = Fixture::build(&node).await;
     let organization = id(&get(&node, "organizations").await["items"][0]);
@@ -125,6 +125,7 @@ async fn the_pages_do_not_delete_a_performance_whose_callers_have_not_been_rung(
     call(&node, "PATCH", &showtime, &json!({"state": "cancelled"})).await.expect(200);
     let path = format!("/api/v1/{showtime}");
     manager.request(&node, "DELETE", &path, &Value::Null).await.expect(409);
+    assert_eq!(node.staff("DELETE", &path, &Value::Null).await.expect(409)["reason"], "calls-outstanding");
     manager.request(&node, "PUT", &format!("{path}/calls/{hold}"), &json!({"rung": true})).await.expect(204);
     manager.request(&node, "DELETE", &path, &Value::Null).await.expect(204);
 }

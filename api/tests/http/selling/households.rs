@@ -51,7 +51,8 @@ async fn the_desk_asks_who_is_meant_and_the_husband_gets_his_own_membership() {
     assert_eq!(sell(&node, joining.clone(), buyer("Dr. Käthe Schäfer", "ask")).await.expect(201)["customer"], her);
     let unclear = sell(&node, joining.clone(), buyer("H. Schäfer", "same_person")).await.expect(409);
     assert_eq!(unclear["reason"], "name-needed");
-    assert_eq!(sell(&node, joining, json!({"name": "Oma", "email": HOME})).await.expect(201)["customer"], her);
+    let by_default = sell(&node, joining, json!({"name": "Oma", "email": HOME})).await.expect(409);
+    assert_eq!(by_default["reason"], "name-differs");
     for (text, count) in [(HOME, 2), ("17", 1)] {
         let found = get(&node, &format!("customers?q={text}")).await["items"].take();
         assert_eq!((found.as_array().unwrap().len(), &found[0]["number"]), (count, &json!("0017")));

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use booking::command::SendMemberLink;
+use booking::{Payload, Request};
 use documents::qr::QrMatrix;
 use jiff::Timestamp;
 use jiff::civil::Date;
@@ -18,7 +20,7 @@ use crate::support::{Node, TestResponse, id};
 /// Creates a scheme that takes a fifth off two tickets, and returns its id.
 pub(crate) async fn create_friends(node: &Node) -> String {
     let price = json!({"amount": 3_000, "currency": "EUR"});
-    let friends = json!({"name": "Friends", "price": price, "discount": {"basis_points": 2_000}});
+    let friends = json!({"name": "Friends", "price": price, "vat_rate": 0, "discount": {"basis_points": 2_000}});
     id(&call(node, "POST", "membership-schemes", &friends).await.expect(201))
 }
 
@@ -128,12 +130,10 @@ async fn only_an_account_a_link_or_staff_can_name_a_member() {
     }
 
     let organization = get(node, &format!("membership-schemes/{friends}")).await["organization"].take();
-    for email in ["nobody@example.org", "Bea@Example.org"] {
-        node.buyer("POST", "/api/v1/member-links", &json!({"organization": organization, "email": email}))
-            .await
-            .expect(204);
-    }
-    assert_eq!(notices(node, "Your link for booking").await.len(), 1);
+    // Earlier versions sent such links, which members still have.
+    let organization = organization.as_str().unwrap().parse().unwrap();
+    let link = SendMemberLink { organization, email: "bea@example.org".into(), language: None, showtime: None };
+    node.cluster.propose_untyped(None, &Request::from_node(link.into_command())).await.unwrap().outcome.unwrap();
     let token = mailed_token(node, "Your link for booking").await;
     hold(&shop, &[("x-member-token", &token)], json!({"places": ["2-3"]})).await.expect(201);
     hold(&shop, &[("x-member-token", &token[..token.len() - 1])], json!({"places": ["2-4"]}))
@@ -192,26 +192,6 @@ async fn staff_import_members_with_a_preview_and_change_them() {
     call(node, "POST", &format!("{path}/emails"), &Value::Null).await.expect(200);
     let (_, text) = notices(node, "Your membership card").await.pop().unwrap();
     assert!(["F-17", "28 Feb 2098", "20% off"].iter().all(|words| text.contains(words)), "{text}");
-}
-
-#[tokio::test]
-async fn a_scheme_says_whether_its_vat_rate_was_chosen() {
-    let node = &Node::start().await;
-    let path = format!("membership-schemes/{}", create_friends(node).await);
-    for (patch, rate, is_chosen) in [
-        (json!({"offered": false}), 0, false),
-        (json!({"vat_rate": 0}), 0, true),
-        (json!({"name": "Patrons"}), 0, true),
-        (json!({"vat_rate": 700}), 700, true),
-        (json!({"vat_rate": null}), 0, false),
-    ] {
-        let scheme = call(node, "PATCH", &path, &patch).await.expect(200);
-        assert_eq!(json!([scheme["vat_rate"], scheme["vat_rate_chosen"]]), json!([rate, is_chosen]), "{patch}");
-    }
-
-    let upgrading = &Node::start_with_rules(11, Arc::new(SystemClock), |_| ()).await;
-    let exempt = json!({"name": "Friends", "vat_rate": 0});
-    assert_eq!(call(upgrading, "POST", "membership-schemes", &exempt).await.expect(201)["vat_rate_chosen"], false);
 }
 
 #[tokio::test]

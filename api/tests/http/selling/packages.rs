@@ -50,8 +50,8 @@ impl Season {
 
     /// Returns the order and its first season ticket.
     pub(crate) async fn sell(&self, node: &Node, places: &[&str]) -> (Value, Value) {
-        let (hold, buyer) =
-            (self.hold(node, places).await.expect(201), json!({"name": "Ada", "email": "ada@example.org"}));
+        let hold = self.hold(node, places).await.expect(201);
+        let buyer = json!({"name": "Ada", "email": "ada@example.org", "if_name_differs": "same_person"});
         let body = json!({"holds": [id(&hold)], "buyer": buyer, "payment": {"method": "box_office", "kind": "cash"}});
         let order = call(node, "POST", "orders", &body).await.expect(201);
         let season_ticket = get(node, &format!("season-tickets?order={}", id(&order))).await["items"][0].take();
@@ -194,13 +194,13 @@ async fn revenue_is_earned_evening_by_evening_and_vat_follows_each_share() {
     let mut body = showtime(get(&node, &format!("showtimes/{march}")).await["plan"].as_str().unwrap());
     body["starts_at"] = json!("2027-02-10T19:00:00Z");
     body["price_tiers"][0]["price"]["amount"] = json!(11_900);
-    body["taxes"] = json!([{"name": "VAT", "basis_points": 1_900, "included": true}]);
+    body["taxes"] = json!([{"name": "VAT", "kind": "vat", "basis_points": 1_900, "included": true}]);
     let dates = vec![id(&call(&node, "POST", &format!("events/{event}/showtimes"), &body).await.expect(201)), march];
     // Half of 119.00 at 19%, and half of 107.00 at 7%.
     let package = id(&call(&node, "POST", "packages", &package_of(&dates, 11_300)).await.expect(201));
     let (order, _) = Season { package, dates }.sell(&node, &["1-1"]).await;
     let invoice = json!({"buyer": {"name": "Firm", "address": "Hill 1"}});
-    let settings = json!({"seller": {"name": "House", "address": "Hill 2", "tax_id": "DE1"}, "prefix": "R-", "footer": "", "due_days": 14, "tax_rounding": "per_ticket"});
+    let settings = json!({"seller": {"name": "House", "address": "Hill 2", "tax_id": "DE1"}, "prefix": "R-", "footer": "", "due_days": 14});
     call(&node, "PUT", "invoice-settings", &settings).await.expect(200);
     let invoice = call(&node, "POST", &format!("orders/{}/invoices", id(&order)), &invoice).await.expect(201);
     assert!(["950", "350", "11300"].iter().all(|amount| invoice.to_string().contains(amount)), "{invoice}");

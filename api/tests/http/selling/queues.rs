@@ -267,7 +267,7 @@ async fn a_hold_needs_admission_and_admission_expires() {
     let ticket = ("x-queue-ticket", ticket_token(&first));
     let keyed_headers = [ticket, ("idempotency-key", "sixteen-characters-or-more")];
     let hold = room.hold(&keyed_headers, 8).await.expect(201);
-    assert_eq!(room.hold(&[ticket], 3).await.problem(409, "conflict")["reason"], "turn-used-up");
+    assert_eq!(room.hold(&[ticket], 3).await.problem(409, "conflict")["reason"], "queue-allowance-exceeded");
     room.clock.advance(MINUTE_MS + 1_000);
     room.hold(&[ticket], 1).await.problem(429, "queue-required");
     assert_eq!(room.hold(&keyed_headers, 8).await.expect(201)["id"], hold["id"], "a repeat still gets its answer");

@@ -89,8 +89,7 @@ impl House {
 
     async fn make_continuing(&self) {
         let seller = json!({"name": "House", "address": "Ring 1", "tax_id": "DE123456789"});
-        let settings =
-            json!({"seller": seller, "prefix": "", "footer": "VAT exempt", "due_days": 14, "tax_rounding": "per_rate"});
+        let settings = json!({"seller": seller, "prefix": "", "footer": "VAT exempt", "due_days": 14});
         call(&self.node, "PUT", "invoice-settings", &settings).await.expect(200);
         call(&self.node, "PATCH", &format!("packages/{}", self.next), &json!({"continuing": true})).await.expect(200);
     }
@@ -179,7 +178,7 @@ async fn a_new_address_or_staff_end_a_code_and_the_subscriber_gets_the_new_one()
     house.send("POST", "rollover", &json!({"from": house.season.package})).await.expect(200);
     house.open().await;
     let old = house.right("Ada").await;
-    let path = format!("customers/{}", old["customer"].as_str().unwrap());
+    let path = format!("customers/{}?update_bookings=false", old["customer"].as_str().unwrap());
     call(node, "PATCH", &path, &json!({"emails": ["new@example.org"]})).await.expect(200);
     house.with_code(&old, "GET", "seat-rights", NONE).await.expect(401);
     let path = format!("/api/v1/season-tickets/{}", id(&season_ticket));
@@ -347,32 +346,22 @@ async fn a_continuing_subscription_is_invoiced_and_cancelled_with_the_orders_lin
 
     let order = house.right("ada").await["order"].take();
     let own = get(node, &format!("season-tickets?order={}", id(&order))).await["items"][0].take();
-    let (token, path) = (order["token"].as_str().unwrap(), format!("/api/v1/season-tickets/{}/cancellation", id(&own)));
-    node.buyer("POST", &path, &json!({"at": "now"})).await.expect(401);
-    let preview = node.with_token(token, "POST", &path, &json!({"at": "now", "preview": true})).await.expect(200);
-    assert_eq!(
-        json!([preview["evenings"], preview["refund"]["amount"], preview["owed_back"]["amount"]]),
-        json!([2, 6_000, 0])
-    );
-    assert_eq!(house.right("ada").await["state"], "kept");
-
     let ticket = id(&get(node, &format!("orders/{}", id(&order))).await["tickets"][0]);
     let holder = json!({"name": "Bea", "email": "bea@example.org"});
     call(node, "POST", &format!("tickets/{ticket}/transfer"), &holder).await.expect(200);
-    let preview = node.with_token(token, "POST", &path, &json!({"at": "now", "preview": true})).await.expect(200);
-    assert_eq!(
-        json!([preview["evenings"], preview["refund"]["amount"], preview["ended_saving"]["amount"]]),
-        json!([1, 6_000 - 4_650, 4_650 - 3_000])
-    );
     let organization = get(node, &format!("orders/{}", id(&order))).await["organization"].take();
-    let notice = json!({"organization": organization, "kind": "cancellation", "contract": "subscription", "ends": "now",
-        "name": "A", "email": "ada@example.org", "reference": own["booking_reference"], "preview": true});
+    let mut notice = json!({"organization": organization, "kind": "cancellation", "contract": "subscription",
+        "ends": "now", "name": "A", "email": "ada@example.org", "reference": own["booking_reference"], "preview": true});
+    let token = order["token"].as_str().unwrap();
     let effect = node.with_token(token, "POST", "/api/v1/terminations", &notice).await.expect(200)["effect"].take();
-    assert_eq!(effect, json!({"refund": preview["refund"], "set_off": preview["ended_saving"], "stays_member": false}));
-    assert_eq!(node.with_token(token, "POST", &path, &json!({"at": "now"})).await.expect(200), preview);
+    assert_eq!([&effect["refund"]["amount"], &effect["set_off"]["amount"]], [6_000 - 4_650, 4_650 - 3_000]);
+    assert_eq!(house.right("ada").await["state"], "kept");
+
+    notice["preview"] = json!(false);
+    assert!(node.with_token(token, "POST", "/api/v1/terminations", &notice).await.status.is_success());
     assert_eq!(house.right("ada").await["state"], "cancelled");
     let refund = get(node, &format!("orders/{}", id(&order))).await["refunds"][0].take();
-    assert_eq!(refund["ended_saving"], preview["ended_saving"]);
+    assert_eq!(refund["ended_saving"]["amount"], 4_650 - 3_000);
     assert!(house.last_mail("Your cancellation").await.contains("we’ve kept €16.50"));
     assert!(house.last_mail("You’ve cancelled Autumn").await.contains("We received your cancellation"));
 }
@@ -564,4 +553,15 @@ async fn a_paid_import_replaces_the_subscribers_own_imported_tickets() {
     let scan = json!({"code": "OLD1"});
     let scanned = call(&house.node, "POST", &format!("showtimes/{}/scans", house.dates[0]), &scan).await.expect(200);
     assert_eq!(json!([scanned["verdict"], scanned["subscriber"]]), json!(["void", true]));
+}
+
+#[tokio::test]
+async fn the_deadlines_come_before_the_first_performance() {
+    let house = House::start().await;
+    let (before, after) = ("2099-08-31T00:00:00Z", "2099-09-02T00:00:00Z");
+    for (answer_by, swaps_until) in [(after, after), (before, after)] {
+        let late = house.send("PUT", "renewal", &json!({"answer_by": answer_by, "swaps_until": swaps_until})).await;
+        assert_eq!(late.expect(422)["reason"], "deadline-after-start");
+    }
+    house.send("PUT", "renewal", &json!({"answer_by": before, "swaps_until": before})).await.expect(200);
 }

@@ -63,7 +63,8 @@ async fn tickets_are_swapped_and_their_codes_stay_valid() {
 
     // A later refund returns the price that was paid and releases the ticket's current place.
     let refunds = format!("/api/v1/orders/{}/refunds", id(&ada));
-    let refunded = node.staff("POST", &refunds, &json!({"tickets": [ticket(&ada, 0)]})).await.expect(201);
+    let refunded =
+        node.staff("POST", &refunds, &json!({"tickets": [ticket(&ada, 0)], "reason": "Ill"})).await.expect(201);
     assert_eq!(refunded["refunds"][0]["amount"]["amount"], 4_650);
 
     for (moves, status, code) in [

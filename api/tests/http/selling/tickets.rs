@@ -150,13 +150,13 @@ async fn transferred_ticket_has_a_new_code_only_for_the_new_holder() {
     }
     assert_eq!(sold.scan(&json!({"code": old})).await["verdict"], "replaced");
 
-    let careful = json!({"name": "Ann", "unless_transferred": true});
+    let careful = json!({"name": "Ann"});
     let refused = sold.node.with_token(&sold.token, "POST", &transfer, &careful).await.problem(409, "conflict");
     assert_eq!(refused["reason"], "ticket-transferred");
     sold.node.with_token(&sold.token, "POST", &format!("{}/transfer", sold.path(1)), &careful).await.expect(200);
 
     // After a second transfer, the previous holder's token gets 409.
-    let again = json!({"name": "Ann", "email": "ann@example.org"});
+    let again = json!({"name": "Ann", "email": "ann@example.org", "replace_holder": true});
     let transferred = sold.node.with_token(&sold.token, "POST", &transfer, &again).await.expect(200);
     sold.get(&theirs, &sold.path(0), "application/json").await.problem(409, "conflict");
     assert_eq!(sold.scan(&json!({"code": code})).await["verdict"], "replaced");
@@ -193,11 +193,11 @@ async fn a_holder_transfers_the_ticket_and_sees_nothing_of_the_order() {
     }
     sold.node.with_token(bens, "POST", &transfer, &to("dan")).await.problem(409, "conflict");
 
-    // A buyer who also holds the ticket gets the order, as any buyer does.
+    // A buyer who also holds the ticket takes it from nobody.
     let own = sold.node.with_token(&sold.token, "POST", &other, &to("ada")).await.expect(200);
     let bearer = format!("Bearer {}", own["token"].as_str().unwrap());
     let both = [("authorization", bearer.as_str()), ("x-hold-token", &sold.token)];
-    assert_eq!(sold.node.request("POST", &other, &both, &to("dan")).await.expect(200)["id"], sold.order["id"]);
+    assert_eq!(sold.node.request("POST", &other, &both, &to("dan")).await.status, 200);
 }
 
 #[tokio::test]
@@ -270,4 +270,16 @@ async fn order_is_available_as_pdf_and_calendar_entry() {
     sold.node.staff("POST", &format!("{order}/refunds"), &json!({})).await.expect(201);
     let calendar = sold.get(&sold.token, &format!("{order}/calendar.ics"), "text/calendar").await;
     assert!(String::from_utf8(calendar.body).unwrap().contains("STATUS:CANCELLED\r\n"), "given back");
+}
+
+#[tokio::test]
+async fn a_holder_reads_that_the_ticket_was_taken_back() {
+    let sold = sold_order().await;
+    let transfer = format!("{}/transfer", sold.path(0));
+    let to_ben = json!({"name": "Ben", "email": "ben@example.org"});
+    sold.node.with_token(&sold.token, "POST", &transfer, &to_ben).await.expect(200);
+    sold.node.with_token(&sold.token, "DELETE", &transfer, &Value::Null).await.expect(200);
+    let [(to, text)] = &crate::identity::owners::notices(&sold.node, "storniert").await[..] else { panic!() };
+    assert_eq!(to, "ben@example.org");
+    assert!(text.contains("Einlass") && !text.contains("/t/"), "{text}");
 }

@@ -175,6 +175,11 @@ pub struct Prices {
 }
 
 impl Prices {
+    /// False for free entry, and until prices have been entered.
+    pub fn costs_money(&self) -> bool {
+        self.tiers.iter().flat_map(|tier| &tier.types).any(|ticket_type| ticket_type.price > 0)
+    }
+
     pub fn tier(&self, tier: u16) -> Option<&PriceTier> {
         self.tiers.get(usize::from(tier))
     }
@@ -209,7 +214,7 @@ impl Prices {
     }
 }
 
-/// The fees and taxes that the staff pages suggest for a new event. No rule applies them.
+/// The fees and taxes of a new showtime that names none.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, Default)]
 pub struct PriceDefaults {
     pub fees: Vec<Fee>,

@@ -74,7 +74,7 @@ reasons! {
     ExampleShowtimeTooLarge => "the showtime has too many orders to be deleted by itself: remove the whole example",
     HoldIdTaken => "a hold with this id exists",
     HoldReleased => "the hold was released",
-    HoldAlreadyOrdered as "HoldOrdered" => "the hold has already become an order"
+    HoldAlreadyOrdered => "the hold has already become an order"
         was "an order took the hold over",
     NoExtensionLeft => "the hold cannot be extended again"
         was "the hold has no extension left",
@@ -91,7 +91,7 @@ reasons! {
     TooManySigningKeys => "tokens signed with too many different keys are still valid: try again in a few minutes"
         was "tokens of too many keys are under way: change it in some minutes",
     TooManyUnsubscribed => "too many people have unsubscribed",
-    MessageAlreadySent as "MailSent" => "the e-mail has already been sent: send the order's tickets again instead"
+    MessageAlreadySent => "the e-mail has already been sent: send the order's tickets again instead"
         was "the letter was sent: have its order's tickets sent anew instead",
     NoValidTickets => "the order has no valid tickets"
         was "the order has no tickets, or no longer",
@@ -99,8 +99,8 @@ reasons! {
         was "the order has no e-mail address: give it one first",
     TicketsBeingSent => "the tickets are already being sent"
         was "they are about to be sent",
-    NoTemplateDraft as "NoDraft" => "there is no draft to publish",
-    DefaultTemplateInUse as "OriginalInUse" => "the original is already in use",
+    NoTemplateDraft => "there is no draft to publish",
+    DefaultTemplateInUse => "the original is already in use",
     ImportOutdated { wrong: usize } => "{wrong} tickets do not fit any more: check them again",
     OrderIdTaken => "an order with this id exists",
     OrderClosed => "the order is closed, so only staff can change it"
@@ -133,12 +133,12 @@ reasons! {
         was "only a cancelled showtime is refunded as a whole: cancel it first, or refund orders one by one",
     RefundsInProgress => "its refunds are already in progress"
         was "its refunds are under way",
-    MailingsNeedUpgrade as "MessagesNeedUpgrade" => "messages will work once all nodes run the new version",
-    MailingIdTaken as "MessageIdTaken" => "a message with this id exists",
-    TooManyAnnouncements as "TooManyMessages" { max: usize } => "at most {max} messages can be sent for one showtime",
+    MailingsNeedUpgrade => "messages will work once all nodes run the new version",
+    MailingIdTaken => "a message with this id exists",
+    TooManyAnnouncements { max: usize } => "at most {max} messages can be sent for one showtime",
     TaskInProgress => "the task is still in progress: there is nothing to resolve yet"
         was "the task is being carried out: there is nothing to resolve yet",
-    IntentCannotBeMarkedDone as "IntentWillBeFound" =>
+    IntentCannotBeMarkedDone =>
         "if the payment intent exists, Usher will find it: resolve the task as not done, or retry it"
         was "an intent that was made is found by itself; resolve as not done, or retry",
     IntentNotCancelled =>
@@ -173,8 +173,8 @@ reasons! {
     SellerMissing => "enter your name and address in the invoice settings first",
     NothingToInvoice => "this order is unpaid, free or fully refunded, so there is nothing to invoice",
     HoldIsOffer => "these seats have been offered to somebody on the waitlist",
-    TooManyReissues as "TooManyCodes" => "this ticket has had too many new codes",
-    BankTransferNotOffered as "TransferNotOffered" =>
+    TooManyReissues => "this ticket has had too many new codes",
+    BankTransferNotOffered =>
         "this order cannot be paid by bank transfer: choose another way to pay",
     TooManyUnpaid => "earlier orders with this e-mail address are still waiting for their transfers: pay or cancel those first",
     OrderAwaitsNoTransfer => "this order is not paid by bank transfer or on invoice, or it is in another currency",
@@ -185,7 +185,7 @@ reasons! {
     NewAccountNeedsBothKeys => "a Stripe account that is new here needs both its secret key and its webhook secret",
     QueueNotOpen => "the queue for this showtime is not open",
     QueueRequired => "there is a queue for this showtime, and it is not your turn",
-    QueueAllowanceExceeded as "TurnUsedUp" => "that would be more places than one turn in the queue allows",
+    QueueAllowanceExceeded => "that would be more places than one turn in the queue allows",
     WebhookIdTaken => "a webhook with this id exists",
     WebhookOff => "this webhook is off: switch it on first",
     GiftBlocked => "this gift voucher is blocked",

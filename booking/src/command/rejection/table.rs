@@ -3,14 +3,13 @@
 //! Before rules version 4, the state recorded sentences instead of values, and a log from that time must still lead to
 //! the same digest. When you reword a sentence, keep the original wording after `was`.
 //!
-//! The API derives its `reason` codes from the names of the variants. When you rename a released variant, keep its
-//! released name after `as`.
+//! The API derives its `reason` codes from the names of the variants, so renaming one needs a line in the changelog.
 
 macro_rules! reasons {
     (
         $(#[$doc:meta])* $kind:ident:
         $(
-            $name:ident $(as $released:literal)? $({ $($field:ident: $type:ty),+ })?
+            $name:ident $({ $($field:ident: $type:ty),+ })?
                 => $sentence:literal $(was $first:literal)?,
         )+
     ) => {
@@ -21,12 +20,12 @@ macro_rules! reasons {
         }
 
         impl $kind {
-            pub const NAMES: &[&str] = &[$(reasons!(@name $name $($released)?)),+];
+            pub const NAMES: &[&str] = &[$(stringify!($name)),+];
 
-            /// The released name of the variant, from which the API derives its `reason` code. It never changes.
+            /// The name of the variant, from which the API derives its `reason` code.
             pub fn name(&self) -> &'static str {
                 match self {
-                    $(Self::$name { .. } => reasons!(@name $name $($released)?),)+
+                    $(Self::$name { .. } => stringify!($name),)+
                 }
             }
 
@@ -46,12 +45,6 @@ macro_rules! reasons {
                 }
             }
         }
-    };
-    (@name $name:ident) => {
-        stringify!($name)
-    };
-    (@name $name:ident $released:literal) => {
-        $released
     };
     (@first $first:literal $($later:literal)?) => {
         std::fmt::format(format_args!($first)).into()

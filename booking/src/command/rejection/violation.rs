@@ -51,8 +51,8 @@ reasons! {
     TooManyTicketTypes => "there are more ticket types than places"
         was "more ticket types are named than places",
     PlaceWithoutPrice => "a place has no price tier in this showtime",
-    ImageWidthsNotAscending as "ImageWidths" => "the files of an image must be of growing width",
-    FocusOutOfRange as "FocusOutside" => "the focus of a picture must be 0 to 100 per cent from its left and top",
+    ImageWidthsNotAscending => "the files of an image must be of growing width",
+    FocusOutOfRange => "the focus of a picture must be 0 to 100 per cent from its left and top",
     TooManyItems { member: Box<str>, max: usize } => "{member} can have at most {max} items",
     UnsafeUri { member: Box<str>, uri: Box<str> } =>
         "{member} must each be https://…, http:// only to this computer (127.0.0.1, [::1], localhost), or an app's \
@@ -87,7 +87,7 @@ reasons! {
     EarlyPricesOutOfOrder { early: Box<str> } => "{early} must each end later than the one before"
         was "{early} must end one after the other",
     DuplicateFee { name: Box<str> } => "two fees have the name {name}",
-    TaxWithoutBase as "TaxOnNothing" { name: Box<str> } => "the tax {name} must be on tickets, on fees, or on both",
+    TaxWithoutBase { name: Box<str> } => "the tax {name} must be on tickets, on fees, or on both",
     DuplicateTax { name: Box<str> } => "two taxes have the name {name}",
     MixedTaxes { what: Box<str> } => "taxes on {what} must all be included in prices, or all on top of them",
     UsedTicketRefund => "used tickets cannot be refunded"
@@ -96,7 +96,7 @@ reasons! {
         was "tickets of this event cannot be given back",
     RefundTooLate => "it is too late to refund tickets for this showtime"
         was "it is too late to give tickets of this showtime back",
-    MultilineSubject as "SubjectOfSeveralLines" => "subject must be a single line",
+    MultilineSubject => "subject must be a single line",
     VoucherWithoutEffect => "a voucher must have a discount, unlock ticket types, or open a block",
     VoucherEndsBeforeStart => "valid_until must be after valid_from",
     DuplicateCode => "a code appears twice"
@@ -181,12 +181,13 @@ reasons! {
     MembershipEnd => "a membership must end after it starts, and within 100 years",
     CompanionAlone => "a companion's free ticket needs another ticket for the same performance",
     ReleasePassed => "the places would be released at once: choose a time closer to the start",
+    DeadlineAfterStart => "the deadline for answers and the swap round must end before the package's next showtime",
 }
 
 reasons! {
     /// What is wrong with a buyer's answer to a question. Append-only.
     AnswerFault:
-    UnknownQuestion as "NotAsked" => "this question does not belong to the order"
+    UnknownQuestion => "this question does not belong to the order"
         was "the order is not asked this",
     NotForATicket => "this question is asked once for the whole order: leave out ticket"
         was "it is asked once an order, not for a ticket",
@@ -211,13 +212,13 @@ reasons! {
     RowOutOfOrder { row: usize, label: Box<str> } => "row {row} ({label}) does not follow the row before it",
     RowTooLong { row: usize, label: Box<str> } => "row {row} ({label}) is too long",
     RowsAndSeatsDiffer => "rows and seats do not agree",
-    BadSeatReference as "SeatMisplaced" { id: Box<str> } => "seat {id} names a row or category that is not there",
+    BadSeatReference { id: Box<str> } => "seat {id} names a row or category that is not there",
     BadSeatId { seat: usize, max: usize } => "seat {seat} needs an id of 1 to {max} characters",
     BadSeatIndex => "the index of seat ids names a seat that is not there",
     DuplicateSeat { id: Box<str> } => "two seats have the id {id}",
-    SeatsNotAdjacent as "BadRun" { first: u32 } => "the seats from {first} on are not neighbours in one row"
+    SeatsNotAdjacent { first: u32 } => "the seats from {first} on are not neighbours in one row"
         was "the seats from {first} on are no run of neighbours in a row",
     DuplicateArea { id: Box<str> } => "two areas have the id {id}",
     BadAreaId { area: usize, max: usize } => "area {area} needs an id of 1 to {max} characters",
-    BadAreaReference as "AreaMisplaced" { id: Box<str> } => "area {id} names a category or section that is not there",
+    BadAreaReference { id: Box<str> } => "area {id} names a category or section that is not there",
 }

@@ -13,10 +13,11 @@ use crate::command::{ChangeWebhook, WebhookChange, text};
 use crate::finance::merchants::Sealed;
 use crate::ids::{OrganizationId, WebhookId};
 use crate::integrations::change_feed::{self, ChangeEvent, Kind, Object};
-use crate::limits;
+use crate::messages::{MessageKind, owners};
 use crate::state::{Context, State};
 use crate::store::chunks::ChunkMap;
 use crate::store::table::{Index, Table, owner};
+use crate::{limits, rules_version};
 
 pub mod deliveries;
 
@@ -198,6 +199,12 @@ pub(crate) fn rewind(state: &mut State, cx: &mut Context) {
 }
 
 fn switch_off(state: &mut State, cx: &mut Context, id: WebhookId, reason: OffReason) {
+    let was_on = state.webhook(id).filter(|webhook| webhook.off.is_none());
+    if let Some(organization) = was_on.map(|webhook| webhook.organization)
+        && state.follows(rules_version::LOSS_NOTICES)
+    {
+        owners::tell(state, cx, organization, &MessageKind::WebhookOff(Box::new((organization, id))));
+    }
     edit(state, cx, id, |webhook| webhook.off = webhook.off.or(Some(reason)));
     cx.changes.push(Change::WebhookChanged(id));
 }

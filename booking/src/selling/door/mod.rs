@@ -304,6 +304,10 @@ fn transfer_to(
     cx.changes.extend(part.map(|part| Change::AttendanceChanged(part.showtime)));
     let step = if holder.is_some() { OrderStep::Transferred(id) } else { OrderStep::Reissued(id) };
     change(state, cx, order.id, |order, now_ms| add_step(order, now_ms, actor, step));
+    // A holder who passes the ticket on knows that it is gone.
+    if expected_generation.is_none() {
+        messages::orders::notify_taken_back(state, cx, &order, ticket);
+    }
     messages::orders::notify_transferred(state, cx, order.id, id);
     find(state, order.id, organization)
 }

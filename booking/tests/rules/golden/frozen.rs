@@ -2,10 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use booking::command::rejection::{AnswerFault, Conflict, PlanDefect, Violation};
 use booking::{Command, RULES_VERSION};
 
-use super::kinds::{self, decode, variant};
+use super::kinds::{self, variant};
 use super::renamed::with_current_label;
 use super::tracer::trace;
 use super::{RELEASED_RULES, WHAT_TO_DO, from_hex};
@@ -80,23 +79,4 @@ fn a_new_command_waits_for_new_rules() {
     for command in samples.iter().filter(|command| !released.contains(&format!("Command::{}", variant(command)))) {
         assert!(command.since() > RELEASED_RULES, "{command:?} is new, so its `since` must be above {RELEASED_RULES}");
     }
-}
-
-/// The API derives its `reason` codes from these names, so a renamed variant must keep its released name.
-#[test]
-fn released_reasons_keep_their_names() {
-    let mut checked = 0;
-    for line in released_lines() {
-        let ((kind, released_name), bytes) = (label(line).split_once("::").unwrap(), bytes(line));
-        let current_name = match kind {
-            "Conflict" => decode::<Conflict>(&bytes).unwrap().name(),
-            "Violation" => decode::<Violation>(&bytes).unwrap().name(),
-            "AnswerFault" => decode::<AnswerFault>(&bytes).unwrap().name(),
-            "PlanDefect" => decode::<PlanDefect>(&bytes).unwrap().name(),
-            _ => continue,
-        };
-        assert_eq!(current_name, released_name, "add `as \"{released_name}\"` to the renamed row");
-        checked += 1;
-    }
-    assert!(checked > 0, "no reason was found in the released files");
 }

@@ -122,3 +122,22 @@ fn holders_get_no_void_message_under_rules_version_1() {
     shop.refund(order, Some(SHOP), &[1], false).unwrap();
     assert_eq!(recipients(new_messages(&shop, &mut since)), [ADA, BEN]);
 }
+
+#[test]
+fn a_holder_is_told_when_somebody_else_takes_the_ticket() {
+    let (mut shop, mut since) = (Shop::new(), MessageId(0));
+    let order = shop.paid_order(&[(1, &[0])]);
+    let ticket = transfer(&mut shop, order, &[BEN])[0];
+    let mut losers = |shop: &Shop| {
+        let mut messages = new_messages(shop, &mut since);
+        messages.retain(|(_, kind)| *kind == MessageKind::TicketTakenBack(order, ticket));
+        recipients(messages)
+    };
+    transfer(&mut shop, order, &[BEN]);
+    shop.fixture.must(transfer_held(ticket, 2, CLEO));
+    assert!(losers(&shop).is_empty(), "Ben got it again, and then gave it away himself");
+    transfer(&mut shop, order, &[BEN]);
+    assert_eq!(losers(&shop), [CLEO]);
+    shop.fixture.must(booking::Payload::into_command(booking::command::UndoTransfer { organization: None, ticket }));
+    assert_eq!(losers(&shop), [BEN]);
+}

@@ -4,10 +4,8 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
+use booking::messages::mail_server::RESERVED_ONE_IN;
 use tokio::time::Instant;
-
-/// Bulk messages leave one part in this many of each limit unused.
-const RESERVED_ONE_IN: usize = 5;
 
 /// The most messages in any period of each length. 0: no limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

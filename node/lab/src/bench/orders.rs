@@ -224,7 +224,7 @@ pub(super) fn number(value: &Value, pointer: &str) -> i64 {
 async fn read_log_counters(target: &Target) -> anyhow::Result<LogCounters> {
     let mut sum = LogCounters::default();
     for node in &target.nodes {
-        let page = metrics(node).await?;
+        let page = metrics(node, &target.key).await?;
         let value = |name: &str| {
             let line = page.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
             line.and_then(|value| value.trim().parse::<u64>().ok()).unwrap_or(0)
@@ -235,9 +235,11 @@ async fn read_log_counters(target: &Target) -> anyhow::Result<LogCounters> {
     Ok(sum)
 }
 
-pub(super) async fn metrics(node: &Address) -> anyhow::Result<String> {
+pub(super) async fn metrics(node: &Address, key: &str) -> anyhow::Result<String> {
     let mut connection = Connection::new(node.clone());
-    let response = connection.call(Method::GET, "/metrics", &HeaderMap::new(), b"", Duration::from_secs(5)).await?;
+    let mut headers = HeaderMap::new();
+    headers.insert("authorization", format!("Bearer {key}").parse()?);
+    let response = connection.call(Method::GET, "/metrics", &headers, b"", Duration::from_secs(5)).await?;
     Ok(String::from_utf8_lossy(response.body).into_owned())
 }
 

@@ -115,7 +115,7 @@ async fn wait_until_at_rest(target: &Target) -> anyhow::Result<u64> {
     loop {
         let mut progress = Vec::new();
         for node in &target.nodes {
-            let page = metrics(node).await?;
+            let page = metrics(node, &target.key).await?;
             let value = |name: &str| {
                 let found = page.lines().find_map(|line| line.strip_prefix(name)?.trim().parse::<u64>().ok());
                 found.with_context(|| format!("no metric {name}"))

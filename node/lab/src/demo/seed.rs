@@ -194,7 +194,7 @@ impl Seeder {
         let name = text(seller, "name");
         let invoices = json!({
             "seller": {"name": name, "address": text(seller, "address"), "tax_id": text(seller, "vat_id")},
-            "prefix": "R-", "footer": text(seller, "register"), "due_days": 14, "tax_rounding": "per_ticket",
+            "prefix": "R-", "footer": text(seller, "register"), "due_days": 14,
         });
         self.rest.put("/api/v1/invoice-settings", &invoices).await?;
         let promo = json!({"code": PROMO_CODE, "discount": {"basis_points": 1_000}, "note": "For new visitors"});
@@ -279,7 +279,10 @@ impl Seeder {
         let mut showtime = json!({
             "zone": hall.venue.zone, "orphan_rule": event.orphan_rule, "state": "on_sale",
             "price_tiers": tiers(hall.tiers, event, &organization.currency),
-            "taxes": [{"name": organization.tax.name, "basis_points": organization.tax.basis_points, "included": true}],
+            "taxes": [{
+                "name": organization.tax.name, "kind": "vat", "basis_points": organization.tax.basis_points,
+                "included": true,
+            }],
         });
         if let (Some(showtime), Value::Object(location)) = (showtime.as_object_mut(), &hall.location) {
             showtime.extend(location.clone());

@@ -11,7 +11,7 @@
   import Refusal from '../Refusal.svelte';
   import { isUnnamed } from '../seller/draft';
   import { organization, role } from '../session.svelte';
-  import { currencies, usualCurrency } from '../till/currencies';
+  import { currencies } from '../till/currencies';
   import { tell } from 'texts:admin';
   import { inFours } from './credits';
   import { word } from 'texts:admin-bank';
@@ -29,7 +29,7 @@
   }
   const load = () => work.do(async () => {
     const found = await given(client.GET('/api/v1/bank-account'));
-    account = found.iban ? { ...found, iban: inFours(found.iban) } : { ...found, holder: await likelyHolder(), currency: (await usualCurrency()) ?? found.currency };
+    account = found.iban ? { ...found, iban: inFours(found.iban) } : { ...found, holder: await likelyHolder() };
     if (new URLSearchParams(here.query).has('offer')) account.offered = true;
   });
   onMount(load);

@@ -65,7 +65,7 @@
       // A booking that kept the old address would show it the new codes.
       const movesBookings = updatesBookings || exposed.length > 0;
       const areUpdated = movesBookings && count > 0;
-      const query = areUpdated ? { update_bookings: true } : {};
+      const query = { update_bookings: areUpdated };
       const request = customer
         ? client.PATCH('/api/v1/customers/{customer}', {
             params: { ...pathOf(customer.id).params, query },

@@ -94,7 +94,7 @@
     if (near && near.plan === form.plan) return { of: pick(near), none: !near.price_tiers.some((tier) => tier.categories.length) };
     const fit = near && pricesOf(takenOver(near, categories));
     if (fit?.price_tiers.length) return { of: fit, none: false };
-    return { of: { price_tiers: [{ id: 'price', name: categories[0] ?? word('dates.room.name'), price: { amount: 0, currency }, categories: [] }] }, none: true };
+    return { of: { price_tiers: [{ id: 'price', name: categories[0] ?? word('dates.room.name'), price: { amount: 0, currency }, categories: [] }], fees: [], taxes: [] }, none: true };
   });
   const entered = $derived.by((): Series[] => {
     if (!opened) return [];

@@ -24,7 +24,7 @@ export function missing(gaps: readonly Schemas['Gap'][], fields: Fields, event: 
   const all = new Map<string, Missing>();
   for (const gap of gaps.filter((one) => !filled(one, fields))) {
     const { code, blocks, detail, of } = gap;
-    const venue = code === 'address' ? `/admin/venues/${of ?? ''}` : code === 'showtimes' && !plans ? '/admin/venues' : '';
+    const venue = code === 'taxes' ? '/admin/price-defaults' : code === 'address' ? `/admin/venues/${of ?? ''}` : code === 'showtimes' && !plans ? '/admin/venues' : '';
     const href = FIELD[code] ? `#event-${FIELD[code]}` : venue || `/admin/${PAGE[code] ?? 'dates'}/${event}`;
     const one = all.get(code) ?? { code, blocks, href, of: [], detail };
     if (of?.startsWith('sht_') && !one.of.includes(of)) one.of.push(of);

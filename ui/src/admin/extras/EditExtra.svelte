@@ -12,9 +12,8 @@
   import Field from '../kit/Field.svelte';
   import { EXTRA_VARIANTS_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
-  import { currencies } from '../till/currencies';
+  import { currencies, houseCurrency } from '../till/currencies';
   import { Catalogue } from '../vouchers/catalogue.svelte';
-  import { houseCurrency } from './currency';
   import EventChoice from './EventChoice.svelte';
   import { type Draft, draftOf, emptyDraft, type Fault, readDraft } from './extra';
   import { isUnratedExtra } from './unrated';

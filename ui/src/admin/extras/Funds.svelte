@@ -11,7 +11,7 @@
   import { Query } from '../kit/query.svelte';
   import Refusal from '../Refusal.svelte';
   import { organization } from '../session.svelte';
-  import { houseCurrency } from './currency';
+  import { houseCurrency } from '../till/currencies';
   import EditFund from './EditFund.svelte';
   import { readFunds } from './read';
   import { word } from 'texts:admin-extras';

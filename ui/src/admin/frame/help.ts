@@ -8,7 +8,6 @@ export const HELP: Record<string, string> = {
   desk: 'guide/desk',
   sale: 'guide/desk',
   door: 'guide/tickets-and-doors',
-  interval: 'guide/front-of-house',
   'front-of-house': 'guide/front-of-house',
   programme: 'guide/setting-up-a-season',
   event: 'guide/setting-up-a-season',
@@ -59,7 +58,6 @@ export const HELP: Record<string, string> = {
   privacy: 'guide/personal-data',
   'move-in': 'guide/moving-in',
   'move-in/tickets': 'guide/importing-sold-tickets',
-  moving: 'guide/importing-sold-tickets',
   'gifts/shop': 'guide/gift-voucher-shop',
   'bank/settings': 'guide/bank-account',
   'invoices/settings': 'guide/invoices#set-up-invoices',
@@ -77,7 +75,6 @@ export const HELP: Record<string, string> = {
   services: 'operating/sending-messages',
   'services#backup': 'operating/backup-and-restore',
   health: 'operating/alerts',
-  cluster: 'operating/alerts',
 };
 
 /** The parts of the manual that texts refer to. */

@@ -41,11 +41,6 @@ export const places: Record<string, Place> = {
     for: ['door', 'orders'],
     load: () => import('../front-of-house/FrontOfHouse.svelte'),
   },
-  interval: {
-    under: ['today', 'door', 'orders'],
-    for: ['door', 'orders'],
-    load: () => import('../front-of-house/FrontOfHouse.svelte'),
-  },
   programme: { under: ['programme'], for: ['manage'], load: () => import('../programme/Programme.svelte') },
   event: { under: ['programme'], for: ['manage'], load: () => import('../event/Event.svelte') },
   dates: { under: ['programme'], for: ['manage'], load: () => import('../dates/Dates.svelte') },
@@ -107,7 +102,6 @@ export const places: Record<string, Place> = {
   privacy: { under: ['settings'], for: ['manage'], load: () => import('../privacy/Privacy.svelte') },
   'move-in': { under: ['settings'], for: ['manage'], load: () => import('../move-in/MoveIn.svelte') },
   'move-in/tickets': { under: ['settings'], for: ['manage'], load: () => import('../moving/Moving.svelte') },
-  moving: { under: ['settings'], for: ['manage'], load: () => import('../moving/Moving.svelte') },
   'gifts/shop': { under: ['settings'], for: ['manage'], load: () => import('../gifts/Gifts.svelte') },
   'bank/settings': { under: ['settings'], for: ['manage'], load: () => import('../bank/Bank.svelte') },
   'invoices/settings': { under: ['settings'], for: ['manage'], load: () => import('../invoices/Invoices.svelte') },
@@ -128,7 +122,6 @@ export const places: Record<string, Place> = {
   audit: { under: ['settings'], for: ['own', 'operator'], load: () => import('../audit/Audit.svelte') },
   services: { under: ['settings'], for: ['operator'], load: () => import('../services/Services.svelte') },
   health: { under: ['settings'], for: ['operator'], load: () => import('../health/Health.svelte') },
-  cluster: { under: ['settings'], for: ['operator'], load: () => import('../health/Health.svelte') },
 };
 
 export const hrefOf = (address: string): string => `/admin${address && `/${address}`}`;

@@ -1,10 +1,8 @@
 <!-- What is wrong with the cluster, each with its consequence and remedy; then its nodes, services and backup. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
   import { client, given, type Schemas } from '../../api/client';
   import { type Problem, problemOf } from '../../api/problem';
   import { sayIf } from '../../i18n/words.svelte';
-  import { rename } from '../../router.svelte';
   import Head from '../frame/Head.svelte';
   import Refusal from '../Refusal.svelte';
   import { repeat } from '../repeat.svelte';
@@ -38,11 +36,6 @@
   const { mail, backup } = $derived((!services.problem && services.value) || { mail: undefined, backup: undefined });
 
   const isUnusable = $derived(!!health?.conditions.some(({ kind }) => kind === 'backup_unusable'));
-
-  // Bookmarks may lead here through /admin/cluster.
-  onMount(() => {
-    if (location.pathname === '/admin/cluster') rename('/admin/health');
-  });
 
   async function loadHealth(): Promise<void> {
     try {

@@ -14,7 +14,7 @@ export async function decide({ id }: Change, decision: 'done' | 'reopen' | 'repe
 /** The first that fits the action counts. They are lists and settings, because the object itself may be lost. */
 const PAGES: [action: RegExp, address: string][] = [
   [/^tickets_scanned/, 'door'],
-  [/^(extras_collected|pickup)/, 'interval'],
+  [/^(extras_collected|pickup)/, 'front-of-house'],
   [/^(venue|plan)_/, 'venues'],
   [/^vouchers?_/, 'vouchers'],
   [/^(package|renewal|rolled|swap|subscri|rights?_|season_ticket|card_)/, 'subscriptions'],
@@ -30,7 +30,7 @@ const PAGES: [action: RegExp, address: string][] = [
   [/^letters_posted/, 'post'],
   [/^(letter_retried|set_aside)/, 'outbox'],
   [/^(hold_|seats_reserved)/, 'reservations'],
-  [/^(orders_imported|imported_)/, 'moving'],
+  [/^(orders_imported|imported_)/, 'move-in/tickets'],
   [/^gift_shop/, 'gifts/shop'],
   [/^gift_/, 'gifts'],
   [/^(till|cash|posting|payment_method)/, 'till'],

@@ -7,7 +7,6 @@
   import { go } from '../../router.svelte';
   import Amount from '../books/Amount.svelte';
   import { shared } from '../books/words';
-  import { houseCurrency } from '../extras/currency';
   import EventChoice from '../extras/EventChoice.svelte';
   import { word as setup } from 'texts:admin-extras';
   import { isUnratedScheme } from '../extras/unrated';
@@ -15,7 +14,7 @@
   import Field from '../kit/Field.svelte';
   import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '../limits';
   import Refusal from '../Refusal.svelte';
-  import { currencies } from '../till/currencies';
+  import { currencies, houseCurrency } from '../till/currencies';
   import { Catalogue } from '../vouchers/catalogue.svelte';
   import { benefitsOf } from './benefits';
   import HiddenTypes from './HiddenTypes.svelte';

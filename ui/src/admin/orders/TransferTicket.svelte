@@ -14,7 +14,7 @@
   let name = $state('');
   let email = $state('');
   let link = $state('');
-  const body = $derived({ name: name.trim(), ...(email && { email }) });
+  const body = $derived({ name: name.trim(), replace_holder: !!ticket.holder, ...(email && { email }) });
 
   async function transfer(headers: Record<string, string>): Promise<void> {
     const params = { path: { ticket: ticket.id } };

@@ -5,7 +5,7 @@ import { currencyOf, type Priced } from './sheet';
 export type Defaults = Schemas['PriceDefaults'];
 
 export const readDefaults = (): Promise<Defaults> => given(client.GET('/api/v1/price-defaults'));
-export const saveDefaults = ({ fees, taxes }: Defaults): Promise<Defaults> =>
+export const saveDefaults = ({ fees, taxes }: Pick<Defaults, 'fees' | 'taxes'>): Promise<Defaults> =>
   given(client.PUT('/api/v1/price-defaults', { body: { fees, taxes } }));
 
 export const hasExtras = ({ fees, taxes }: { fees?: unknown[]; taxes?: unknown[] }): boolean =>
@@ -22,5 +22,6 @@ export function withDefaults(prices: Priced, defaults: Defaults | undefined): Pr
     return prices;
   const currency = defaults.fees.find((fee) => fee.amount)?.amount?.currency ?? currencyOf(prices) ?? 'EUR';
   const id = prices.price_tiers[0]?.id ?? 'price';
-  return { ...defaults, price_tiers: [{ id, name: '', categories: [], price: { amount: 0, currency } }] };
+  const { fees, taxes } = defaults;
+  return { fees, taxes, price_tiers: [{ id, name: '', categories: [], price: { amount: 0, currency } }] };
 }

@@ -9,7 +9,7 @@ import { isUnnamed } from '../seller/draft';
 import { may, operates, organization } from '../session.svelte';
 import type { Key } from 'texts:admin-setup';
 
-export type StepName = 'venue' | 'event' | 'seller' | 'mail' | 'payments' | 'backup' | 'purchase';
+export type StepName = 'venue' | 'event' | 'taxes' | 'seller' | 'mail' | 'payments' | 'backup' | 'purchase';
 export type Step = {
   name: StepName;
   /** `unknown` is for what the viewer may not see, or what could not be read. */
@@ -55,6 +55,11 @@ async function event(): Promise<Finding> {
   const own = items.find(({ id }) => !isExample(id));
   if (!own) return open('live.event.open', '/admin/event/new', 'live.event.add');
   return open('live.event.open', `/admin/dates/${own.id}`, 'live.event.finish');
+}
+
+async function taxes(): Promise<Finding> {
+  const { chosen } = await given(client.GET('/api/v1/price-defaults'));
+  return chosen ? DONE : open('live.taxes.open', '/admin/price-defaults', 'live.taxes.add');
 }
 
 async function seller(): Promise<Finding> {
@@ -151,6 +156,7 @@ export function readSteps(isSelling: boolean): Promise<Step[]> {
   return Promise.all([
     check('venue', isSelling ? DONE : venue()),
     check('event', isSelling ? DONE : event()),
+    check('taxes', taxes()),
     check('seller', seller()),
     check('mail', mail()),
     paying,

@@ -1,14 +1,14 @@
 //! The currencies that a till can be opened in.
 import { language } from '../../i18n/words.svelte';
-import { programme } from '../programme';
+import { client, given } from '../../api/client';
 
 export function currencies(chosen: string): { code: string; name: string }[] {
   const names = new Intl.DisplayNames([language()], { type: 'currency' });
   return [...new Set([chosen, ...Intl.supportedValuesOf('currency')])].sort().map((code) => ({ code, name: names.of(code) ?? code }));
 }
 
-/** The currency of the next dates, as a suggestion for the very first till. */
-export async function usualCurrency(): Promise<string | undefined> {
-  const dates = await programme(10).catch(() => []);
-  return dates.flatMap((date) => date.price_tiers ?? [])[0]?.price?.currency;
-}
+/** Undefined if nothing in the house has a price yet. */
+export const usualCurrency = async (): Promise<string | undefined> =>
+  (await given(client.GET('/api/v1/price-defaults'))).currency ?? undefined;
+
+export const houseCurrency = async (): Promise<string> => (await usualCurrency()) ?? 'EUR';

@@ -22,7 +22,7 @@
     event.preventDefault();
     const id = ticket?.id;
     if (id) void work.do(async () => {
-      const answer = await given(client.POST('/api/v1/tickets/{ticket}/transfer', { params: { path: { ticket: id } }, headers, body: { name: name.trim(), unless_transferred: true, ...(email.trim() ? { email: email.trim() } : {}) } }));
+      const answer = await given(client.POST('/api/v1/tickets/{ticket}/transfer', { params: { path: { ticket: id } }, headers, body: { name: name.trim(), ...(email.trim() ? { email: email.trim() } : {}) } }));
       passed = { ticket: id, name: name.trim(), link: `${location.origin}/t/${id}#${answer.token}` };
       [which, name, email, copied] = ['', '', '', false];
       await onpassed(id, 'id' in answer ? answer : undefined);

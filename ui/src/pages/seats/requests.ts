@@ -137,7 +137,7 @@ export async function addToBasket(
   selection.dropTaken(taken.length ? taken : undefined);
   // For a subscription, the refusal also says on which date.
   if (taken.length && selection.lost.length && !(selection.season && problem.showtime)) return;
-  const isTurnUsedUp = problem.reason === 'turn-used-up';
+  const isTurnUsedUp = problem.reason === 'queue-allowance-exceeded';
   selection.refusal = isTurnUsedUp ? { code: 'too-many-places', status: 422 } : lacking(problem, best);
   if (sellsNothing(problem) && (await askWhetherItSells()) && selection.refusal === problem)
     selection.refusal = undefined;

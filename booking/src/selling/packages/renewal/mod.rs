@@ -177,12 +177,20 @@ impl Renewal {
     }
 }
 
-fn check_terms(old: &Renewal, dates: &PackageDates<'_>, terms: RenewalTerms) -> Result<(), Rejection> {
+fn check_terms(state: &State, old: &Renewal, dates: &PackageDates<'_>, terms: RenewalTerms) -> Result<(), Rejection> {
     let days = i64::try_from(terms.offer_ms / limits::DAY_MS).unwrap_or(i64::MAX);
     text::between("offer_days", days, limits::OFFER_DAYS_MIN, limits::OFFER_DAYS_MAX)?;
     let is_new_deadline = old.terms.is_none_or(|old| old.answer_by_ms != terms.answer_by_ms);
+    let is_new_end = old.terms.is_none_or(|old| old.swaps_until_ms != terms.swaps_until_ms);
+    // Seats that nobody has decided on would stay empty at such a performance.
+    let starts = || dates.included().map(|(_, date)| date.details.starts_at_ms);
+    let is_too_late = |deadline_ms| starts().any(|start_ms| dates.now_ms < start_ms && start_ms < deadline_ms);
     if terms.swaps_until_ms < terms.answer_by_ms || (is_new_deadline && terms.answer_by_ms <= dates.now_ms) {
         Err(Violation::RenewalDeadlines.into())
+    } else if state.follows(rules_version::DEADLINE_BEFORE_START)
+        && ((is_new_deadline && is_too_late(terms.answer_by_ms)) || (is_new_end && is_too_late(terms.swaps_until_ms)))
+    {
+        Err(Violation::DeadlineAfterStart.into())
     } else {
         check_published(dates)
     }
@@ -221,7 +229,7 @@ pub(crate) fn change(state: &mut State, cx: &mut Context, c: &ChangeRenewal) -> 
             (renewal.follows, renewal.work) = (Some(from), Some(Work::RollOver(SeasonTicketId(0))));
         }
         RenewalChange::Terms(terms) => {
-            check_terms(&renewal, &dates, terms)?;
+            check_terms(state, &renewal, &dates, terms)?;
             if let Some(old) = renewal.terms.filter(|_| state.follows(rules_version::RENEWED_ONCE)) {
                 remind_again(state, cx, c.package, old, terms);
             }

@@ -2,8 +2,6 @@
 //! references.
 
 mod alternatives;
-mod compatible;
-mod released;
 mod shared;
 
 use std::collections::BTreeSet;
