@@ -163,7 +163,7 @@ def refund_first_ticket(shop, order):
 
 @contextlib.contextmanager
 def forgotten(shop):
-    """Makes a backup, and restores it after the block."""
+    """Makes a backup, and after the block restores it and opens sales."""
     node = shop.run.nodes[0]
     data, backup = node.config.removesuffix(".toml"), os.path.join(shop.run.folder, "usher.backup")
 
@@ -179,6 +179,7 @@ def forgotten(shop):
     cluster("restore", "--from", backup, "--config", node.config)
     os.remove(backup)
     node.start()
+    shop.ask("POST", "/api/v1/cluster/backup/open-sales")
 
 
 def intent_of(shop, order):
