@@ -19,7 +19,7 @@ use crate::customers::indexes::CustomerIndexes;
 use crate::export::progress::Exports;
 use crate::finance::FinanceState;
 use crate::http::error::Error;
-use crate::http::idempotency::{self, KeyedRequest};
+use crate::http::idempotency;
 use crate::http::metrics::Metrics;
 use crate::http::outcome::Written;
 use crate::http::problem::{Kind, Problem};
@@ -182,17 +182,28 @@ impl App {
         command: C,
     ) -> impl Future<Output = Result<CommandResult<C::Reply>, Problem>> {
         // Built outside the future, which would otherwise reserve space for the command until the result arrives.
-        let keyed = request.keyed_request(self, command, |body| request.idempotency_for(body));
+        let keyed = request.idempotency().map(|key| Box::new(request.command_request(key, command).untyped()));
         self.propose_keyed(keyed, tenant.into())
+    }
+
+    /// Like [`App::propose`], for a request whose body contains a secret.
+    pub(crate) fn propose_secret<C: Payload>(
+        &self,
+        request: &WriteRequest,
+        tenant: impl Into<Option<OrganizationId>>,
+        command: C,
+    ) -> impl Future<Output = Result<CommandResult<C::Reply>, Problem>> {
+        let key = request.secret_idempotency(self);
+        self.propose_keyed(key.map(|key| Box::new(request.command_request(key, command).untyped())), tenant.into())
     }
 
     /// Separate from `propose`, so that it is compiled once for each type of reply and not for each command.
     async fn propose_keyed<R: ReplyType>(
         &self,
-        keyed: Result<KeyedRequest<R>, Problem>,
+        keyed: Result<Box<Request>, Problem>,
         tenant: Option<OrganizationId>,
     ) -> Result<CommandResult<R>, Problem> {
-        keyed?.propose(self, tenant).await
+        Ok(self.cluster.propose_untyped(tenant, &*keyed?).await?.typed()?)
     }
 
     /// Looks something up in the state. On a miss, waits until this node has caught up and tries again, because the

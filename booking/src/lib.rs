@@ -39,7 +39,7 @@ pub use command::change::{Applied, Change};
 pub use command::rejection::{Rejection, Resource};
 pub use command::reply::{Reply, ReplyType};
 pub use command::{Actor, Command, Idempotency, Payload, Proposal, Request};
-pub use rules_version::{FIRST_RULES_VERSION, RULES_VERSION};
+pub use rules_version::{FIRST_RULES_VERSION, OLDEST_WRITABLE_RULES, RULES_VERSION};
 pub use state::{Position, State};
 pub use store::added::Added;
 pub use store::files::FileSet;

@@ -8,6 +8,8 @@
 pub const RULES_VERSION: u32 = 13;
 /// Every log starts under this version, whichever binary reads it.
 pub const FIRST_RULES_VERSION: u32 = 1;
+/// Older rules only replay old logs: no request is accepted until this version is in force.
+pub const OLDEST_WRITABLE_RULES: u32 = 11;
 
 pub const WAITLISTS: u32 = 2;
 /// A refunded seat that a voucher took from a block returns to that block.
@@ -222,3 +224,5 @@ pub const DATE_MISMATCH: u32 = 13;
 pub const LOSS_NOTICES: u32 = 13;
 /// The deadlines of a renewal are before the package's next performance.
 pub const DEADLINE_BEFORE_START: u32 = 13;
+/// A till closes with a difference from the card terminal only if a reason is given.
+pub const CARD_REASONS: u32 = 13;

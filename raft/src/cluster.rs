@@ -84,7 +84,7 @@ impl Cluster {
         self.propose_untyped(tenant, &request).await?.typed()
     }
 
-    /// As [`Self::propose`], for a caller that keeps the request to send it again.
+    /// As [`Self::propose`], for a caller that keeps the request outside its future.
     pub async fn propose_untyped(
         &self,
         tenant: Option<OrganizationId>,

@@ -304,6 +304,7 @@ with tempfile.TemporaryDirectory(prefix="usher-messages-") as folder:
         "USHER_SMS__HEADERS": '["authorization: Basic {secret}"]',
         "USHER_SMS__SECRET_FILE": secret,
         "USHER_SMS__BODY": '{"to": "{number}", "from": "{sender}", "text": "{text}", "client-ref": "{id}"}',
+        "USHER_SMS__COUNTRIES": '["+49"]',
         "USHER_SMS__SENDER": "Playhouse",
         "USHER_SMS__TAKEN": '"status":"0"',
         "USHER_SMS__REFUSED": '[\'"status":"7"\']',

@@ -221,7 +221,9 @@ impl ReleaseFixture {
     async fn compare(&self, cluster: &Cluster, number: usize, is_included: impl Fn(&str) -> bool) {
         let mut differences = Vec::new();
         for (path, old) in self.responses.iter().filter(|(path, _)| is_included(path)) {
-            let response = cluster.call(number, &Call::get(path).bearer(&self.key)).await.unwrap();
+            // The recorded reports count days in UTC.
+            let zone = if path.starts_with("/api/v1/reports?") { "&time_zone=UTC" } else { "" };
+            let response = cluster.call(number, &Call::get(&format!("{path}{zone}")).bearer(&self.key)).await.unwrap();
             compare(path, old, &response.expect(200), &mut differences);
         }
         assert!(differences.is_empty(), "answers are not what {} gave:\n{}", self.commit, differences.join("\n"));

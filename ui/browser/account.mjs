@@ -166,7 +166,7 @@ export const account = (demo) => ({
       await fetch(`${demo.url}/api/v1/holds/${hold.id}`, { method: 'DELETE', headers: { authorization: `Bearer ${demo.key}` } });
       return hold;
     });
-    await api(demo, 'POST', `/api/v1/showtimes/${id}/blocks`, { places: places.map((place) => place.id), reason: 'camera' });
+    await api(demo, 'POST', '/api/v1/blocks', { showtimes: [id], places: places.map((place) => place.id), reason: 'camera' });
     const page = await visitor(DESK);
     await signIn(demo, page);
     await page.goto(`${demo.url}/admin/audit`);

@@ -372,7 +372,8 @@ export const buying = (demo) => ({
     const seats = await page.evaluate(() => window.usherHouse.sections[0].rows[0].seats.slice(0, 2));
     const places = await page.evaluate((of) => of.map((seat) => window.usherHouse.ids[seat]), seats);
     const states = (wanted) => until(`the seats are ${wanted}`, async () => (await page.evaluate((of) => of.map((seat) => window.usherHouse.states[seat]).join(), seats)) === wanted);
-    const block = await api(demo, 'POST', `/api/v1/showtimes/${id}/blocks`, { places, reason: 'friends' });
+    await api(demo, 'POST', '/api/v1/blocks', { showtimes: [id], places, reason: 'friends' });
+    const [block] = (await api(demo, 'GET', `/api/v1/showtimes/${id}/blocks?consistency=linearizable`)).items;
     const code = `FRIENDS-${id.slice(-6).toUpperCase()}`;
     await api(demo, 'POST', '/api/v1/vouchers', { code, block: block.id });
     await states('3,3');

@@ -63,7 +63,7 @@ export const contention = (demo) => ({
     const { id, plan } = await showtimeLike(demo, 'Theater am Ufer', { max_places_per_order: 1 });
     const { places } = await api(demo, 'GET', `/api/v1/plans/${plan}/geometry`);
     const ids = places.map((place) => place.id);
-    await api(demo, 'POST', `/api/v1/showtimes/${id}/blocks`, { places: ids.slice(free), reason: 'few seats' });
+    await api(demo, 'POST', '/api/v1/blocks', { showtimes: [id], places: ids.slice(free), reason: 'few seats' });
     const people = await Promise.all(Array.from({ length: crowd }, () => visitor(PHONE)));
     const ends = await Promise.all(people.map(async (page, nth) => {
       await page.goto(`${demo.urls[nth % demo.urls.length]}/s/${id}`, { timeout: 60_000 });

@@ -91,9 +91,7 @@ export const deskExchanges = (demo) => ({
     const { owner, event, call, sell } = await smallHouse(demo, 'Return Row');
     const order = await sell(['adult', 'adult'], 'cash', BUYER);
     const page = await clerk(demo, `/admin/event/${event}`, owner);
-    await page.getByLabel('Don’t resell returned seats for less').check();
-    await button(page, 'Update event').click();
-    await until('the setting is saved', async () => (await call('GET', `/events/${event}`)).resale_same_price);
+    assert.ok(await page.getByLabel('Don’t resell returned seats for less').isChecked());
     await look(page, 'event-resale');
 
     await page.goto(`${demo.url}/admin/order/${order.id}`);

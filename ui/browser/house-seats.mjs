@@ -55,7 +55,7 @@ export const houseSeats = (demo) => ({
     price_tiers[0].ticket_types[1].quota = 12;
     const fees = [{ name: 'Booking fee', amount: { amount: 100, currency: 'EUR' }, per: 'ticket' }];
     await call('PATCH', `/showtimes/${showtime}`, { price_tiers, fees });
-    await call('POST', `/showtimes/${showtime}/blocks`, { places: ['r0s0', 'r0s1'], reason: 'Director' });
+    await call('POST', '/blocks', { showtimes: [showtime], places: ['r0s0', 'r0s1'], reason: 'Director' });
     const page = await clerk(demo, `/admin/desk/${showtime}`, owner);
     await shows(page.locator('[data-quota]'), '12 left');
     await page.getByText('House seats and other blocked seats').click();

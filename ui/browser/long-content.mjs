@@ -62,7 +62,8 @@ async function addProgramme(call) {
   await call('PATCH', `/showtimes/${later}`, { starts_at: inHours(5) });
   const { settings } = await call('GET', `/showtimes/${later}/queue/settings`);
   await call('PUT', `/showtimes/${later}/queue/settings`, { ...settings, enabled: true });
-  await call('POST', `/showtimes/${showtime}/blocks`, {
+  await call('POST', '/blocks', {
+    showtimes: [showtime],
     places: ['z1r3s0', 'z1r3s1'],
     reason: 'Dienstplätze für Feuerwehr und Theaterarzt',
   });
@@ -112,11 +113,11 @@ async function addSales(call, showtime) {
     buyer: { name: 'Bundesrealgymnasium Waidhofen an der Ybbs', address: ADDRESS },
   });
   await call('POST', '/reservations', { hold: await hold(4), ...CUSTOMER, minutes_before: 30 });
-  const { id: gift } = await call('POST', '/gift-vouchers', {
-    ...euros(250),
-    tenders: [{ method: 'cash' }],
-    note: 'Zum 70. Geburtstag, vom Freundeskreis',
+  await call('POST', '/orders', {
+    gift: { amount: 25_000, message: 'Zum 70. Geburtstag, vom Freundeskreis' },
+    payment: { method: 'box_office', kind: 'cash' },
   });
+  const [{ id: gift }] = (await call('GET', '/gift-vouchers')).items;
   return { closedTill, till, order, gift };
 }
 

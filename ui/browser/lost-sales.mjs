@@ -100,8 +100,9 @@ async function restoreToBefore(cluster, lose) {
 /** Two card orders and three desk sales are lost, and so are one order's performance and a gift voucher's block. */
 async function sellAndRestore(cluster, house, buyer) {
   const [, date] = await eventWithDates(house, 'The Tempest', ['2099-06-01T18:00:00Z']);
-  const giftSale = { amount: 2_000, currency: 'EUR', tenders: [{ method: 'cash' }] };
-  const gift = await api(house, 'POST', '/api/v1/gift-vouchers', giftSale);
+  const payment = { method: 'box_office', kind: 'cash' };
+  await api(house, 'POST', '/api/v1/orders', { gift: { amount: 2_000 }, payment });
+  const [gift] = (await api(house, 'GET', '/api/v1/gift-vouchers')).items;
   return restoreToBefore(cluster, async () => {
     const [, lostDate] = await eventWithDates(house, 'Macbeth', ['2099-07-01T18:00:00Z']);
     const restorable = await buyByCard(buyer, house, date, 'Wanda Sedge');

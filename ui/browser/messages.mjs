@@ -47,8 +47,6 @@ export const messages = (demo) => ({
     await page.getByText('Show something only in some cases').click();
     await page.getByLabel('Show only if').selectOption('tickets > 1');
     await page.getByRole('button', { name: 'Add the condition' }).click();
-    await page.getByRole('button', { name: 'Use this text' }).click();
-    await page.getByRole('dialog', { name: 'This e-mail has no link to the tickets' }).getByRole('button', { name: 'Go back' }).click();
     await page.getByLabel('Show as code').check();
     assert.equal(await subject.inputValue(), 'See you soon at {{ event }}');
     assert.equal(await page.getByLabel('Text', { exact: true }).inputValue(), '{% if tickets > 1 %}Enjoy!{% endif %}');

@@ -117,7 +117,7 @@ export const paying = (demo) => ({
     // Pairs here and there; all else is taken off sale.
     const left = new Set(geometry.runs.filter(([, length]) => length > 4).slice(0, 3).flatMap(([first]) => [first, first + 1]));
     const others = geometry.places.filter((_, i) => !left.has(i)).map((place) => place.id);
-    for (let i = 0; i < others.length; i += 200) await api(demo, 'POST', `/api/v1/showtimes/${id}/blocks`, { places: others.slice(i, i + 200) });
+    for (let i = 0; i < others.length; i += 200) await api(demo, 'POST', '/api/v1/blocks', { showtimes: [id], places: others.slice(i, i + 200) });
     await page.goto(`${demo.url}/s/${id}`);
     await setParty(page, 4);
     await findBest(page);

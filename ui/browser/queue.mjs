@@ -126,7 +126,7 @@ export const queues = (demo) => ({
     await page.locator('[data-line=members][data-number="1"]').waitFor();
     assert.equal((await api(demo, 'GET', path(id, '/queue?consistency=linearizable'), undefined, { more: { 'x-queue-ticket': first } })).ticket.line, 'members');
 
-    await api(demo, 'POST', path(id, '/blocks'), { places: Array.from({ length: 200 }, (_, seat) => `r0s${seat}`) });
+    await api(demo, 'POST', '/api/v1/blocks', { showtimes: [id], places: Array.from({ length: 200 }, (_, seat) => `r0s${seat}`) });
     await stage(page, 'sold_out');
     await look(page, 'queue-sold-out');
     await page.getByRole('link', { name: 'Join the waitlist' }).click();

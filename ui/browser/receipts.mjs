@@ -20,20 +20,16 @@ export const receipts = (demo) => ({
     const [, date] = await eventWithDates(house, 'Open Mic', ['2099-05-01T18:00:00Z']);
     await api(house, 'POST', '/api/v1/venues', { name: 'Saal', country: 'AT', zone: 'Europe/Vienna' });
     const till = await api(house, 'POST', '/api/v1/tills', { desk: 'Foyer', currency: 'EUR', float: 0 });
-    const sale = { amount: 100_000, currency: 'EUR', code: 'WINTER-4821-KD', tenders: [{ method: 'cash' }] };
-    await api(house, 'POST', '/api/v1/gift-vouchers', sale);
+    const gift = { amount: 100_000, code: 'WINTER-4821-KD' };
+    await api(house, 'POST', '/api/v1/orders', { gift, payment: { method: 'box_office', kind: 'cash' } });
+    await api(house, 'POST', `/api/v1/tills/${till.id}/movements`, { amount: -100_000, reason: 'To the bank' });
 
     const page = await clerk(demo, '/admin/gifts?code=winter4821kd', owner);
     await changeGift(page, 'Block', 'Lost');
     await page.locator('[data-state=blocked]').waitFor();
     await changeGift(page, 'Replace', 'Not found again');
     await page.getByText('Replaces an earlier voucher').waitFor();
-    await changeGift(page, 'Void', 'Typed 1000 for 100');
-    await button(page, 'Print receipt').click();
-    assert.match((await printed(page, 0)).text, /I have received €1,000.00 in cash/);
-    await look(page, 'gift-voided');
 
-    // Programs sell a voucher as above. Pages sell it as an order.
     const dialog = page.getByRole('dialog');
     const data = { desk: 'Stalls', currency: 'EUR', float: 0 };
     const opened = await page.request.post(`${demo.url}/api/v1/tills`, { headers: { origin: demo.url }, data });
@@ -44,7 +40,7 @@ export const receipts = (demo) => ({
     await dialog.getByLabel('Gift voucher').fill('30');
     await dialog.getByLabel('Code on a pre-printed card').fill('123-456-789');
     await dialog.getByText('easy to guess').waitFor();
-    await dialog.getByLabel('Code on a pre-printed card').fill(sale.code);
+    await dialog.getByLabel('Code on a pre-printed card').fill(gift.code);
     await button(page, 'Sell for €30.00').click();
     await dialog.getByRole('alert').getByRole('heading', { name: 'This code is taken' }).waitFor();
     await dialog.getByLabel('Code on a pre-printed card').fill('spring 7305 mx');
@@ -63,7 +59,7 @@ export const receipts = (demo) => ({
     await api(house, 'POST', `${ownTill}/close`, { counted: [] });
 
     await page.goto(`${demo.url}/admin/till/${till.id}`);
-    await page.locator('[data-postings]').getByText('Typed 1000 for 100').waitFor();
+    await page.locator('[data-postings]').getByText('To the bank').waitFor();
     await look(page, 'till-postings');
     await api(house, 'POST', `/api/v1/tills/${till.id}/close`, { counted: [] });
 

@@ -12,7 +12,7 @@ export const staffSubscriptions = (demo) => ({
       const house = await smallHouse(demo, 'Season');
       await house.addPerformance({ starts_at: inDays(200) });
       const last = await house.addPerformance({ starts_at: inDays(207) });
-      await house.call('POST', `/showtimes/${last}/blocks`, { places: ['r0s0'], reason: 'Camera' });
+      await house.call('POST', '/blocks', { showtimes: [last], places: ['r0s0'], reason: 'Camera' });
       const page = await clerk(demo, '/admin/subscriptions', house.owner);
       const confirm = (name) => button(page.getByRole('dialog'), name).click();
 

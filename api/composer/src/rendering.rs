@@ -12,7 +12,7 @@ use translations::EmailText;
 use crate::branding::Branding;
 use crate::content::EmailContent;
 use crate::layout::blocks;
-use crate::templates::{PLACEHOLDERS, TemplateError, render, values, values_with_placeholders};
+use crate::templates::{BUTTON, PLACEHOLDERS, TemplateError, render, values, values_with_placeholders};
 
 /// An e-mail after its template has been applied, but before layout.
 pub(crate) struct RenderedEmail {
@@ -57,7 +57,13 @@ impl RenderedEmail {
             });
         }
         let mut values = values_with_placeholders(occasion, content);
-        let text = render(&template.text, &values, false).map_err(in_part("text"))?;
+        let mut text = render(&template.text, &values, false).map_err(in_part("text"))?;
+        // A large order has no PDF attached, so the link is the only sure way to its tickets.
+        let needed_link = content.link.as_ref().filter(|_| occasion == Occasion::Tickets).map(|(_, link)| link);
+        if needed_link.is_some_and(|link| !text.contains(link) && !text.contains(BUTTON)) {
+            let small_print = text.find("\n--\n").unwrap_or(text.len());
+            text.insert_str(small_print, &format!("\n\n{BUTTON}\n"));
+        }
         let html = if template.html.trim().is_empty() {
             None
         } else {
@@ -74,7 +80,12 @@ impl RenderedEmail {
             let available = all.into_iter().filter(|(name, _)| is_only_html(name) || values.contains_key(name));
             let available: Vec<_> = available.map(|(name, markup)| (name, Value::from_safe_string(markup))).collect();
             values.extend(available);
-            Some(render(&template.html, &values, true).map_err(in_part("html"))?)
+            let mut html = render(&template.html, &values, true).map_err(in_part("html"))?;
+            // HTML escapes the slashes of a link, but not its token.
+            if needed_link.and_then(|link| link.rsplit(['#', '/']).next()).is_some_and(|token| !html.contains(token)) {
+                html.insert_str(html.rfind("</body>").unwrap_or(html.len()), &blocks::button(content, branding));
+            }
+            Some(html)
         };
         Ok(Self { subject, text, html })
     }

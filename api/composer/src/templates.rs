@@ -21,10 +21,11 @@ const DEPTH_MAX: usize = 50;
 /// Rendering fails if the output exceeds this size, which is five times that of the longest HTML template.
 const OUTPUT_BYTES_MAX: usize = 512 * 1024;
 
+pub(crate) const BUTTON: char = '\u{e002}';
 /// Placeholders in rendered text for the showtimes with the tickets, the cost breakdown, the button and the
 /// information for visitors. They are private-use characters, which do not occur in ordinary text.
 pub(crate) const PLACEHOLDERS: [(&str, char); 4] =
-    [("shows", '\u{e000}'), ("sums", '\u{e001}'), ("button", '\u{e002}'), ("visit", '\u{e003}')];
+    [("shows", '\u{e000}'), ("sums", '\u{e001}'), ("button", BUTTON), ("visit", '\u{e003}')];
 
 #[derive(Debug, Clone)]
 pub(crate) enum TemplateValue {

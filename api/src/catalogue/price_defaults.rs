@@ -31,7 +31,7 @@ pub(crate) struct DefaultsJson {
     #[serde(default)]
     #[schema(read_only)]
     chosen: bool,
-    /// That of the next showtime that costs money, or else of the last. Absent if nothing has a price yet.
+    /// The house's currency, which is that of its tickets. Absent if nothing has a price yet.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, read_only)]
     currency: Option<Currency>,
@@ -44,7 +44,7 @@ impl DefaultsJson {
         let PriceDefaults { fees, taxes, currency } = defaults.unwrap_or(&none);
         Self {
             fees: prices::fees(fees, *currency),
-            taxes: prices::taxes(state, taxes),
+            taxes: prices::taxes(taxes),
             chosen: defaults.is_some(),
             currency: house_currency(state, organization),
         }

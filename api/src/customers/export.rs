@@ -5,12 +5,12 @@ use std::collections::HashSet;
 use axum::extract::{RawQuery, State as AxumState};
 use axum::http::request::Parts;
 use axum::response::Response;
+use booking::State;
 use booking::command::ReportExport;
 use booking::customers::consent::{Channel, ConsentState};
 use booking::customers::{Customer, CustomerProfile, phone_numbers};
 use booking::finance::money::Money;
 use booking::ids::{CustomerId, FundId};
-use booking::{State, rules_version};
 use documents::excel::ExcelWriter;
 use documents::spreadsheet::{Cell, Locale, Table};
 use documents::time::format_wall_time;
@@ -158,8 +158,8 @@ pub(crate) async fn read(
     let (response, customers) = written.await??;
     let export = ReportExport { organization, is_whole: false, customers };
     if let Err(problem) = audit::record_export(&app, &request.caller, &parts, export).await {
-        // This download has always worked during an upgrade, and as a local read without a majority.
-        if consistency == Consistency::Linearizable && app.cluster.state().follows(rules_version::AUDITED_EXPORTS) {
+        // A local read must work without a majority.
+        if consistency == Consistency::Linearizable {
             return Err(problem);
         }
         tracing::warn!(%organization, customers, "customers were exported without an entry in the audit log");

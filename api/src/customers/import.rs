@@ -8,7 +8,7 @@ use booking::customers::consent::{Channel, ConsentState, Source};
 use booking::customers::importing::{ImportedCustomer, RowOutcome};
 use booking::customers::{CustomerDetails, importing};
 use booking::ids::CustomerId;
-use booking::{Added, State, limits, rules_version};
+use booking::{Added, State, limits};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -150,12 +150,12 @@ struct Parsed {
 }
 
 impl Parsed {
-    /// With `keeps_refusals`, a row that cannot be read is still passed on if it refuses marketing.
-    fn new(bodies: Vec<RowBody>, keeps_refusals: bool, households: bool) -> Self {
+    /// A row that cannot be read is still passed on if it refuses marketing.
+    fn new(bodies: Vec<RowBody>, households: bool) -> Self {
         let (mut rows, mut unreadable) = (Vec::new(), Vec::new());
         for RowBody { details, consents } in bodies {
             let consents: Vec<_> = consents.iter().map(|answer| answer.to_answer(Source::Import)).collect();
-            let partial = (keeps_refusals && consents.iter().any(|one| !one.is_granted)).then(|| details.contacts());
+            let partial = consents.iter().any(|one| !one.is_granted).then(|| details.contacts());
             let parsed = details.into_details(&CustomerDetails::default());
             let (refusal, is_partial) = (parsed.as_ref().err().map(RowJson::refused), parsed.is_err().then_some(true));
             let details = parsed.ok().or(partial);
@@ -192,8 +192,7 @@ pub(crate) async fn create(
     if !(1..=max).contains(&customers.len()) {
         return Err(Problem::malformed("body", "/customers", &format!("expected 1 to {max} customers")));
     }
-    let keeps_refusals = app.cluster.state().follows(rules_version::KEPT_REFUSALS);
-    let parsed = app.finance.report_pool.run(move || Parsed::new(customers, keeps_refusals, households)).await?;
+    let parsed = app.finance.report_pool.run(move || Parsed::new(customers, households)).await?;
     let command = ImportCustomers { organization, rows: parsed.rows.clone() };
     if preview {
         app.cluster.linearizable().await?;

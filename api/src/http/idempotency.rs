@@ -2,19 +2,15 @@
 //! JSON is hashed in a normal form, so that whitespace and the order of fields do not matter. The `booking` crate
 //! records the results.
 
-use std::marker::PhantomData;
+use std::borrow::Cow;
 
-use axum::body::Bytes;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue};
-use booking::command::{Actor, Idempotency, Request, ScanTicket};
-use booking::ids::OrganizationId;
+use booking::command::{Actor, Idempotency, ScanTicket};
 use booking::selling::door::Direction;
-use booking::{Payload, Rejection, ReplyType};
-use raft::CommandResult;
 use sha2::{Digest, Sha256};
 
-use crate::app::{App, random_u128};
+use crate::app::random_u128;
 use crate::http::normal_json::normal_form;
 use crate::http::problem::Problem;
 use crate::http::write_request::BODY_BYTES_MAX;
@@ -22,8 +18,6 @@ use crate::http::write_request::BODY_BYTES_MAX;
 const KEY_CHARS_MAX: usize = 255;
 /// The minimum length of a key that is its request's only credential.
 const ANONYMOUS_KEY_CHARS_MIN: usize = 16;
-/// The rules version from which every node hashes JSON bodies in normal form (see [`normal_form`]).
-const NORMAL_FORM_SINCE: u32 = 8;
 const KEY_HEADER: &str = "idempotency-key";
 
 fn truncated_digest(hash: Sha256) -> u128 {
@@ -77,46 +71,12 @@ pub(crate) fn for_request(
     })
 }
 
-/// The forms in which a body may have been fingerprinted: the one to record now, and the alternative if they differ.
-/// Older versions compare the raw bytes, so those are recorded for as long as the cluster may contain such a node.
-pub(crate) fn body_forms(app: &App, headers: &HeaderMap, body: &Bytes) -> (Bytes, Option<Bytes>) {
+/// The form in which a body is fingerprinted.
+pub(crate) fn comparable_body<'a>(headers: &HeaderMap, body: &'a [u8]) -> Cow<'a, [u8]> {
     // Large bodies, such as seating plans, must not be parsed on a thread that serves requests.
     let is_small = (1..=BODY_BYTES_MAX).contains(&body.len());
     let normal = (is_small && headers.contains_key(KEY_HEADER)).then(|| normal_form(body)).flatten();
-    match normal.filter(|normal| normal != body).map(Bytes::from) {
-        Some(normal) if app.cluster.state().meta().rules_version >= NORMAL_FORM_SINCE => (normal, Some(body.clone())),
-        normal => (body.clone(), normal),
-    }
-}
-
-/// A request with its idempotency key, plus the fingerprint of the body's alternative form (see [`body_forms`]).
-pub(crate) struct KeyedRequest<R> {
-    pub(crate) request: Box<Request>,
-    alternative: Option<Idempotency>,
-    reply: PhantomData<fn() -> R>,
-}
-
-impl<R: ReplyType> KeyedRequest<R> {
-    pub(crate) fn new(request: Request<impl Payload<Reply = R>>, alternative: Option<Idempotency>) -> Self {
-        Self { request: Box::new(request.untyped()), alternative, reply: PhantomData }
-    }
-
-    /// Proposes the request. If the key is rejected as reused, the earlier request may have been the same one,
-    /// fingerprinted in the body's alternative form. The request is then proposed again with that fingerprint, to get
-    /// the recorded result. Only in this case is a second log entry written.
-    pub(crate) async fn propose(
-        mut self,
-        app: &App,
-        tenant: Option<OrganizationId>,
-    ) -> Result<CommandResult<R>, Problem> {
-        loop {
-            let result = app.cluster.propose_untyped(tenant, &self.request).await?;
-            if self.alternative.is_none() || !matches!(result.outcome, Err(Rejection::IdempotencyKeyReused)) {
-                return Ok(result.typed()?);
-            }
-            self.request.idempotency = self.alternative.take();
-        }
-    }
+    normal.map_or(Cow::Borrowed(body), Cow::Owned)
 }
 
 /// A random idempotency key for a request that has none. It only covers the node's own retries.

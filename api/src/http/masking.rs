@@ -54,6 +54,10 @@ impl Masking {
         Some(Self { organization, hides_links: caller.can_read_orders(organization) })
     }
 
+    fn has_secrets(&self, state: &State) -> bool {
+        state.has_gifts(self.organization) || (self.hides_links && state.schemes_of(self.organization).next().is_some())
+    }
+
     /// Returns whether anything was hidden.
     fn mask(&self, state: &State, value: &mut Value) -> bool {
         let is_code = |word: &str| state.gift_by_code(self.organization, word).is_some_and(|gift| *gift.code == *word);
@@ -77,6 +81,9 @@ impl Masking {
 
     pub(super) async fn apply(&self, app: &App, response: Response) -> Response {
         if response.headers().get(header::CONTENT_TYPE).is_none_or(|kind| kind != "application/json") {
+            return response;
+        }
+        if !self.has_secrets(&app.cluster.state()) {
             return response;
         }
         let (mut parts, body) = response.into_parts();

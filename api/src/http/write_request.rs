@@ -1,6 +1,7 @@
 //! The extractor for requests that change state: identifies the caller, reads the whole body, parses it as strict JSON
 //! and derives the idempotency key.
 
+use std::borrow::Cow;
 use std::fmt::Write as _;
 use std::net::IpAddr;
 use std::time::Duration;
@@ -9,7 +10,6 @@ use axum::body::{Body, Bytes};
 use axum::extract::{FromRequest, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
-use booking::Payload;
 use booking::command::{Actor, Idempotency};
 use booking::identity::audit::Origin;
 use futures_util::StreamExt;
@@ -21,7 +21,7 @@ use tokio::time::Instant;
 use crate::app::App;
 use crate::http::caller::Caller;
 use crate::http::client_address::{ClientAddress, site_key};
-use crate::http::idempotency::{self, KeyedRequest};
+use crate::http::idempotency;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::query;
 use crate::http::request_context::RequestContext;
@@ -99,38 +99,30 @@ impl WriteRequest {
         self.client_address().map_or(Ok(()), |client| app.http.rate_limiter.check_message(client))
     }
 
-    /// The idempotency key, with a fingerprint of the body as it was sent.
+    /// The idempotency key, with a fingerprint of the body.
     pub(crate) fn idempotency(&self) -> Result<Idempotency, Problem> {
-        self.idempotency_for(&self.body)
+        self.idempotency_for(&self.comparable_body())
     }
 
-    /// The idempotency key, with a fingerprint of `body`: another form of the request body, or a stand-in for a body
-    /// that contains secrets.
-    pub(crate) fn idempotency_for(&self, body: &[u8]) -> Result<Idempotency, Problem> {
+    /// Like [`Self::idempotency`], for a body that contains a secret. The body goes through an HMAC first, so that the
+    /// fingerprint in the log reveals nothing about the secret.
+    pub(crate) fn secret_idempotency(&self, app: &App) -> Result<Idempotency, Problem> {
+        self.idempotency_for(&app.tokens.hash_request(&self.comparable_body()))
+    }
+
+    /// Whether the request will be answered from the record of an earlier one.
+    pub(crate) fn is_retry(&self, state: &booking::State) -> bool {
+        self.idempotency().is_ok_and(|key| state.has_idempotency_record(key))
+    }
+
+    fn comparable_body(&self) -> Cow<'_, [u8]> {
+        idempotency::comparable_body(self.headers(), &self.body)
+    }
+
+    fn idempotency_for(&self, body: &[u8]) -> Result<Idempotency, Problem> {
         let actor = self.caller.actor();
         let is_anonymous = actor == Actor::Buyer && self.caller.is_anonymous();
         idempotency::for_request(&self.parts, body, actor, is_anonymous)
-    }
-
-    /// Wraps a command in a request that takes effect only once. `idempotency_for` is called for each form of the body.
-    pub(crate) fn keyed_request<C: Payload>(
-        &self,
-        app: &App,
-        command: C,
-        idempotency_for: impl Fn(&[u8]) -> Result<Idempotency, Problem>,
-    ) -> Result<KeyedRequest<C::Reply>, Problem> {
-        let (key, alternative) = self.idempotency_keys(app, &idempotency_for)?;
-        Ok(KeyedRequest::new(self.command_request(key, command), alternative))
-    }
-
-    /// Separate from `keyed_request`, so that it is not compiled for each command.
-    fn idempotency_keys(
-        &self,
-        app: &App,
-        idempotency_for: &dyn Fn(&[u8]) -> Result<Idempotency, Problem>,
-    ) -> Result<(Idempotency, Option<Idempotency>), Problem> {
-        let (body, other) = idempotency::body_forms(app, self.headers(), &self.body);
-        Ok((idempotency_for(&body)?, other.as_deref().map(idempotency_for).transpose()?))
     }
 
     /// Wraps a command in a request on behalf of the caller. The IP address and request id are included only for

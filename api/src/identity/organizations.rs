@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::idempotency::KeyedRequest;
 use crate::http::outcome::CommandResultExt;
 use crate::http::pagination::{NoFilter, Page, page};
 use crate::http::problem::Problem;
@@ -45,11 +44,12 @@ pub(crate) struct OrganizationJson {
 /// organization's ID, so a retry creates neither the organization nor the API key twice.
 pub(crate) async fn create_with_first_key(
     app: &App,
-    keyed: KeyedRequest<OrganizationId>,
+    request: Request<CreateOrganization>,
     scopes: Vec<Scope>,
 ) -> Result<(raft::CommandResult<OrganizationId>, OrganizationId, String), Problem> {
-    let (actor, origin) = (keyed.request.actor, keyed.request.origin.clone());
-    let result = keyed.propose(app, None).await?;
+    let actor = request.actor;
+    let origin = request.origin.clone();
+    let result = app.cluster.propose(None, request).await?;
     let id = *result.reply()?;
     let command = api_keys::create_command(app, id, "first key", scopes);
     let key = id.0 ^ 0x6669_7273_7420_6b65_7920_6f66_2061_6e20;
@@ -73,7 +73,7 @@ pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest
     confirmation::require(&app, &request.caller, request.headers())?;
     let body: OrganizationBody = request.json()?;
     let command = create_command(&app, &body.name);
-    let keyed = request.keyed_request(&app, command, |body| request.idempotency_for(body))?;
+    let keyed = request.command_request(request.idempotency()?, command);
     let scopes =
         vec![Scope::Read, Scope::Catalogue, Scope::Sell, Scope::Keys, Scope::Scan, Scope::Members, Scope::Audit];
     let (result, id, key) = create_with_first_key(&app, keyed, scopes).await?;

@@ -8,7 +8,7 @@ use booking::catalogue::prices::{
 };
 use booking::catalogue::{Showtime, ShowtimeDetails};
 use booking::finance::money::Currency;
-use booking::{Added, State, limits, rules_version};
+use booking::{Added, State, limits};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -282,13 +282,7 @@ pub(crate) fn fees(fees: &[Fee], currency: Option<Currency>) -> Vec<FeeJson> {
     fees.iter().map(fee).collect()
 }
 
-/// The taxes as they are shown. Missing kinds are filled in only once every node knows the field, because
-/// clients send back what they have read, to any node.
-pub(crate) fn with_tax_kinds(state: &State, taxes: &[Tax]) -> Vec<Tax> {
-    if state.follows(rules_version::TAX_KINDS) { vat::with_kinds(taxes) } else { taxes.to_vec() }
-}
-
-pub(crate) fn taxes(state: &State, taxes: &[Tax]) -> Vec<TaxJson> {
+pub(crate) fn taxes(taxes: &[Tax]) -> Vec<TaxJson> {
     let tax = |tax: &Tax| {
         let on = [(tax.on_tickets, TaxedJson::Tickets), (tax.on_fees, TaxedJson::Fees)];
         TaxJson {
@@ -302,7 +296,7 @@ pub(crate) fn taxes(state: &State, taxes: &[Tax]) -> Vec<TaxJson> {
             }),
         }
     };
-    with_tax_kinds(state, taxes).iter().map(tax).collect()
+    vat::with_kinds(taxes).iter().map(tax).collect()
 }
 
 fn invalid_field(detail: &'static str, pointer: String) -> Problem {

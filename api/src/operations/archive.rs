@@ -2,11 +2,11 @@
 
 use axum::extract::State as AxumState;
 use axum::http::StatusCode;
+use booking::Rejection;
 use booking::command::GiveUpSegment;
 use booking::command::rejection::Conflict;
 use booking::identity::audit::AuditLog;
 use booking::operations::archive::{ArchiveGap, Stream, describe_segments};
-use booking::{Rejection, rules_version};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -133,15 +133,9 @@ pub(crate) async fn check(AxumState(app): AxumState<App>, request: WriteRequest)
 pub(crate) async fn give_up(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     let GiveUpBody { file } = request.json()?;
     app.cluster.linearizable().await?;
-    let (segment, is_supported) = {
-        let state = app.cluster.state();
-        let segment = state.archive_segments().find(|segment| hex::encode(segment.file) == file).cloned();
-        (segment, state.follows(rules_version::ARCHIVE_GAPS))
-    };
+    let segment = app.cluster.state().archive_segments().find(|segment| hex::encode(segment.file) == file).cloned();
     let segment = segment.ok_or_else(|| Kind::NotFound.detail("the archive has no such file"))?;
-    if !is_supported {
-        return Err(Kind::Conflict.detail("a file can be given up once all nodes have been upgraded"));
-    } else if app.cluster.may_be_in_backup(&segment.file) {
+    if app.cluster.may_be_in_backup(&segment.file) {
         return Err(Kind::Conflict.detail(
             "the continuous backup may still have this file: try again in a minute, see `usher backup status`, or turn \
              the backup off if it is lost too",

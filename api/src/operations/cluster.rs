@@ -15,7 +15,6 @@ use serde_json::Value;
 use utoipa::ToSchema;
 
 use crate::app::App;
-use crate::http::idempotency::KeyedRequest;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Id, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -439,8 +438,7 @@ pub(crate) async fn init(AxumState(app): AxumState<App>, request: WriteRequest) 
     let command = organizations::create_command(&app, name);
     let proposal = Request { actor: Actor::Node, idempotency: Some(idempotency), command, origin: None };
     let scopes = Scope::NAMES.map(|(scope, _)| scope).to_vec();
-    let (result, organization, key) =
-        organizations::create_with_first_key(&app, KeyedRequest::new(proposal, None), scopes).await?;
+    let (result, organization, key) = organizations::create_with_first_key(&app, proposal, scopes).await?;
     let cluster = format!("{:032x}", app.cluster.status().cluster_id);
     Ok(ApiResponse::created(&FoundedJson { cluster, organization, key })?.with_result(&result))
 }

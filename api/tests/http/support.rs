@@ -10,6 +10,10 @@ use api::payments::Payments;
 use api::{Api, Config, WallClock};
 use axum::body::{Body, to_bytes};
 use axum::http::{HeaderMap, Request, StatusCode};
+use booking::command::{Actor, DeskPaymentInput, NewGift, SellGift, TenderInput};
+use booking::finance::books::tenders::Method;
+use booking::finance::money::Money;
+use booking::ids::GiftId;
 use booking::messages::Message;
 use composer::{Email, PendingEmail};
 use contract::Contract;
@@ -72,7 +76,7 @@ pub(crate) async fn cluster() -> Cluster {
     cluster_at(Arc::new(SystemClock), booking::RULES_VERSION, MemDisk::new()).await
 }
 
-async fn cluster_at(clock: Arc<dyn Clock>, rules_version: u32, disk: MemDisk) -> Cluster {
+pub(crate) async fn cluster_at(clock: Arc<dyn Clock>, rules_version: u32, disk: MemDisk) -> Cluster {
     let secret = Secret::new(SECRET.as_bytes()).unwrap();
     let listen = "127.0.0.1:0".parse().unwrap();
     let mut options = Options::new(listen, "127.0.0.1:1", "http://localhost", "/data".into(), secret);
@@ -132,6 +136,31 @@ impl Node {
         node
     }
 
+    /// Blocks the `places` and `areas` of a body at one showtime, and returns its newest block.
+    pub(crate) async fn block(&self, showtime: &str, mut body: Value) -> Value {
+        body["showtimes"] = json!([showtime]);
+        self.staff("POST", "/api/v1/blocks", &body).await.expect(200);
+        let blocks = format!("/api/v1/showtimes/{showtime}/blocks?sort=newest");
+        self.staff("GET", &blocks, &Value::Null).await.expect(200)["items"][0].take()
+    }
+
+    /// Sells a gift voucher without an order, as versions up to 0.6.0 could, and returns its id.
+    pub(crate) async fn sell_gift_without_order(&self, code: &str, value: Money, method: Method) -> String {
+        let keys = self.staff("GET", "/api/v1/keys", &Value::Null).await.expect(200);
+        let organizations = self.staff("GET", "/api/v1/organizations", &Value::Null).await.expect(200);
+        let organization = id(&organizations["items"][0]).parse().unwrap();
+        let gift = GiftId::mint(self.cluster.now_ms(), self.cluster.state().index().into());
+        let tenders = vec![TenderInput { method, amount: None, reference: "".into() }];
+        let payment = DeskPaymentInput { tenders, cash_step: 1 };
+        let gift_id = gift.to_string();
+        let command =
+            SellGift { organization, gift: NewGift { id: gift, code: code.into() }, value, note: "".into(), payment };
+        let actor = Actor::Key(id(&keys["items"][0]).parse().unwrap());
+        let request = booking::Request { actor, idempotency: None, command, origin: None };
+        self.cluster.propose(organization, request).await.unwrap().outcome.unwrap();
+        gift_id
+    }
+
     /// A second API on the same cluster node, with a different configuration.
     pub(crate) fn reconfigured(&self, change: impl FnOnce(&mut Config)) -> Self {
         Self::from_cluster(self.cluster.clone(), self.disk.clone(), self.clock.clone(), self.key.clone(), change)
@@ -148,6 +177,7 @@ impl Node {
         config.body_timeout = Duration::from_millis(300);
         config.clock = WallClock(clock.clone());
         config.web_ui = api::WebUi(::pages::FILES);
+        config.sms_countries = vec!["+".to_owned()];
         change(&mut config);
         let api = Api::new(config, cluster.clone()).unwrap();
         Self { api, cluster, disk, key, clock }
@@ -304,7 +334,15 @@ impl Fixture {
         Self { venue, plan, event, showtime }
     }
 
+    pub(crate) async fn block(&self, node: &Node, places: Value) -> Value {
+        node.block(&self.showtime, places).await
+    }
+
     pub(crate) fn holds_path(&self) -> String {
         format!("/api/v1/showtimes/{}/holds", self.showtime)
     }
+}
+
+pub(crate) fn money(amount: i64, currency: &str) -> Money {
+    Money { amount, currency: currency.parse().unwrap() }
 }

@@ -1,11 +1,12 @@
 //! Removes customers with all their merged records: on request, or when neither orders nor staff keep them.
 
-use super::{Customer, editing, find, former_emails, household, refusals, update};
+use super::{Customer, CustomerDetails, editing, find, former_emails, household, refusals, update};
 use crate::command::change::Change;
 use crate::command::rejection::Rejection;
 use crate::command::reply::Erased;
 use crate::command::{Actor, EraseCustomer, text};
 use crate::finance::gift_vouchers::credit;
+use crate::identity::accounts::User;
 use crate::identity::privacy;
 use crate::ids::{CustomerId, OrganizationId};
 use crate::limits;
@@ -14,6 +15,7 @@ use crate::operations::backups::lost_changes;
 use crate::selling::holds::{self, HoldState};
 use crate::selling::orders::editing::{EraseHolders, erase_personal_data};
 use crate::selling::packages::renewal::rights;
+use crate::selling::packages::season_tickets::SeasonTicketState;
 use crate::selling::{calls, memberships};
 use crate::state::{Context, State};
 
@@ -116,6 +118,37 @@ pub(crate) fn archive_keys(state: &State, organization: OrganizationId, email: &
     people.flat_map(|customer| state.archive_keys_of_customer(customer.id)).collect()
 }
 
+/// The customer who has an address, and their details without it.
+fn without_address(
+    state: &State,
+    organization: OrganizationId,
+    email: &str,
+    name: &str,
+) -> Option<(CustomerId, CustomerDetails)> {
+    let is_shared = state.is_shared_address(organization, email);
+    let customer =
+        state.customers_by_email(organization, email).find(|one| !is_shared || one.details.has_name(name))?;
+    let mut details = customer.details.clone();
+    details.retain_emails(|own| !text::is_same_address(own, email));
+    Some((customer.id, details))
+}
+
+fn is_gone(details: &CustomerDetails) -> bool {
+    details.emails.is_empty() && !details.is_institution
+}
+
+impl State {
+    /// Whether deleting an account ends a membership, a subscription or the right to renew one, at any organization.
+    pub fn deleting_ends_contract(&self, user: &User) -> bool {
+        let customers = self.organizations().filter_map(|one| without_address(self, one.id, &user.email, &user.name));
+        customers.filter(|(_, details)| is_gone(details)).any(|(id, _)| {
+            self.running_memberships(id, self.now_ms()).next().is_some()
+                || self.season_tickets_of_customer(id).any(|ticket| ticket.state == SeasonTicketState::Active)
+                || self.rights_keep_customer(id)
+        })
+    }
+}
+
 /// Takes an e-mail address from its customer. A person who has no other address is erased, except for reservations.
 /// Of several who share it, that is only the one with this name. Returns whether it is finished.
 pub(crate) fn erase_address(
@@ -125,15 +158,12 @@ pub(crate) fn erase_address(
     organization: OrganizationId,
     (email, name): (&str, &str),
 ) -> bool {
-    let (mut is_finished, is_shared) = (true, state.is_shared_address(organization, email));
-    let customer = state.customers_by_email(organization, email).find(|one| !is_shared || one.details.has_name(name));
-    if let Some(customer) = customer.cloned() {
-        let mut details = customer.details.clone();
-        details.retain_emails(|own| !text::is_same_address(own, email));
-        if details.emails.is_empty() && !details.is_institution {
-            is_finished = erase_orders(state, cx, actor, customer.id).upto.is_none();
+    let mut is_finished = true;
+    if let Some((customer, details)) = without_address(state, organization, email, name) {
+        if is_gone(&details) {
+            is_finished = erase_orders(state, cx, actor, customer).upto.is_none();
         } else {
-            editing::set_details(state, cx, customer.id, &details);
+            editing::set_details(state, cx, customer, &details);
         }
     }
     former_emails::forget(state, cx, organization, email);

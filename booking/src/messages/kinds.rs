@@ -130,6 +130,8 @@ enum Flag {
     /// Text messages cost money and notifications interrupt, so both are only for urgent news.
     Sms,
     Push,
+    /// It matters until the order's last showtime begins, however long it has waited.
+    Lasting,
     /// It goes to staff, and so has neither the branding nor the footer for customers.
     Staff,
 }
@@ -147,7 +149,7 @@ fn row(name: &'static str, subject: Subject, occasion: impl Into<Option<Occasion
 
 impl MessageKind {
     fn row(&self) -> Row {
-        use Flag::{Bulk, Optional, Push, Sms, Staff};
+        use Flag::{Bulk, Lasting, Optional, Push, Sms, Staff};
         use Occasion as O;
         use Subject::{Account, Buyer, Entry, Holder, Organization, Showtime};
         use WaitlistMessageKind as W;
@@ -160,24 +162,28 @@ impl MessageKind {
             | Self::SecondFactorRemoved
             | Self::PasskeyAdded => row("account", Account, None, &[]),
             Self::SignIn(m) => row("account", m.organization.map_or(Account, Organization), None, &[]),
-            Self::Tickets(order) => row("tickets", Buyer(*order), O::Tickets, &[Sms]),
-            Self::Refund(order, _) => row("refund", Buyer(*order), O::Refund, &[Bulk]),
-            Self::RefundByGiftOrBank(order, _) => row("refund", Buyer(*order), None, &[Bulk]),
+            Self::Tickets(order) => row("tickets", Buyer(*order), O::Tickets, &[Lasting, Sms]),
+            Self::Refund(order, _) => row("refund", Buyer(*order), O::Refund, &[Bulk, Lasting]),
+            Self::RefundByGiftOrBank(order, _) => row("refund", Buyer(*order), None, &[Bulk, Lasting]),
             Self::DisputeDecided(order, _) => row("refund", Buyer(*order), None, &[]),
             Self::PaymentFailed(order) => row("payment_failed", Buyer(*order), O::PaymentFailed, &[]),
-            Self::TicketTransferred(order, ..) => row("passed_on", Holder(*order), O::Transferred, &[]),
-            Self::TicketsVoided(order, _) => row("void", Holder(*order), O::Void, &[Bulk]),
-            Self::TicketTakenBack(order, _) => row("void", Holder(*order), O::Void, &[]),
-            Self::Reseated(order, ticket) => row("reseated", to(*order, *ticket), O::Reseated, &[Sms, Push]),
+            Self::TicketTransferred(order, ..) => row("passed_on", Holder(*order), O::Transferred, &[Lasting]),
+            Self::TicketsVoided(order, _) => row("void", Holder(*order), O::Void, &[Bulk, Lasting]),
+            Self::TicketTakenBack(order, _) => row("void", Holder(*order), O::Void, &[Lasting]),
+            Self::Reseated(order, ticket) => row("reseated", to(*order, *ticket), O::Reseated, &[Lasting, Sms, Push]),
             Self::Showtime(m) => match m.kind {
-                ScheduleChange::Moved(_) => row("moved", to(m.order, m.ticket), O::Moved, &[Bulk, Sms]),
-                ScheduleChange::Postponed => row("postponed", to(m.order, m.ticket), O::Postponed, &[Bulk, Sms]),
-                ScheduleChange::Cancelled => row("cancelled", to(m.order, m.ticket), O::Cancelled, &[Bulk, Sms]),
+                ScheduleChange::Moved(_) => row("moved", to(m.order, m.ticket), O::Moved, &[Bulk, Lasting, Sms]),
+                ScheduleChange::Postponed => {
+                    row("postponed", to(m.order, m.ticket), O::Postponed, &[Bulk, Lasting, Sms])
+                }
+                ScheduleChange::Cancelled => {
+                    row("cancelled", to(m.order, m.ticket), O::Cancelled, &[Bulk, Lasting, Sms])
+                }
             },
             Self::Reminder(m) => row("reminder", to(m.order, m.ticket), O::Reminder, &[Bulk, Sms]),
             Self::Thanks(m) => row("thanks", to(m.order, m.ticket), O::Thanks, &[Bulk, Optional]),
             Self::Announcement(m) => row("message", to(m.order, m.ticket), None, &[Bulk]),
-            Self::Exchanged(order, _) => row("exchanged", Buyer(*order), None, &[]),
+            Self::Exchanged(order, _) => row("exchanged", Buyer(*order), None, &[Lasting]),
             Self::ExchangeFailed(order) => row("exchange_failed", Buyer(*order), None, &[]),
             Self::Resale(order) => row("resale", Buyer(*order), None, &[]),
             Self::OrderLinks(order) => row("orders", Buyer(*order), None, &[]),
@@ -224,6 +230,16 @@ impl MessageKind {
 
     pub fn order(&self) -> Option<OrderId> {
         if let Subject::Buyer(order) | Subject::Holder(order) = self.row().subject { Some(order) } else { None }
+    }
+
+    /// Whether it is about a showtime that has not begun, and so is still worth sending when it is late.
+    pub fn is_current(&self, state: &State, now_ms: u64) -> bool {
+        let is_to_come = |id| state.showtime(id).is_some_and(|showtime| showtime.details.starts_at_ms > now_ms);
+        if let Self::Reminder(item) | Self::Announcement(item) = self {
+            return is_to_come(item.showtime);
+        }
+        let order = self.order().filter(|_| self.row().flags.contains(&Flag::Lasting)).and_then(|id| state.order(id));
+        order.is_some_and(|order| order.each_showtime().any(is_to_come))
     }
 
     pub(super) fn is_for_holder(&self) -> bool {

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use booking::rules_version::ADDED_FIELDS;
 use booking::state::invariants;
-use booking::store::legacy::commands::legacy_request;
 use booking::{Applied, Command, Loader, Position, Proposal, Record, RecordKey, Request, State};
 
 use crate::added_fields::{decode, encode};
@@ -72,40 +71,33 @@ fn variant(value: &impl std::fmt::Debug) -> String {
     format!("{value:?}").split('(').next().unwrap().to_owned()
 }
 
-/// Applies each log, checking the encodings and the digest against those of 0.2.0. Calls `after_entry` with the node,
-/// the entry's position and its request.
-fn replay(mut after_entry: impl FnMut(&mut Node, Position, &Request)) {
+/// Applies each log, checking the digest against those of 0.2.0. Calls `after_entry` with the node
+/// and the entry's position.
+fn replay(mut after_entry: impl FnMut(&mut Node, Position)) {
     for log in LOGS.split("\n\n") {
         let mut node = Node::default();
         for line in log.lines() {
             let recorded = LogLine::parse(line);
             let (at, proposal) = (recorded.at, &recorded.proposal);
-            let written =
-                legacy_request(&proposal.request).map_or_else(|| encode(&proposal.request), |old| encode(&old));
-            assert_eq!(written, (recorded.request_bytes.clone(), 0), "0.2.0 could not read the request of {line}");
-            let applied = node.apply(at, proposal);
+            node.apply(at, proposal);
             assert!(recorded.has_digest_of(&node.state), "after {line}");
-            assert_eq!(encode(&applied.reply).1, 0, "0.2.0 could not read the reply to {line}");
-            after_entry(&mut node, at, &proposal.request);
+            after_entry(&mut node, at);
         }
     }
 }
 
 #[test]
-fn digests_and_encodings_match_0_2_0_under_the_old_rules() {
-    let mut twins = BTreeSet::new();
-    replay(|node, _, request| {
-        twins.extend(legacy_request(request).map(|old| variant(&old.command)));
+fn digests_match_0_2_0_under_the_old_rules() {
+    replay(|node, _| {
         node.state.records(&mut |key, record| assert_eq!(encode(&record), (node.cache[&key].clone(), 0), "{key:?}"));
         node.restart();
     });
-    assert_eq!(twins.len(), 5, "{twins:?}");
 }
 
 #[test]
 fn side_records_become_fields_when_the_rules_version_is_raised() {
     let mut kinds = BTreeSet::new();
-    replay(|old, at, _| {
+    replay(|old, at| {
         let mut node = Node { state: old.state.clone(), cache: old.cache.clone() };
         let raise = |to| Proposal { at_ms: 0, request: Request::from_node(Command::RaiseRulesVersion(to)) };
         // Every command first purges expired records. Do that now, so that it is not mistaken for an effect of the

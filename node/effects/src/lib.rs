@@ -18,6 +18,7 @@
 //! - `webhooks`: delivering change events to webhooks
 //! - `passes`: updating passes in Apple Wallet and Google Wallet
 //! - `reconcile`: polling payments whose webhook was lost, and cancelling orphaned intents
+//! - `missed_webhooks`: finding disputes and failed refunds whose webhook was lost
 //! - `account_checks`: asking whether the accounts in use can charge
 //! - `lost_sales`: asking the accounts for payments and refunds that a restore has lost
 //! - `pacing`: keeping one account's calls below the provider's rate limits
@@ -25,6 +26,7 @@
 mod account_checks;
 mod lost_sales;
 mod messages;
+mod missed_webhooks;
 mod operations;
 pub mod pacing;
 mod passes;
@@ -179,6 +181,7 @@ pub async fn run_for<P: Provider>(cluster: Cluster, payees: Payees<P>, policy: R
                 reconcile::poll_payments(&cluster, payees, &policy),
                 reconcile::cancel_orphaned_intents(&cluster, payees, &policy),
                 account_checks::check_accounts(&cluster, payees),
+                Box::pin(missed_webhooks::catch_up(&cluster, payees)),
                 Box::pin(lost_sales::search_accounts(&cluster, payees)),
             )
         };

@@ -11,7 +11,7 @@ use booking::finance::merchants::AccountId;
 use booking::finance::refunds::Refund;
 use booking::ids::OrderId;
 use booking::limits::{DAY_MS, PAYMENT_TIME_MAX_MS};
-use booking::{Request, State, rules_version};
+use booking::{Request, State};
 use raft::Cluster;
 use tokio::time::Instant;
 
@@ -35,8 +35,6 @@ enum ReadError {
     Call(CallError),
     #[error("its disputes cannot be read: {0}")]
     Disputes(CallError),
-    #[error("it is read once all nodes have been upgraded")]
-    Upgrading,
     #[error(transparent)]
     Cluster(#[from] raft::Error),
 }
@@ -88,9 +86,6 @@ async fn read_account<P: Provider>(
     since_ms: u64,
 ) -> Result<(), ReadError> {
     let provider = payees.open(account)?;
-    if !cluster.state().follows(rules_version::LOST_CHANGES) {
-        return Err(ReadError::Upgrading);
-    }
     let mut activity = provider.activity_since(since_ms).await.map_err(ReadError::Call)?;
     let state = State::clone(&cluster.state());
     // An older refund that the books lack was not lost by the restore.

@@ -213,16 +213,11 @@ async fn refund(
     attempt
 }
 
-/// Proposes a change unless the cluster is being upgraded and does not know it yet. Callers compare the provider's
-/// answer with the state again later.
 pub(crate) async fn change_merchant(
     cluster: &Cluster,
     organization: OrganizationId,
     change: MerchantChange,
 ) -> Result<(), raft::Error> {
-    if cluster.state().meta().rules_version < change.since() {
-        return Ok(());
-    }
     let command = Command::ChangeMerchant(Box::new(ChangeMerchant { organization, change }));
     cluster.propose(organization, Request::from_node(command)).await.map(drop)
 }

@@ -16,7 +16,6 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use api::{CertificateStore, StoredCertificate};
-use booking::rules_version::CERTIFICATES;
 use futures_util::future::join_all;
 use raft::{Clock as _, Cluster, SystemClock};
 use tokio::time::{Instant, sleep, timeout};
@@ -89,7 +88,7 @@ impl Renewer {
     }
 
     async fn is_due(&mut self) -> bool {
-        if self.cluster.status().rules_version < CERTIFICATES || Instant::now() < self.pause_until {
+        if self.cluster.status().rules_version < booking::OLDEST_WRITABLE_RULES || Instant::now() < self.pause_until {
             return false;
         }
         let stored = self.store.read();

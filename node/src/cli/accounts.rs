@@ -59,15 +59,11 @@ pub(super) async fn own_organization(rest: &mut RestClient) -> anyhow::Result<St
 /// Whether an owner who is invited now is the first, in a cluster of one organization and no operators, and the API key
 /// may make them an operator. With several organizations, the owner may be a customer of whoever runs the cluster.
 async fn needs_operator(rest: &mut RestClient, members: &str, invitations: &str) -> anyhow::Result<bool> {
-    let cluster = match rest.get("/api/v1/cluster").await {
+    let operators = match rest.list("/api/v1/cluster/operators").await {
         Err(failure) if failure.code() == Some("role-required") => return Ok(false),
-        cluster => cluster?,
+        operators => operators?,
     };
-    let rules = cluster.pointer("/this_node/rules_version").and_then(Value::as_u64).unwrap_or(0);
-    if rules < u64::from(booking::rules_version::OPERATOR_INVITATIONS)
-        || !rest.list("/api/v1/cluster/operators").await?.is_empty()
-        || rest.list("/api/v1/organizations").await?.len() > 1
-    {
+    if !operators.is_empty() || rest.list("/api/v1/organizations").await?.len() > 1 {
         return Ok(false);
     }
     let people = [rest.list(members).await?, rest.list(invitations).await?].concat();
@@ -100,12 +96,7 @@ pub(super) async fn member(command: MemberCommand, globals: &Globals) -> anyhow:
             let path = format!("/api/v1/organizations/{organization}/invitations");
             let is_operator =
                 operator || (!no_operator && role == "owner" && needs_operator(&mut rest, &members, &path).await?);
-            // Nodes of older versions refuse the field `operator`.
-            let body = if is_operator {
-                json!({ "email": email, "role": role, "operator": true })
-            } else {
-                json!({ "email": email, "role": role })
-            };
+            let body = json!({ "email": email, "role": role, "operator": is_operator });
             let sent = rest.post(&path, &body).await?;
             output.result(&sent, || describe_invitation(&sent));
         }

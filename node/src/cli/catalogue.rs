@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use anyhow::Context as _;
 use clap::{Args, Subcommand};
-use client::{items, table, text};
+use client::{RestClient, items, table, text};
 use serde_json::{Value, json};
 
 use super::Globals;
@@ -90,9 +90,9 @@ pub(crate) struct ShowtimeArgs {
     /// The time zone, such as Europe/Vienna.
     #[arg(long, value_name = "ZONE")]
     zone: String,
-    /// The currency of the prices.
-    #[arg(long, default_value = "EUR")]
-    currency: String,
+    /// The currency of the prices; by default that of your other tickets, or EUR for the first.
+    #[arg(long)]
+    currency: Option<String>,
     /// A price tier as NAME=AMOUNT:CATEGORY[,CATEGORY…], with the amount in minor units. Can be repeated.
     #[arg(long = "tier", value_name = "TIER", required = true, value_parser = parse_tier)]
     tiers: Vec<Tier>,
@@ -156,8 +156,8 @@ pub(super) async fn showtime(command: ShowtimeCommand, globals: &Globals) -> any
             return Ok(());
         }
         ShowtimeCommand::Create(args) => {
-            let tiers: Vec<Value> =
-                args.tiers.iter().enumerate().map(|(i, t)| tier_json(i, t, &args.currency)).collect();
+            let currency = currency_or_own(&mut rest, args.currency).await?;
+            let tiers: Vec<Value> = args.tiers.iter().enumerate().map(|(i, t)| tier_json(i, t, &currency)).collect();
             let body = json!({
                 "plan": args.plan, "starts_at": args.starts_at, "zone": args.zone, "price_tiers": tiers,
             });
@@ -213,6 +213,15 @@ fn format_migration(response: &Value) -> String {
         }));
     }
     lines.join("\n")
+}
+
+/// The currency that was given, or else the house's. The first prices are in euros.
+pub(super) async fn currency_or_own(rest: &mut RestClient, given: Option<String>) -> anyhow::Result<String> {
+    if let Some(given) = given {
+        return Ok(given);
+    }
+    let defaults = rest.get("/api/v1/price-defaults").await?;
+    Ok(defaults.get("currency").and_then(Value::as_str).unwrap_or("EUR").to_owned())
 }
 
 fn tier_json(index: usize, tier: &Tier, currency: &str) -> Value {

@@ -44,9 +44,9 @@ pub(crate) struct VoucherArgs {
     /// A fixed price instead of the usual one, in minor units.
     #[arg(long)]
     fixed_price: Option<i64>,
-    /// The currency of the amount.
-    #[arg(long, default_value = "EUR")]
-    currency: String,
+    /// The currency of the amount; by default that of your tickets.
+    #[arg(long)]
+    currency: Option<String>,
     /// Apply the discount once to all tickets together, not to each.
     #[arg(long)]
     per_order: bool,
@@ -134,7 +134,10 @@ pub(super) async fn voucher(command: VoucherCommand, globals: &Globals) -> anyho
             let rows: Vec<_> = vouchers.iter().map(row).collect();
             output.result(&Value::Array(vouchers), || table(&head, &rows));
         }
-        VoucherCommand::Create(args) => {
+        VoucherCommand::Create(mut args) => {
+            if args.amount.or(args.fixed_price).is_some() {
+                args.currency = Some(catalogue::currency_or_own(&mut rest, args.currency.take()).await?);
+            }
             let created = match args.count {
                 Some(count) => {
                     let body = json!({ "count": count, "prefix": args.prefix, "voucher": args.body() });

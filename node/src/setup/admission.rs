@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Context as _, ensure};
+use anyhow::Context as _;
 use backup::ClusterSecrets;
 use booking::command::ReportAction;
 use booking::identity::audit::Action;
-use booking::{Command, Request, rules_version};
+use booking::{Command, Request};
 use raft::{Cluster, SetupRequest};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -109,8 +109,6 @@ impl Admission {
 
     /// The secret is handed out only once that is in the audit log.
     async fn record_use_of_token(&self, from: &str) -> anyhow::Result<()> {
-        let version = self.cluster.state().meta().rules_version;
-        ensure!(version >= rules_version::JOIN_TOKENS, "not all nodes of the cluster have been upgraded yet");
         let machine = from.rsplit_once(':').map_or(from, |(ip, _)| ip);
         let action = ReportAction { action: Action::JoinTokenUsed, object: machine.into(), user: None };
         self.cluster.propose(None, Request::from_node(Command::ReportAction(action))).await?;

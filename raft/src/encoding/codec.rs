@@ -8,8 +8,7 @@ use std::cell::Cell;
 
 use bincode::Options as _;
 use booking::store::added::{self, UnknownLayout};
-use booking::store::legacy::commands::legacy_request;
-use booking::{FIRST_RULES_VERSION, Record, RecordKey, Request};
+use booking::{Record, RecordKey, Request};
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -122,19 +121,11 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, DecodeError> {
         .map_err(|_| DecodeError::Malformed(std::any::type_name::<T>()))
 }
 
-/// Encodes a request so that every node can read it under the rules version in force, converting it to its legacy form
-/// if necessary. Returns `None` if the request needs a newer rules version. `rules_version` takes a lock, so it is
-/// called only for requests that need more than the first version.
-pub fn encode_request_under(request: &Request, rules_version: impl FnOnce() -> u32) -> Option<Bytes> {
+/// Encodes a request. Returns `None` if it needs newer rules than those in force, because some nodes could not read it.
+pub fn encode_request_under(request: &Request, rules_version: u32) -> Option<Bytes> {
     let mut bytes = Vec::with_capacity(INITIAL_CAPACITY);
     let needed = write(&mut bytes, request).max(request.command.since());
-    let in_force = if needed > FIRST_RULES_VERSION { rules_version() } else { FIRST_RULES_VERSION };
-    if needed <= in_force {
-        return Some(bytes.into());
-    }
-    let twin = legacy_request(request)?;
-    bytes.clear();
-    (write(&mut bytes, &twin).max(twin.command.since()) <= in_force).then(|| bytes.into())
+    (needed <= rules_version).then(|| bytes.into())
 }
 
 /// Encodes a request without checking whether the cluster's rules version supports it.

@@ -298,7 +298,7 @@ impl Proposer {
             tenant: 0,
             weight: request.command.weight(),
             class: AdmissionClass::from_request(&request),
-            bytes: codec::encode_request_under(&request, || rules_version::DATE_MISMATCH)?,
+            bytes: codec::encode_request_under(&request, rules_version::DATE_MISMATCH)?,
             reply: ReplyTo::Local(oneshot::channel().0),
         })
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use booking::ids::OrganizationId;
+use booking::{Command, OLDEST_WRITABLE_RULES};
 use bytes::{Bytes, BytesMut};
 use tokio::sync::oneshot;
 use tokio::time::{Duration, Instant};
@@ -45,8 +46,8 @@ impl Node {
         if class == AdmissionClass::New {
             self.check_capacity()?;
         }
-        let bytes = codec::encode_request_under(request, || self.replica.read().meta().rules_version)
-            .ok_or(Error::UpgradeInProgress)?;
+        let rules_version = self.wait_until_writable(&request.command).await?;
+        let bytes = codec::encode_request_under(request, rules_version).ok_or(Error::UpgradeInProgress)?;
         let encoded = EncodedRequest {
             tenant: tenant.map_or(NO_TENANT, |id| id.0),
             weight: request.command.weight(),
@@ -100,6 +101,25 @@ impl Node {
             let retry_at = Instant::now() + if seen.leader.is_some() { RETRY_DELAY } else { wait_max };
             // Retry after a change of leader or the delay, whichever comes first.
             drop(tokio::time::timeout_at(retry_at.min(deadline), leadership.changed()).await);
+        }
+    }
+
+    /// Returns the rules version in force. A cluster that is new, or that an old version has shut down, raises its
+    /// rules moments after its first election, so a request waits for that as it waits for a leader.
+    async fn wait_until_writable(&self, command: &Command) -> Result<u32, Error> {
+        let began = Instant::now();
+        loop {
+            let in_force = self.replica.read().meta().rules_version;
+            if in_force >= OLDEST_WRITABLE_RULES || matches!(command, Command::RaiseRulesVersion(_)) {
+                return Ok(in_force);
+            }
+            if self.leadership.borrow().leader.is_none() {
+                self.leader_wait_remaining(began)?;
+            }
+            if began.elapsed() >= self.options.request_deadline {
+                return Err(Error::UpgradeInProgress);
+            }
+            tokio::time::sleep(RETRY_DELAY).await;
         }
     }
 

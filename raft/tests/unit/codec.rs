@@ -124,7 +124,7 @@ fn a_record_with_an_added_field_is_in_format_2() {
 }
 
 #[test]
-fn request_is_encoded_in_the_newest_form_that_the_rules_version_allows() {
+fn request_is_encoded_only_if_the_rules_version_allows_it() {
     let refund = RefundOrder {
         id: RefundId(1),
         order: OrderId(1),
@@ -137,9 +137,7 @@ fn request_is_encoded_in_the_newest_form_that_the_rules_version_allows() {
         donate_to: Added(None),
     };
     let request = Request::from_node(refund).untyped();
-    let under = |rules| encode_request_under(&request, || rules);
-    assert_eq!(under(rules_version::REMOTE_PAYMENTS - 1), None);
-    let (old, new) = (under(rules_version::ADDED_FIELDS - 1).unwrap(), under(rules_version::ADDED_FIELDS).unwrap());
-    assert_eq!((&old[..3], &new[..3]), (&[0, 0, 124][..], &[0xff, 9, 0][..]), "command 124 of 0.2.0; layout 9");
-    assert_eq!(unpack(&pack(0, [old, new].iter())), Ok((0, vec![request.clone(), request])));
+    assert_eq!(encode_request_under(&request, rules_version::ADDED_FIELDS - 1), None);
+    let bytes = encode_request_under(&request, rules_version::ADDED_FIELDS).unwrap();
+    assert_eq!(unpack(&pack(0, [bytes].iter())), Ok((0, vec![request])));
 }

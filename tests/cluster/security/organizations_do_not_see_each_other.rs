@@ -29,8 +29,8 @@ async fn populate(cluster: &mut Cluster, key: &str) -> OrganizationData {
     let ticket = text(&order["tickets"][0], "id");
     let order = text(&order, "id");
     let other = cluster.call(1, &hold(&showtime, &[&stage.places[4]], &unique_key())).await.unwrap().expect(201);
-    let block = json!({ "places": [stage.places[8]], "reason": "camera" });
-    cluster.call_as_staff(Call::post(&format!("/api/v1/showtimes/{showtime}/blocks"), &block)).await.expect(201);
+    let block = json!({ "showtimes": [showtime], "places": [stage.places[8]], "reason": "camera" });
+    cluster.call_as_staff(Call::post("/api/v1/blocks", &block)).await.expect(200);
     let plan = cluster.call_as_staff(Call::get(&format!("/api/v1/plans/{}", stage.plan))).await.expect(200);
     let venue = text(&plan, "venue");
     // Only the organization's own staff may know that an archived event exists.
@@ -97,10 +97,7 @@ async fn assert_changes_are_rejected(cluster: &Cluster, mine: &OrganizationData,
         Call::patch(&format!("/api/v1/events/{}", mine.event), &json!({ "title": "Theirs now" })),
         Call::delete(&format!("/api/v1/events/{}", mine.event)),
         Call::patch(&format!("/api/v1/showtimes/{}", mine.showtime), &json!({ "state": "closed" })),
-        Call::post(
-            &format!("/api/v1/showtimes/{}/blocks", mine.showtime),
-            &json!({ "places": ["0-9"], "reason": "x" }),
-        ),
+        Call::post("/api/v1/blocks", &json!({ "showtimes": [mine.showtime], "places": ["0-9"], "reason": "x" })),
         Call::delete(&format!("/api/v1/holds/{}", mine.hold)),
         Call::post(&format!("/api/v1/holds/{}/extend", mine.hold), &json!({})),
         Call::post(

@@ -271,7 +271,7 @@ fn writes() -> Vec<(&'static str, String, &'static str, String)> {
             ),
         ),
         ("PATCH", format!("/api/v1/showtimes/{showtime}"), staff, r#"{"hold_ttl_s":60}"#.to_owned()),
-        ("POST", format!("/api/v1/showtimes/{showtime}/blocks"), staff, r#"{"places":["2-9"]}"#.to_owned()),
+        ("POST", "/api/v1/blocks".to_owned(), staff, format!(r#"{{"showtimes":["{showtime}"],"places":["2-9"]}}"#)),
         ("POST", format!("/api/v1/showtimes/{showtime}/holds"), buyer, r#"{"places":["1-3",{"id":"1-4"}]}"#.to_owned()),
         (
             "POST",

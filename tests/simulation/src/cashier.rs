@@ -122,7 +122,7 @@ impl Cashier {
             return self.submit(Command::OpenTill(open.into())).await.map(drop);
         };
         let (counted, reason) = (Vec::new(), "not counted".into());
-        let (terminal, card_reason) = (Some(1_000), Added(None));
+        let (terminal, card_reason) = (Some(1_000), Added(Some("not compared".into())));
         let close = CloseTill {
             organization: SHOP,
             till,

@@ -233,7 +233,9 @@ impl Records {
         paths.push(format!("/api/v1/venues/{}", self.venue));
         paths.push(format!("/api/v1/organizations/{}/imports", self.organization));
         paths.extend(self.paths.iter().cloned());
-        paths.extend(["/api/v1/reservations", "/api/v1/gift-vouchers", "/api/v1/reports"].map(str::to_owned));
+        paths.extend(
+            ["/api/v1/reservations", "/api/v1/gift-vouchers", "/api/v1/reports?time_zone=UTC"].map(str::to_owned),
+        );
         let read = async |path: &str| {
             let call = Call::get(path).bearer(&self.key).header("x-min-log-index", self.index);
             send_with_retries(vec![cluster.nodes[number - 1].http], 0, call).await.expect(200)

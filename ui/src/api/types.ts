@@ -666,7 +666,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Block or release seats of several showtimes
+         * Block or release seats
          * @description Places that are held or sold at a showtime are skipped there, and listed. Up to 200,000 seats over all showtimes.
          */
         post: operations["post_blocks"];
@@ -2225,8 +2225,7 @@ export interface paths {
         /** List gift vouchers, newest first */
         get: operations["get_gift-vouchers"];
         put?: never;
-        /** Sell a gift voucher */
-        post: operations["post_gift-vouchers"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5445,11 +5444,7 @@ export interface paths {
         /** List a showtime's blocks */
         get: operations["get_showtimes_showtime_blocks"];
         put?: never;
-        /**
-         * Block seats
-         * @description Takes them off sale.
-         */
-        post: operations["post_showtimes_showtime_blocks"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -6447,7 +6442,7 @@ export interface paths {
         post: operations["post_tickets_ticket_transfer"];
         /**
          * Take a transferred ticket back
-         * @description For the buyer, and for staff with the scope `sell`, until the ticket has been used. It gets a new code, and the holder's code and token stop working. The holder gets an e-mail.
+         * @description For the buyer, and for staff with the scope `sell`, until the ticket has been used. It gets a new code, and the holder's code and token stop working. A holder with an address gets an e-mail.
          */
         delete: operations["delete_tickets_ticket_transfer"];
         options?: never;
@@ -8166,16 +8161,6 @@ export interface components {
             releases_at?: components["schemas"]["Time"] | null;
             showtime: string;
         };
-        BlockBody: {
-            areas?: components["schemas"]["AreaBody"][];
-            places?: string[];
-            reason?: string;
-            /**
-             * Format: int32
-             * @description The block deletes itself this long before the showtime begins, and follows it to another date.
-             */
-            release_minutes_before?: number | null;
-        };
         BlockEffect: {
             /**
              * Format: int32
@@ -8716,7 +8701,7 @@ export interface components {
             terminal?: number | null;
         };
         ClosingBody: {
-            /** @description Why `terminal` differs from the card payments. The difference is posted with or without a reason. */
+            /** @description Required if `terminal` differs from the card payments. */
             card_reason?: string | null;
             counted: components["schemas"]["Counted"][];
             /**
@@ -8728,9 +8713,9 @@ export interface components {
             reason?: string;
             /**
              * Format: int64
-             * @description The cash that stays in the till as the next float.
+             * @description The cash that stays in the till as the next float. By default as much as it was opened with.
              */
-            stays?: number;
+            stays?: number | null;
             /**
              * Format: int64
              * @description The card terminal's own total.
@@ -9264,6 +9249,8 @@ export interface components {
             request_id?: string | null;
         };
         DeleteBody: {
+            /** @description Confirms that memberships and subscriptions end without a refund. Without this, an account that has one is refused with the reason `contract-running`. */
+            end_contracts?: boolean;
             password: string;
         };
         Delivery: {
@@ -9552,7 +9539,7 @@ export interface components {
             refunds?: components["schemas"]["RefundRule"] | null;
             /** @description Whether buyers can return a ticket for resale once its price tier is sold out. */
             resale?: boolean;
-            /** @description Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower. */
+            /** @description Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower. True by default. */
             resale_same_price?: boolean;
             state?: components["schemas"]["EventState"];
             /** @description Up to five translations of the summary, by language, such as `de`. */
@@ -9598,7 +9585,7 @@ export interface components {
             refunds?: components["schemas"]["RefundRule"] | null;
             /** @description Whether buyers can return a ticket for resale once its price tier is sold out. */
             resale?: boolean;
-            /** @description Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower. */
+            /** @description Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower. True by default. */
             resale_same_price?: boolean;
             state?: components["schemas"]["EventState"];
             /** @description Up to five translations of the summary, by language, such as `de`. */
@@ -10422,16 +10409,6 @@ export interface components {
              */
             withheld?: number | null;
         };
-        GiftVoucherBody: {
-            /** Format: int64 */
-            amount: number;
-            /** @description The code, if it is already printed on a card; random by default. */
-            code?: string | null;
-            currency: string;
-            note?: string;
-            /** @description How the voucher is paid for: cash, card, transfer or at another register. */
-            tenders: components["schemas"]["TenderBody"][];
-        };
         /**
          * @description Only an `active` voucher can be spent.
          * @enum {string}
@@ -11215,7 +11192,7 @@ export interface components {
             last_sent_at?: components["schemas"]["Time"] | null;
             /**
              * Format: int64
-             * @description E-mails that will not go out, because they have waited for two days.
+             * @description E-mails that will not go out, because they have waited for two days and are not about a showtime to come.
              */
             too_old: number;
             /**
@@ -13306,7 +13283,7 @@ export interface components {
         PriceDefaults: {
             /** @description False until the defaults have been set, even to none. */
             readonly chosen?: boolean;
-            /** @description That of the next showtime that costs money, or else of the last. Absent if nothing has a price yet. */
+            /** @description The house's currency, which is that of its tickets. Absent if nothing has a price yet. */
             readonly currency?: string | null;
             fees: components["schemas"]["Fee"][];
             taxes: components["schemas"]["Tax"][];
@@ -14445,6 +14422,8 @@ export interface components {
             zone: string;
         };
         SeriesBody: {
+            /** @description Also create showtimes at times when the event has one at this venue already, such as in a second hall. Without this, they are refused with the reason `showtime-exists`. */
+            allow_duplicates?: boolean;
             /** Format: int32 */
             duration_minutes?: number | null;
             /** @description Additional showtimes in local time. */
@@ -15427,7 +15406,7 @@ export interface components {
         TillBody: {
             /**
              * Format: int64
-             * @description Cash is rounded to multiples of this, in minor units. Defaults to the currency's usual cash rounding.
+             * @description Cash is rounded to multiples of this, in minor units. By default as in the last till with this currency, or else as is usual for it.
              */
             cash_step?: number | null;
             currency: string;
@@ -16352,8 +16331,17 @@ export interface components {
                 "application/json": components["schemas"]["GiftShop"];
             };
         };
-        /** @description The receipts */
+        /** @description The voucher */
         "200-14": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["GiftVoucher"];
+            };
+        };
+        /** @description The receipts */
+        "200-15": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16362,7 +16350,7 @@ export interface components {
             };
         };
         /** @description The hold */
-        "200-15": {
+        "200-16": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16371,7 +16359,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-16": {
+        "200-17": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16380,7 +16368,7 @@ export interface components {
             };
         };
         /** @description The letters as a PDF. The second type is for generated clients. */
-        "200-17": {
+        "200-18": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16390,21 +16378,12 @@ export interface components {
             };
         };
         /** @description The message */
-        "200-18": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Message"];
-            };
-        };
-        /** @description The file */
         "200-19": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/zip": string;
+                "application/json": components["schemas"]["Message"];
             };
         };
         /** @description The account */
@@ -16416,8 +16395,17 @@ export interface components {
                 "application/json": components["schemas"]["Account"];
             };
         };
-        /** @description An iCalendar file */
+        /** @description The file */
         "200-20": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/zip": string;
+            };
+        };
+        /** @description An iCalendar file */
+        "200-21": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16426,7 +16414,7 @@ export interface components {
             };
         };
         /** @description The postings */
-        "200-21": {
+        "200-22": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16435,7 +16423,7 @@ export interface components {
             };
         };
         /** @description The profile */
-        "200-22": {
+        "200-23": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16444,7 +16432,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-23": {
+        "200-24": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16453,7 +16441,7 @@ export interface components {
             };
         };
         /** @description The quiet hours */
-        "200-24": {
+        "200-25": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16462,7 +16450,7 @@ export interface components {
             };
         };
         /** @description The retention rule */
-        "200-25": {
+        "200-26": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16471,7 +16459,7 @@ export interface components {
             };
         };
         /** @description The sites */
-        "200-26": {
+        "200-27": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16480,7 +16468,7 @@ export interface components {
             };
         };
         /** @description The newest 16 keys */
-        "200-27": {
+        "200-28": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16489,21 +16477,12 @@ export interface components {
             };
         };
         /** @description The renewal */
-        "200-28": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Renewal"];
-            };
-        };
-        /** @description Received */
         "200-29": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["TakenJson"];
+                "application/json": components["schemas"]["Renewal"];
             };
         };
         /** @description A page of orders */
@@ -16515,8 +16494,17 @@ export interface components {
                 "application/json": components["schemas"]["Page_Order"];
             };
         };
-        /** @description The plan */
+        /** @description Received */
         "200-30": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["TakenJson"];
+            };
+        };
+        /** @description The plan */
+        "200-31": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16525,7 +16513,7 @@ export interface components {
             };
         };
         /** @description The defaults */
-        "200-31": {
+        "200-32": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16534,7 +16522,7 @@ export interface components {
             };
         };
         /** @description The schedule */
-        "200-32": {
+        "200-33": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16543,7 +16531,7 @@ export interface components {
             };
         };
         /** @description The season ticket */
-        "200-33": {
+        "200-34": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16552,7 +16540,7 @@ export interface components {
             };
         };
         /** @description Where to get the pass */
-        "200-34": {
+        "200-35": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16561,7 +16549,7 @@ export interface components {
             };
         };
         /** @description The briefing */
-        "200-35": {
+        "200-36": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16570,7 +16558,7 @@ export interface components {
             };
         };
         /** @description Progress of the refunds */
-        "200-36": {
+        "200-37": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16579,7 +16567,7 @@ export interface components {
             };
         };
         /** @description The waitlist */
-        "200-37": {
+        "200-38": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16588,21 +16576,12 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-38": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["StripeSettings"];
-            };
-        };
-        /** @description The subscription */
         "200-39": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
-                "application/json": components["schemas"]["Subscription"];
+                "application/json": components["schemas"]["StripeSettings"];
             };
         };
         /** @description The settings */
@@ -16614,8 +16593,17 @@ export interface components {
                 "application/json": components["schemas"]["AccountingSettings"];
             };
         };
-        /** @description The notes */
+        /** @description The subscription */
         "200-40": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Subscription"];
+            };
+        };
+        /** @description The notes */
+        "200-41": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16624,7 +16612,7 @@ export interface components {
             };
         };
         /** @description With `preview=true`: the plan that would be created */
-        "200-41": {
+        "200-42": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16633,7 +16621,7 @@ export interface components {
             };
         };
         /** @description The views */
-        "200-42": {
+        "200-43": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16642,7 +16630,7 @@ export interface components {
             };
         };
         /** @description The settings */
-        "200-43": {
+        "200-44": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16651,7 +16639,7 @@ export interface components {
             };
         };
         /** @description The pass */
-        "200-44": {
+        "200-45": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16660,7 +16648,7 @@ export interface components {
             };
         };
         /** @description The webhook */
-        "200-45": {
+        "200-46": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16669,7 +16657,7 @@ export interface components {
             };
         };
         /** @description A confirmation page */
-        "200-46": {
+        "200-47": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16678,7 +16666,7 @@ export interface components {
             };
         };
         /** @description The claims */
-        "200-47": {
+        "200-48": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16731,17 +16719,8 @@ export interface components {
                 "application/json": components["schemas"]["SigningKeys"];
             };
         };
-        /** @description The voucher */
-        "201-10": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["GiftVoucher"];
-            };
-        };
         /** @description The image */
-        "201-11": {
+        "201-10": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16750,7 +16729,7 @@ export interface components {
             };
         };
         /** @description The scheme */
-        "201-12": {
+        "201-11": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16759,7 +16738,7 @@ export interface components {
             };
         };
         /** @description The membership */
-        "201-13": {
+        "201-12": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16768,7 +16747,7 @@ export interface components {
             };
         };
         /** @description The package */
-        "201-14": {
+        "201-13": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16777,7 +16756,7 @@ export interface components {
             };
         };
         /** @description The seat right */
-        "201-15": {
+        "201-14": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16786,7 +16765,7 @@ export interface components {
             };
         };
         /** @description The posting */
-        "201-16": {
+        "201-15": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16795,7 +16774,7 @@ export interface components {
             };
         };
         /** @description The waitlist entry */
-        "201-17": {
+        "201-16": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16804,7 +16783,7 @@ export interface components {
             };
         };
         /** @description The notice */
-        "201-18": {
+        "201-17": {
             headers: {
                 [name: string]: unknown;
             };
@@ -16813,12 +16792,21 @@ export interface components {
             };
         };
         /** @description The till */
-        "201-19": {
+        "201-18": {
             headers: {
                 [name: string]: unknown;
             };
             content: {
                 "application/json": components["schemas"]["Till"];
+            };
+        };
+        /** @description The venue */
+        "201-19": {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Venue"];
             };
         };
         /** @description The API key with its secret */
@@ -16830,17 +16818,8 @@ export interface components {
                 "application/json": components["schemas"]["ApiKey"];
             };
         };
-        /** @description The venue */
-        "201-20": {
-            headers: {
-                [name: string]: unknown;
-            };
-            content: {
-                "application/json": components["schemas"]["Venue"];
-            };
-        };
         /** @description The voucher */
-        "201-21": {
+        "201-20": {
             headers: {
                 [name: string]: unknown;
             };
@@ -17188,7 +17167,7 @@ export interface components {
         ticket: string;
         /** @description ID of the till */
         till: string;
-        /** @description IANA name; UTC by default */
+        /** @description IANA name; by default the house's */
         time_zone: string;
         /** @description Token from the link in the e-mail */
         token: string;
@@ -20803,25 +20782,6 @@ export interface operations {
             };
         };
     };
-    "post_gift-vouchers": {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
-                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
-            };
-            path?: never;
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["GiftVoucherBody"];
-            };
-        };
-        responses: {
-            201: components["responses"]["201-10"];
-        };
-    };
     "get_gift-vouchers_gift": {
         parameters: {
             query?: {
@@ -20840,7 +20800,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-10"];
+            200: components["responses"]["200-14"];
         };
     };
     "post_gift-vouchers_gift_block": {
@@ -20862,7 +20822,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-10"];
+            200: components["responses"]["200-14"];
         };
     };
     "get_gift-vouchers_gift_payments": {
@@ -20912,7 +20872,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-14"];
+            200: components["responses"]["200-15"];
         };
     };
     "post_gift-vouchers_gift_replace": {
@@ -20964,7 +20924,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-10"];
+            200: components["responses"]["200-14"];
         };
     };
     "post_gift-vouchers_gift_void": {
@@ -20986,7 +20946,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-10"];
+            200: components["responses"]["200-14"];
         };
     };
     get_holds_hold: {
@@ -21007,7 +20967,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-15"];
+            200: components["responses"]["200-16"];
         };
     };
     delete_holds_hold: {
@@ -21055,7 +21015,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-15"];
+            200: components["responses"]["200-16"];
         };
     };
     post_holds_hold_extend: {
@@ -21073,7 +21033,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-15"];
+            200: components["responses"]["200-16"];
         };
     };
     get_images: {
@@ -21129,7 +21089,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-11"];
+            201: components["responses"]["201-10"];
         };
     };
     get_images_image: {
@@ -21150,7 +21110,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-10"];
         };
     };
     patch_images_image: {
@@ -21174,7 +21134,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-11"];
+            200: components["responses"]["201-10"];
         };
     };
     "get_invoice-settings": {
@@ -21192,7 +21152,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-16"];
+            200: components["responses"]["200-17"];
         };
     };
     "put_invoice-settings": {
@@ -21211,7 +21171,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-16"];
+            200: components["responses"]["200-17"];
         };
     };
     get_invoices: {
@@ -21351,7 +21311,7 @@ export interface operations {
                 from?: components["parameters"]["from-2"];
                 /** @description Last day */
                 until?: components["parameters"]["until-2"];
-                /** @description IANA name; UTC by default */
+                /** @description IANA name; by default the house's */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description As it was at this log index */
                 index?: components["parameters"]["index"];
@@ -21432,7 +21392,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-17"];
+            200: components["responses"]["200-18"];
         };
     };
     post_letters_posting: {
@@ -21809,7 +21769,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-12"];
+            201: components["responses"]["201-11"];
         };
     };
     "get_membership-schemes_scheme": {
@@ -21830,7 +21790,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-11"];
         };
     };
     "patch_membership-schemes_scheme": {
@@ -21854,7 +21814,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-12"];
+            200: components["responses"]["201-11"];
         };
     };
     "post_membership-schemes_scheme_imports": {
@@ -21960,7 +21920,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-13"];
+            201: components["responses"]["201-12"];
         };
     };
     get_memberships_membership: {
@@ -21981,7 +21941,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-12"];
         };
     };
     patch_memberships_membership: {
@@ -22005,7 +21965,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-12"];
         };
     };
     post_memberships_membership_emails: {
@@ -22023,7 +21983,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-13"];
+            200: components["responses"]["201-12"];
         };
     };
     post_messages_message_stop: {
@@ -22041,7 +22001,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-18"];
+            200: components["responses"]["200-19"];
         };
     };
     get_months_month: {
@@ -22123,7 +22083,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     get_openapi_json: {
@@ -22357,7 +22317,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     post_orders_order_cancel: {
@@ -22732,7 +22692,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     post_orders_order_payments: {
@@ -22819,7 +22779,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-14"];
+            200: components["responses"]["200-15"];
         };
     };
     post_orders_order_refunds: {
@@ -23084,7 +23044,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     patch_organizations_organization: {
@@ -23108,7 +23068,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-22"];
+            200: components["responses"]["200-23"];
         };
     };
     post_organizations_organization_erasures: {
@@ -23188,7 +23148,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-20"];
+            200: components["responses"]["200-21"];
         };
     };
     get_organizations_organization_example: {
@@ -23292,7 +23252,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-19"];
+            200: components["responses"]["200-20"];
         };
     };
     get_organizations_organization_export_progress: {
@@ -23654,7 +23614,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     "put_organizations_organization_message-settings": {
@@ -23676,7 +23636,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-23"];
+            200: components["responses"]["200-24"];
         };
     };
     "get_organizations_organization_payment-method": {
@@ -23726,7 +23686,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     "put_organizations_organization_quiet-hours": {
@@ -23748,7 +23708,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-24"];
+            200: components["responses"]["200-25"];
         };
     };
     get_organizations_organization_retention: {
@@ -23769,7 +23729,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     put_organizations_organization_retention: {
@@ -23791,7 +23751,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-25"];
+            200: components["responses"]["200-26"];
         };
     };
     get_organizations_organization_sites: {
@@ -23812,7 +23772,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     put_organizations_organization_sites: {
@@ -23834,7 +23794,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-26"];
+            200: components["responses"]["200-27"];
         };
     };
     get_organizations_organization_templates: {
@@ -24099,7 +24059,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-27"];
+            200: components["responses"]["200-28"];
         };
     };
     "post_organizations_organization_ticket-keys": {
@@ -24117,7 +24077,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-27"];
+            201: components["responses"]["200-28"];
         };
     };
     get_packages: {
@@ -24170,7 +24130,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-14"];
+            201: components["responses"]["201-13"];
         };
     };
     post_packages_preview: {
@@ -24218,7 +24178,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-14"];
+            200: components["responses"]["201-13"];
         };
     };
     delete_packages_package: {
@@ -24260,7 +24220,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-14"];
+            200: components["responses"]["201-13"];
         };
     };
     post_packages_package_holds: {
@@ -24282,7 +24242,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-15"];
+            201: components["responses"]["200-16"];
         };
     };
     get_packages_package_letters: {
@@ -24307,7 +24267,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-17"];
+            200: components["responses"]["200-18"];
         };
     };
     get_packages_package_renewal: {
@@ -24328,7 +24288,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-29"];
         };
     };
     put_packages_package_renewal: {
@@ -24350,7 +24310,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-28"];
+            200: components["responses"]["200-29"];
         };
     };
     delete_packages_package_renewal: {
@@ -24536,7 +24496,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-15"];
+            201: components["responses"]["201-14"];
         };
     };
     "get_payment-alerts": {
@@ -24636,7 +24596,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     post_payments_webhook_organization: {
@@ -24658,7 +24618,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-29"];
+            200: components["responses"]["200-30"];
         };
     };
     get_payouts: {
@@ -24701,7 +24661,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-30"];
+            200: components["responses"]["200-31"];
         };
     };
     delete_plans_plan: {
@@ -24838,7 +24798,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-16"];
+            201: components["responses"]["201-15"];
         };
     };
     post_postings_posting_reversal: {
@@ -24860,7 +24820,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-16"];
+            201: components["responses"]["201-15"];
         };
     };
     "get_price-defaults": {
@@ -24878,7 +24838,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     "put_price-defaults": {
@@ -24897,7 +24857,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-31"];
+            200: components["responses"]["200-32"];
         };
     };
     get_renewals: {
@@ -24941,7 +24901,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     "put_report-schedule": {
@@ -24960,24 +24920,22 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-32"];
+            200: components["responses"]["200-33"];
         };
     };
     get_reports: {
         parameters: {
             query?: {
-                /** @description What to group by */
+                /** @description What to group by. With `method`, an order is divided among its ways to pay */
                 by?: components["schemas"]["ReportBy"];
                 /** @description First day */
                 from?: components["parameters"]["from-2"];
                 /** @description Last day */
                 until?: components["parameters"]["until-2"];
-                /** @description IANA name; UTC by default */
+                /** @description IANA name; by default the house's */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description The days on which tickets were `sold` (the default), or shows `played` */
                 basis?: string;
-                /** @description With `by=method`: divide an order among its payment methods instead of putting it under `mixed`. The default for `csv` and `xlsx` */
-                split?: boolean;
                 /** @description Only for this event */
                 event?: components["parameters"]["event-2"];
                 /** @description Only for this showtime */
@@ -25114,7 +25072,7 @@ export interface operations {
                  * @example 2026-12-31
                  */
                 until: components["parameters"]["until-3"];
-                /** @description IANA name; UTC by default */
+                /** @description IANA name; by default the house's */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description Only of this event */
                 event?: string;
@@ -25324,7 +25282,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     "post_season-tickets_season_ticket_card": {
@@ -25342,7 +25300,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-33"];
+            200: components["responses"]["200-34"];
         };
     };
     "post_season-tickets_season_ticket_passes": {
@@ -25364,7 +25322,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     "get_seat-rights": {
@@ -25421,7 +25379,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-14"];
         };
     };
     "post_seat-rights_right_answer": {
@@ -25443,7 +25401,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-14"];
         };
     };
     "post_seat-rights_right_code": {
@@ -25479,7 +25437,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            201: components["responses"]["200-15"];
+            201: components["responses"]["200-16"];
         };
     };
     "post_seat-rights_right_offer": {
@@ -25501,7 +25459,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-15"];
+            200: components["responses"]["201-14"];
         };
     };
     "get_sending-pauses": {
@@ -26095,36 +26053,6 @@ export interface operations {
             };
         };
     };
-    post_showtimes_showtime_blocks: {
-        parameters: {
-            query?: never;
-            header?: {
-                /** @description Makes retries safe: a request repeated with the same key, method, path and body is carried out once and gets the first answer again, even if that was a refusal. In JSON of up to 64 KB, white space and the order of members do not matter. At least 16 characters without a token. */
-                "Idempotency-Key"?: components["parameters"]["Idempotency-Key"];
-            };
-            path: {
-                /** @description ID of the showtime */
-                showtime: components["parameters"]["showtime-2"];
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["BlockBody"];
-            };
-        };
-        responses: {
-            /** @description The block */
-            201: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Block"];
-                };
-            };
-        };
-    };
     delete_showtimes_showtime_blocks_block: {
         parameters: {
             query?: never;
@@ -26163,7 +26091,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     put_showtimes_showtime_briefing: {
@@ -26185,7 +26113,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-35"];
+            200: components["responses"]["200-36"];
         };
     };
     get_showtimes_showtime_calls: {
@@ -26495,7 +26423,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-15"];
+            201: components["responses"]["200-16"];
         };
     };
     get_showtimes_showtime_messages: {
@@ -26552,7 +26480,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-18"];
+            201: components["responses"]["200-19"];
         };
     };
     post_showtimes_showtime_messages_preview: {
@@ -26813,7 +26741,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-36"];
+            200: components["responses"]["200-37"];
         };
     };
     post_showtimes_showtime_refunds: {
@@ -26835,7 +26763,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["200-36"];
+            201: components["responses"]["200-37"];
         };
     };
     post_showtimes_showtime_reseat: {
@@ -27028,7 +26956,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     post_showtimes_showtime_waitlist: {
@@ -27052,7 +26980,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-17"];
+            201: components["responses"]["201-16"];
         };
     };
     patch_showtimes_showtime_waitlist: {
@@ -27076,7 +27004,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-37"];
+            200: components["responses"]["200-38"];
         };
     };
     get_showtimes_showtime_waitlist_csv: {
@@ -27276,7 +27204,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     post_stripe_keys: {
@@ -27295,7 +27223,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     put_stripe_mode: {
@@ -27314,7 +27242,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-38"];
+            200: components["responses"]["200-39"];
         };
     };
     "post_stripe_test-payment": {
@@ -27362,7 +27290,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     put_subscriptions_token: {
@@ -27384,7 +27312,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-39"];
+            200: components["responses"]["200-40"];
         };
     };
     get_tasks: {
@@ -27536,7 +27464,7 @@ export interface operations {
                     "application/json": components["schemas"]["Termination"];
                 };
             };
-            201: components["responses"]["201-18"];
+            201: components["responses"]["201-17"];
         };
     };
     get_terminations_termination: {
@@ -27557,7 +27485,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-18"];
+            200: components["responses"]["201-17"];
         };
     };
     patch_terminations_termination: {
@@ -27581,7 +27509,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-18"];
+            200: components["responses"]["201-17"];
         };
     };
     get_tickets_csv: {
@@ -27678,7 +27606,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-34"];
+            200: components["responses"]["200-35"];
         };
     };
     post_tickets_ticket_return: {
@@ -27846,7 +27774,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-19"];
+            201: components["responses"]["201-18"];
         };
     };
     get_tills_current: {
@@ -27893,7 +27821,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-19"];
+            200: components["responses"]["201-18"];
         };
     };
     post_tills_till_close: {
@@ -27915,7 +27843,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-19"];
+            200: components["responses"]["201-18"];
         };
     };
     get_tills_till_movements: {
@@ -27936,7 +27864,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-21"];
+            200: components["responses"]["200-22"];
         };
     };
     post_tills_till_movements: {
@@ -27958,7 +27886,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-19"];
+            201: components["responses"]["201-18"];
         };
     };
     get_tills_till_postings: {
@@ -28031,7 +27959,7 @@ export interface operations {
                  * @example 2026-12-31
                  */
                 until: components["parameters"]["until-3"];
-                /** @description IANA name; UTC by default */
+                /** @description IANA name; by default the house's */
                 time_zone?: components["parameters"]["time_zone"];
                 /** @description `linearizable`: reflects all writes acknowledged so far, on any node */
                 consistency?: components["parameters"]["consistency"];
@@ -28112,7 +28040,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-20"];
+            201: components["responses"]["201-19"];
         };
     };
     get_venues_venue: {
@@ -28133,7 +28061,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-20"];
+            200: components["responses"]["201-19"];
         };
     };
     delete_venues_venue: {
@@ -28175,7 +28103,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-20"];
+            200: components["responses"]["201-19"];
         };
     };
     get_venues_venue_notes: {
@@ -28196,7 +28124,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-41"];
         };
     };
     put_venues_venue_notes: {
@@ -28218,7 +28146,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-40"];
+            200: components["responses"]["200-41"];
         };
     };
     get_venues_venue_plans: {
@@ -28282,8 +28210,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-41"];
-            201: components["responses"]["200-30"];
+            200: components["responses"]["200-42"];
+            201: components["responses"]["200-31"];
         };
     };
     post_venues_venue_plans_generate: {
@@ -28325,8 +28253,8 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-41"];
-            201: components["responses"]["200-30"];
+            200: components["responses"]["200-42"];
+            201: components["responses"]["200-31"];
         };
     };
     get_venues_venue_views: {
@@ -28347,7 +28275,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     put_venues_venue_views: {
@@ -28369,7 +28297,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-42"];
+            200: components["responses"]["200-43"];
         };
     };
     get_vouchers: {
@@ -28430,7 +28358,7 @@ export interface operations {
             };
         };
         responses: {
-            201: components["responses"]["201-21"];
+            201: components["responses"]["201-20"];
         };
     };
     post_vouchers_bulk: {
@@ -28478,7 +28406,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-21"];
+            200: components["responses"]["201-20"];
         };
     };
     delete_vouchers_voucher: {
@@ -28520,7 +28448,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-21"];
+            200: components["responses"]["201-20"];
         };
     };
     get_waitlist_entry: {
@@ -28541,7 +28469,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-17"];
+            200: components["responses"]["201-16"];
         };
     };
     delete_waitlist_entry: {
@@ -28559,7 +28487,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-17"];
+            200: components["responses"]["201-16"];
         };
     };
     patch_waitlist_entry: {
@@ -28583,7 +28511,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["201-17"];
+            200: components["responses"]["201-16"];
         };
     };
     post_waitlist_entry_confirmation: {
@@ -28601,7 +28529,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-17"];
+            200: components["responses"]["201-16"];
         };
     };
     patch_waitlist_entry_contact: {
@@ -28651,7 +28579,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["201-17"];
+            200: components["responses"]["201-16"];
         };
     };
     get_wallets: {
@@ -28696,7 +28624,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     delete_wallets_apple: {
@@ -28711,7 +28639,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     get_wallets_apple_downloads_serial: {
@@ -28736,7 +28664,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     get_wallets_apple_v1_devices_device_registrations_pass_type: {
@@ -28899,7 +28827,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-44"];
+            200: components["responses"]["200-45"];
         };
     };
     put_wallets_google: {
@@ -28918,7 +28846,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     delete_wallets_google: {
@@ -28933,7 +28861,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-43"];
+            200: components["responses"]["200-44"];
         };
     };
     get_webhooks: {
@@ -29011,7 +28939,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-45"];
+            200: components["responses"]["200-46"];
         };
     };
     delete_webhooks_webhook: {
@@ -29053,7 +28981,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-45"];
+            200: components["responses"]["200-46"];
         };
     };
     get_webhooks_webhook_deliveries: {
@@ -29395,7 +29323,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-46"];
+            200: components["responses"]["200-47"];
         };
     };
     post_oauth_logout: {
@@ -29411,7 +29339,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-46"];
+            200: components["responses"]["200-47"];
         };
     };
     post_oauth_revoke: {
@@ -29469,7 +29397,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            200: components["responses"]["200-47"];
+            200: components["responses"]["200-48"];
         };
     };
     post_oauth_userinfo: {
@@ -29485,7 +29413,7 @@ export interface operations {
             };
         };
         responses: {
-            200: components["responses"]["200-47"];
+            200: components["responses"]["200-48"];
         };
     };
     get_problems_code: {

@@ -43,13 +43,13 @@ fn summary_rows(figures: &MonthFigures, zone: &str, locale: Locale) -> Vec<(Stri
     };
     add(
         texts.total,
-        &[(texts.takings, figures.takings()), (month.earned, figures.earned()), (texts.tax, figures.tax())],
+        &[(month.net_receipts, figures.takings()), (month.earned, figures.earned()), (texts.tax, figures.tax())],
     );
     for flow in &figures.flows {
         let (received, paid_back) = ((month.received, flow.received), (month.paid_back, -flow.paid_out));
         add(
             labels::method_label(flow.method, locale),
-            &[received, paid_back, (texts.takings, received.1 + paid_back.1)],
+            &[received, paid_back, (month.net_receipts, received.1 + paid_back.1)],
         );
     }
     for (name, balance) in [

@@ -1,4 +1,4 @@
-//! `/api/v1/blocks`: blocks or releases the same places at several showtimes.
+//! `/api/v1/blocks`: blocks or releases the same places at one or several showtimes.
 
 use axum::extract::State as AxumState;
 use booking::catalogue::blocks::bulk::BlockTemplate;
@@ -130,7 +130,7 @@ fn effects(app: &App, command: &ChangeBlocks, is_preview: bool) -> EffectsJson {
     EffectsJson { showtimes: showtimes.collect() }
 }
 
-#[utoipa::path(post, path = "/api/v1/blocks", tag = "Seating", summary = "Block or release seats of several showtimes",
+#[utoipa::path(post, path = "/api/v1/blocks", tag = "Seating", summary = "Block or release seats",
     description = "Places that are held or sold at a showtime are skipped there, and listed. Up to 200,000 seats over \
         all showtimes.", params(("preview" = Option<bool>, Query, description = "Return the result without changing anything")),
     request_body = BulkBlockBody, responses((status = 200, description = "The result for each showtime", body = EffectsJson)))]

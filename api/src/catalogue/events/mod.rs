@@ -124,7 +124,8 @@ pub(crate) struct EventBody {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     resale: bool,
     /// Whether a returned place is sold only for what its seller gets back, or at the full price if that is lower.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    /// True by default.
+    #[serde(default = "protects_resale_price")]
     resale_same_price: bool,
     /// Questions for buyers, in this order. Orders keep the questions they were placed with.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -373,4 +374,8 @@ pub(crate) async fn delete(
     let organization = request.caller.authorized()?.organization;
     request.no_body()?;
     Ok(app.commit(&request, organization, DeleteEvent { organization, id }).await?.no_content())
+}
+
+const fn protects_resale_price() -> bool {
+    true
 }

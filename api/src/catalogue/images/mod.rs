@@ -253,7 +253,7 @@ pub(crate) async fn create(
     let written = app.commit(&request, organization, command).await?;
     let image = &written.reply;
     let palette = palette::store_palette(&app, &request, image, processed.background).await?;
-    written.created(&view(image, palette.as_ref()))
+    written.created(&view(image, Some(&palette)))
 }
 
 #[utoipa::path(get, path = "/api/v1/images", tag = "Catalogue", summary = "List your organization's images",

@@ -75,27 +75,22 @@ const fn new_palette(colors: Background, focus: Focus) -> ImageStyle {
     ImageStyle { background: colors.light, dark_background: colors.dark, focus }
 }
 
-/// Stores the palette of an uploaded picture. On a retry, returns the stored one. `None` if some nodes do not support
-/// palettes yet.
+/// Stores the palette of an uploaded picture. On a retry, returns the stored one.
 pub(super) async fn store_palette(
     app: &App,
     request: &WriteRequest,
     image: &Image,
     colors: Background,
-) -> Result<Option<ImageStyle>, Problem> {
+) -> Result<ImageStyle, Problem> {
     app.cluster.linearizable().await?;
     if let Some(stored) = app.cluster.state().image_style(image.id) {
-        return Ok(Some(*stored));
+        return Ok(*stored);
     }
     let (organization, palette) = (image.organization, new_palette(colors, Focus::default()));
     let command = SetImageStyle { organization, id: image.id, style: palette };
-    let result = match app.cluster.propose(organization, request.command_request(idempotency::minted(), command)).await
-    {
-        Err(raft::Error::UpgradeInProgress) => return Ok(None),
-        result => result?,
-    };
+    let result = app.cluster.propose(organization, request.command_request(idempotency::minted(), command)).await?;
     result.outcome.map_err(|rejection| Problem::rejected(&rejection, None))?;
-    Ok(Some(palette))
+    Ok(palette)
 }
 
 #[derive(Debug, Serialize, Deserialize, ToSchema)]

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State as AxumState;
 use booking::catalogue::plans::Plan;
+use booking::catalogue::prices::vat;
 use booking::catalogue::{OrphanRule, Showtime, ShowtimeDetails, ShowtimeState};
 use booking::command::{CreateShowtime, DeleteShowtime, UpdateShowtime};
 use booking::ids::{EventId, OrganizationId, PlanId, ShowtimeId, VenueId};
@@ -236,7 +237,7 @@ impl ShowtimeBody {
             orphan_rule_until_percent: d.orphan_rule_until_percent,
             price_tiers: prices::tiers(d, &prices::visible_to(is_staff)),
             fees: Some(prices::fees(&d.prices.fees, Some(d.currency))),
-            taxes: Some(prices::taxes(state, &d.prices.taxes)),
+            taxes: Some(prices::taxes(&d.prices.taxes)),
             state: ShowtimeStateJson::from_state(d.state),
             reason: d.reason.clone(),
         }
@@ -274,7 +275,7 @@ impl ShowtimeBody {
     ) -> Result<ShowtimeDetails, Problem> {
         if let Some(defaults) = state.organization(organization).and_then(|own| own.price_defaults.as_deref()) {
             self.fees.get_or_insert_with(|| prices::fees(&defaults.fees, defaults.currency));
-            self.taxes.get_or_insert_with(|| prices::taxes(state, &defaults.taxes));
+            self.taxes.get_or_insert_with(|| prices::taxes(&defaults.taxes));
         }
         let details = self.into_details(state, resolved.plan, resolved.zone.as_deref())?;
         prices::check_tax_kinds(&details.prices.taxes)?;
@@ -288,7 +289,7 @@ impl ShowtimeBody {
         };
         let mut details = self.into_details(state, plan, Some(&current.zone))?;
         // Storing the kinds of unchanged taxes would make any edit count as a change of prices.
-        if details.prices.taxes == prices::with_tax_kinds(state, &current.prices.taxes) {
+        if details.prices.taxes == vat::with_kinds(&current.prices.taxes) {
             Arc::make_mut(&mut details.prices).taxes.clone_from(&current.prices.taxes);
         } else {
             prices::check_tax_kinds(&details.prices.taxes)?;

@@ -5,11 +5,13 @@
 //! time too. For a time that occurs twice the first is used. The response lists all of these.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use axum::extract::State as AxumState;
+use booking::catalogue::Showtime;
 use booking::command::{CreateShowtimes, ShowtimeTimes};
-use booking::ids::{EventId, ShowtimeId};
-use booking::limits;
+use booking::ids::{EventId, OrganizationId, ShowtimeId, VenueId};
+use booking::{State, limits};
 use documents::time::{format_local, timestamp};
 use jiff::civil::{Date, DateTime, Time as WallTime, Weekday};
 use jiff::tz::{AmbiguousOffset, TimeZone};
@@ -97,6 +99,10 @@ pub struct SeriesBody {
     #[serde(default)]
     #[schema(maximum = 100_000)]
     sales_end_minutes_before: Option<u32>,
+    /// Also create showtimes at times when the event has one at this venue already, such as in a second hall. Without
+    /// this, they are refused with the reason `showtime-exists`.
+    #[serde(default)]
+    allow_duplicates: bool,
 }
 
 #[derive(Debug, Deserialize)]
@@ -263,6 +269,21 @@ fn resolve_starts(
     Ok((starts, adjusted))
 }
 
+/// A showtime whose seats one of these would sell a second time.
+fn duplicate_of<'s>(
+    state: &'s State,
+    organization: OrganizationId,
+    event: EventId,
+    venue: Option<VenueId>,
+    times: &[ShowtimeTimes],
+) -> Option<&'s Arc<Showtime>> {
+    let starts: BTreeSet<u64> = times.iter().map(|one| one.starts_at_ms).collect();
+    state.showtimes_of(event).find(|one| {
+        let is_same = starts.contains(&one.details.starts_at_ms) && super::venue(state, one) == venue;
+        is_same && one.organization == organization && !one.is_called_off()
+    })
+}
+
 /// Parses the showtimes' common fields as strictly as a showtime's body. They must not include times, which the series
 /// sets.
 fn parse_common_fields(fields: &Map<String, Value>) -> Result<ShowtimeBody, Problem> {
@@ -343,7 +364,7 @@ pub(crate) async fn create(
         warnings,
     };
     if query.preview {
-        let find_owned = |s: &booking::State| s.event(event).filter(|e| e.organization == organization).map(|_| ());
+        let find_owned = |s: &State| s.event(event).filter(|e| e.organization == organization).map(|_| ());
         app.must_find(find_owned).await?;
         if let Some(plan) = &resolved.to_create {
             app.must_find(|s| s.venue(plan.venue).filter(|v| v.organization == organization).map(|_| ())).await?;
@@ -351,6 +372,18 @@ pub(crate) async fn create(
             app.must_find(|s| s.plan(resolved.plan).filter(|p| p.organization == organization).map(|_| ())).await?;
         }
         return ApiResponse::ok(&to_json(None));
+    }
+    if !body.allow_duplicates {
+        let venue = resolved.content.as_ref().map(|plan| plan.venue);
+        app.cluster.linearizable().await?;
+        let state = app.cluster.state();
+        let existing = duplicate_of(&state, organization, event, venue, &times);
+        // A retry would find the showtimes that it has created itself.
+        if let Some(existing) = existing.filter(|_| !request.is_retry(&state)) {
+            let at = format_local(existing.details.starts_at_ms, &existing.details.zone);
+            let detail = format!("the event has a showtime at {at} at this venue already");
+            return Err(Kind::Conflict.detail(detail).with_reason("showtime-exists"));
+        }
     }
     let command = CreateShowtimes {
         organization,

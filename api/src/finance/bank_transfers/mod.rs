@@ -61,20 +61,26 @@ pub(crate) struct AccountJson {
     share: u8,
 }
 
+/// The currency of the organization's account, or of a new one.
+fn account_currency(state: &State, organization: OrganizationId) -> Currency {
+    let saved = state.bank_account(organization).map(|account| account.currency);
+    saved.or_else(|| house_currency(state, organization)).unwrap_or(Currency::EUR)
+}
+
 impl AccountJson {
     /// The organization's account, or what a new one starts with.
     pub(crate) fn new(state: &State, organization: OrganizationId) -> Self {
-        let currency = house_currency(state, organization).unwrap_or(Currency::EUR);
+        let currency = account_currency(state, organization);
         Self::from_account(state.bank_account(organization).map(|account| &**account), currency)
     }
 
-    fn from_account(account: Option<&BankAccount>, default_currency: Currency) -> Self {
+    fn from_account(account: Option<&BankAccount>, currency: Currency) -> Self {
         Self {
             offered: account.is_some_and(|bank_account| bank_account.is_offered),
             holder: account.map(|bank_account| bank_account.holder.to_string()).unwrap_or_default(),
             iban: account.map(|bank_account| bank::grouped(&bank_account.iban)).unwrap_or_default(),
             bic: account.map(|bank_account| bank_account.bic.to_string()).unwrap_or_default(),
-            currency: account.map_or(default_currency, |bank_account| bank_account.currency),
+            currency,
             days: account.map_or(7, |bank_account| bank_account.days),
             grace_days: account.map_or(3, |bank_account| bank_account.grace_days),
             share: account.map_or(25, |bank_account| bank_account.share),

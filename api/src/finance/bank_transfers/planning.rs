@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use bank::{Likeness, Listing, Origin};
-use booking::command::{ImportCredits, ImportStatement, StatementCredit, StatementLine, Verdict};
+use booking::command::{ImportStatement, StatementCredit, StatementLine, Verdict};
 use booking::finance::bank_transfers::credits::{Credit, CreditState, Payer};
 use booking::finance::bank_transfers::questions::Counterpart;
 use booking::finance::bank_transfers::statements::{Doubt, Source};
@@ -12,7 +12,7 @@ use booking::finance::bank_transfers::transfers;
 use booking::finance::money::{Currency, Money};
 use booking::ids::{CreditId, OrderId, OrganizationId};
 use booking::limits::{self, DAY_MS};
-use booking::{Added, Command, State, rules_version};
+use booking::{Added, State};
 use documents::time;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -39,8 +39,8 @@ pub(super) struct Line {
 pub(super) struct LineBuilder {
     organization: OrganizationId,
     layout: u64,
-    /// The time zone of the months; `None` while some nodes cannot store what newer rules add to a line.
-    zone: Option<TimeZone>,
+    /// The time zone of the months.
+    zone: TimeZone,
     /// How often each content has occurred, so that identical transfers in one file get different ids.
     occurrences: HashMap<u128, u32>,
 }
@@ -59,7 +59,7 @@ pub(super) fn layout(description: &str, has_stable_references: bool) -> u64 {
 }
 
 impl LineBuilder {
-    pub(super) fn new(organization: OrganizationId, layout: u64, zone: Option<TimeZone>) -> Self {
+    pub(super) fn new(organization: OrganizationId, layout: u64, zone: TimeZone) -> Self {
         Self { organization, layout, zone, occurrences: HashMap::new() }
     }
 
@@ -99,10 +99,10 @@ impl LineBuilder {
             bank_reference,
             value_ms: value_date.and_then(day_ms),
             amount,
-            day_end_ms: Added(self.zone.as_ref().map(|zone| time::day_start_ms(next_day, zone).saturating_sub(1))),
-            month_ms: Added(self.zone.as_ref().map(|zone| month_bounds_ms(booked_ms, zone))),
+            day_end_ms: Added(Some(time::day_start_ms(next_day, &self.zone).saturating_sub(1))),
+            month_ms: Added(Some(month_bounds_ms(booked_ms, &self.zone))),
             doubt: Added(doubt),
-            batch_amount: Added(batch_amount.and_then(|sum| sum.try_into().ok()).filter(|_| self.zone.is_some())),
+            batch_amount: Added(batch_amount.and_then(|sum| sum.try_into().ok())),
         };
         Some(Line {
             number: line,
@@ -223,44 +223,8 @@ fn verdicts<'a>(state: &State, organization: OrganizationId, lines: &'a [Line]) 
     verdicts
 }
 
-/// One command's worth of lines.
-pub(super) enum Batch {
-    Lines(ImportStatement),
-    /// While some nodes have not been upgraded.
-    Legacy(ImportCredits),
-}
-
-impl Batch {
-    pub(super) fn ids(&self) -> Vec<CreditId> {
-        match self {
-            Self::Lines(import) => import.lines.iter().map(|line| line.credit.id).collect(),
-            Self::Legacy(import) => import.credits.iter().map(|credit| credit.id).collect(),
-        }
-    }
-
-    /// The earlier credits that the lines repeat, or may repeat.
-    pub(super) fn repeated(&self) -> impl Iterator<Item = CreditId> {
-        let lines = if let Self::Lines(import) = self { &*import.lines } else { &[] };
-        lines.iter().filter_map(|line| line.verdict.other())
-    }
-
-    pub(super) fn into_command(self) -> Command {
-        match self {
-            Self::Lines(import) => Command::ImportStatement(import),
-            Self::Legacy(import) => Command::ImportCredits(import),
-        }
-    }
-}
-
 /// The commands that import a file. They leave out what is known, so that overlapping files do not bloat the log.
-pub(super) fn plan(state: &State, organization: OrganizationId, lines: &[Line]) -> Vec<Batch> {
-    if state.meta().rules_version < rules_version::CORRECTIONS {
-        let new = lines.iter().filter(|line| state.credit(line.legacy_id).is_none());
-        let new: Vec<StatementCredit> =
-            new.map(|line| StatementCredit { id: line.legacy_id, ..line.credit.clone() }).collect();
-        let batches = new.chunks(limits::CREDITS_PER_IMPORT_MAX);
-        return batches.map(|batch| Batch::Legacy(ImportCredits { organization, credits: batch.to_vec() })).collect();
-    }
+pub(super) fn plan(state: &State, organization: OrganizationId, lines: &[Line]) -> Vec<ImportStatement> {
     let mut invoices = InvoiceMatcher::new(state, organization);
     let mut planned = Vec::new();
     for (line, verdict) in verdicts(state, organization, lines) {
@@ -281,11 +245,7 @@ pub(super) fn plan(state: &State, organization: OrganizationId, lines: &[Line]) 
     doubts::link_batches(state, organization, &mut planned);
     let counts = (state.credit_count(organization)..).step_by(limits::CREDITS_PER_IMPORT_MAX);
     let batches = planned.chunks(limits::CREDITS_PER_IMPORT_MAX).zip(counts);
-    batches
-        .map(|(lines, credit_count)| {
-            Batch::Lines(ImportStatement { organization, credit_count, lines: lines.to_vec() })
-        })
-        .collect()
+    batches.map(|(lines, credit_count)| ImportStatement { organization, credit_count, lines: lines.to_vec() }).collect()
 }
 
 /// The start and the end in `zone` of the month that has a booking day.

@@ -1,9 +1,9 @@
 //! Reads a bank's export with the organization's column mapping, and reports what was left out.
 
 use bank::{Notice, SkipCause};
+use booking::State;
 use booking::finance::bank_transfers::statements::Doubt;
 use booking::ids::OrganizationId;
-use booking::{State, rules_version};
 use documents::money::decimal_places;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -174,7 +174,7 @@ pub(super) fn read(
     file: &[u8],
     mapping: Option<bank::ColumnMapping>,
 ) -> Reading {
-    let currency = super::AccountJson::new(state, organization).currency.to_string();
+    let currency = super::account_currency(state, organization).to_string();
     let decimals = |code: &str| u8::try_from(decimal_places(code.parse().ok()?)).ok();
     let recognised = bank::read(file, &currency, decimals);
     let saved = columns_of(&recognised).and_then(|columns| state.column_mapping(organization, columns.fingerprint));
@@ -216,12 +216,11 @@ fn convert(
 ) -> (Vec<Line>, ImportJson) {
     let bank::Statement { format, credits, doubtful, accounts, days, debits, pending, unreadable, mut notices, .. } =
         statement;
-    let is_current = state.follows(rules_version::RECONCILIATION);
-    let zone = is_current.then(|| zone_of(state, organization));
+    let zone = zone_of(state, organization);
     let is_own = |iban: &String| {
         state.bank_account(organization).is_none_or(|account| bank::may_be_account(&account.iban, iban))
     };
-    let has_own_days = is_current && (accounts.is_empty() || accounts.iter().any(is_own));
+    let has_own_days = accounts.is_empty() || accounts.iter().any(is_own);
     notices.sort_by_key(|notice| matches!(notice, Notice::SkippedLine { .. }));
     let others = accounts.iter().filter(|iban| !is_own(iban));
     let is_far = |day_ms: u64| day_ms.abs_diff(state.now_ms()) > LIKELY_DATES_MS;
@@ -234,8 +233,7 @@ fn convert(
         .chain(notices.iter().map(WarningJson::from))
         .take(LISTED_WARNINGS_MAX)
         .collect();
-    let doubtful =
-        doubtful.into_iter().filter(|_| is_current).map(|(doubt, credit)| (credit, Some(stored_doubt(doubt))));
+    let doubtful = doubtful.into_iter().map(|(doubt, credit)| (credit, Some(stored_doubt(doubt))));
     let mut credits: Vec<_> = credits.into_iter().map(|credit| (credit, None)).chain(doubtful).collect();
     // Oldest first, so that if two late transfers compete for the same seats, the earlier one wins.
     credits.sort_by_key(|(credit, _)| credit.booked);

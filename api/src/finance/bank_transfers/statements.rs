@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use axum::extract::State as AxumState;
 use booking::State;
-use booking::command::RecordStatementEnd;
 use booking::command::rejection::Conflict;
+use booking::command::{ImportStatement, RecordStatementEnd};
 use booking::finance::bank_transfers::credits::{Credit, CreditState, CreditStatus};
 use booking::ids::{CreditId, OrganizationId};
 use documents::time;
@@ -18,7 +18,7 @@ use utoipa::ToSchema;
 use super::columns::{self, ColumnsJson};
 use super::credits::{self, OrderNameJson};
 use super::doubts::DoubtJson;
-use super::planning::{Batch, Line, plan};
+use super::planning::{Line, plan};
 use super::reading::{ImportJson, Reading, read};
 use super::suggestions::{self, SuggestionJson};
 use crate::app::App;
@@ -58,11 +58,11 @@ struct Imported {
 
 impl Imported {
     /// Adds a batch that was planned on `state`.
-    fn add(&mut self, state: &State, batch: &Batch) {
+    fn add(&mut self, state: &State, batch: &ImportStatement) {
         let is_unmatched =
             |id: &CreditId| state.credit(*id).is_some_and(|credit| credit.state == CreditState::Unmatched);
-        self.ids.extend(batch.ids());
-        self.relisted.extend(batch.repeated().filter(is_unmatched));
+        self.ids.extend(batch.lines.iter().map(|line| line.credit.id));
+        self.relisted.extend(batch.lines.iter().filter_map(|line| line.verdict.other()).filter(is_unmatched));
     }
 }
 
@@ -122,21 +122,12 @@ async fn import_lines(
         for batch in batches {
             let (mut added, key) = (Imported::default(), idempotency::minted());
             added.add(&state, &batch);
-            index = match batch {
-                Batch::Lines(command) => {
-                    let result = app.cluster.propose(organization, request.command_request(key, command)).await?;
-                    if result.outcome == Err(Conflict::CreditsChanged.into()) && attempts < ATTEMPTS_MAX {
-                        continue 'attempt;
-                    }
-                    result.accepted()?;
-                    result.index
-                }
-                Batch::Legacy(command) => {
-                    let result = app.cluster.propose(organization, request.command_request(key, command)).await?;
-                    result.reply()?;
-                    result.index
-                }
-            };
+            let result = app.cluster.propose(organization, request.command_request(key, batch)).await?;
+            if result.outcome == Err(Conflict::CreditsChanged.into()) && attempts < ATTEMPTS_MAX {
+                continue 'attempt;
+            }
+            result.accepted()?;
+            index = result.index;
             imported.ids.extend(added.ids);
             imported.relisted.extend(added.relisted);
         }
@@ -270,7 +261,7 @@ pub(crate) async fn preview(
         for batch in &batches {
             imported.add(&state, batch);
         }
-        let after = state.after_imports(index, now_ms, batches.into_iter().map(Batch::into_command));
+        let after = state.after_imports(index, now_ms, batches.into_iter().map(booking::Command::ImportStatement));
         let after = after.map_err(|rejection| Problem::rejected(&rejection, None))?;
         count(&mut summary, &after, &lines, &imported);
         Ok(PreviewJson {

@@ -106,6 +106,11 @@ pub(crate) fn zone_name(state: &State, organization: OrganizationId) -> Option<&
     saved.or_else(closed).or_else(first).or_else(venue)
 }
 
+/// The name of the time zone that a query asks for, or else of the organization's.
+pub(crate) fn zone_or_own(state: &State, organization: OrganizationId, asked: Option<&str>) -> String {
+    asked.or_else(|| zone_name(state, organization)).unwrap_or("UTC").to_owned()
+}
+
 /// The time zone in which an organization counts days.
 pub(crate) fn zone_of(state: &State, organization: OrganizationId) -> TimeZone {
     time::real_time_zone(&settings_of(state, organization).zone).unwrap_or(TimeZone::UTC)

@@ -24,8 +24,7 @@ pub struct Period {
 
 impl Period {
     /// Parses the first and last day (inclusive) from a query. Either may be absent.
-    pub fn parse(from: Option<&str>, until: Option<&str>, zone_name: Option<&str>) -> Result<Self, Problem> {
-        let zone_name = zone_name.unwrap_or("UTC");
+    pub fn parse(from: Option<&str>, until: Option<&str>, zone_name: &str) -> Result<Self, Problem> {
         let zone = zone_in_query(zone_name)?;
         let from = from.map(|text| date_in_query("from", text)).transpose()?;
         let until = until.map(|text| date_in_query("until", text)).transpose()?;

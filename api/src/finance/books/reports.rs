@@ -13,6 +13,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::accounting::zone_or_own;
 use super::period::{Period, ledger_at};
 use super::tables::{self, JournalExport};
 use super::tills::FlowJson;
@@ -69,14 +70,6 @@ enum Basis {
     Played,
 }
 
-/// Not a `bool`, whose parse error does not say what is expected.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Split {
-    True,
-    False,
-}
-
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 struct ReportQuery {
@@ -85,7 +78,6 @@ struct ReportQuery {
     until: Option<String>,
     time_zone: Option<String>,
     basis: Option<Basis>,
-    split: Option<Split>,
     event: Option<EventId>,
     showtime: Option<ShowtimeId>,
     index: Option<u64>,
@@ -320,8 +312,9 @@ fn sorted_rows(
 }
 
 impl ReportQuery {
-    fn period(&self) -> Result<Period, Problem> {
-        Period::parse(self.from.as_deref(), self.until.as_deref(), self.time_zone.as_deref())
+    fn period(&self, state: &State, organization: OrganizationId) -> Result<Period, Problem> {
+        let zone = zone_or_own(state, organization, self.time_zone.as_deref());
+        Period::parse(self.from.as_deref(), self.until.as_deref(), &zone)
     }
 
     /// A name such as `report-2026-12-01-to-2026-12-31-824`. The days must have been validated.
@@ -356,9 +349,7 @@ impl ReportQuery {
             })
         };
         let is_filtered = is_played || self.event.is_some() || self.showtime.is_some();
-        let is_split =
-            self.split.map_or(self.format.is_some_and(|format| format != Format::Json), |split| split == Split::True);
-        let group_by = if is_split && matches!(by, ByJson::Method) { GroupBy::Tender } else { by.into() };
+        let group_by = if matches!(by, ByJson::Method) { GroupBy::Tender } else { by.into() };
         let report_query = ReportSpec {
             organization,
             index,
@@ -380,12 +371,11 @@ impl ReportQuery {
 
 #[utoipa::path(get, path = "/api/v1/reports", tag = "Desk and books", summary = "Get a report of sales and refunds",
     description = "Sums of the ledger. Ask again with the `index` of a report to get the same amounts, on any node.",
-    params(("by" = Option<ByJson>, Query, description = "What to group by"),
+    params(("by" = Option<ByJson>, Query, description = "What to group by. With `method`, an order is divided among its ways to pay"),
         ("from" = Option<String>, Query, format = Date, description = "First day"),
         ("until" = Option<String>, Query, format = Date, description = "Last day"),
-        ("time_zone" = Option<String>, Query, description = "IANA name; UTC by default"),
+        ("time_zone" = Option<String>, Query, description = "IANA name; by default the house's"),
         ("basis" = Option<String>, Query, description = "The days on which tickets were `sold` (the default), or shows `played`"),
-        ("split" = Option<bool>, Query, description = "With `by=method`: divide an order among its payment methods instead of putting it under `mixed`. The default for `csv` and `xlsx`"),
         ("event" = Option<String>, Query, description = "Only for this event"),
         ("showtime" = Option<String>, Query, description = "Only for this showtime"),
         ("index" = Option<u64>, Query, description = "As it was at this log index"),
@@ -395,9 +385,10 @@ impl ReportQuery {
         (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
     let (organization, query) = (request.caller.authorized()?.organization, request.query::<ReportQuery>()?);
-    let (period, locale) = (query.period()?, locale_in_query(query.language.as_deref())?);
+    let locale = locale_in_query(query.language.as_deref())?;
     app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (state, index) = ledger_at(&app, query.index)?;
+    let period = query.period(&state, organization)?;
     let write = move || {
         let report = query.report(&state, organization, index, &period, locale);
         match query.format.unwrap_or(Format::Json) {
@@ -414,7 +405,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
     description = "Every posting as debit and credit lines, for an accountant. CSV is streamed and has no limit; Excel has up to 250,000 lines.",
     params(("from" = Option<String>, Query, format = Date, description = "First day"),
         ("until" = Option<String>, Query, format = Date, description = "Last day"),
-        ("time_zone" = Option<String>, Query, description = "IANA name; UTC by default"),
+        ("time_zone" = Option<String>, Query, description = "IANA name; by default the house's"),
         ("index" = Option<u64>, Query, description = "As it was at this log index"),
         ("format" = Option<String>, Query, description = "`csv` or `xlsx`"),
         ("language" = Option<String>, Query, description = "`en`, `de`, `fr` or `tr`")),
@@ -423,20 +414,16 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -
 pub(crate) async fn journal(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<Response, Problem> {
     let (organization, query) = (request.caller.authorized()?.organization, request.query::<ReportQuery>()?);
     let format = query.format.unwrap_or(Format::Csv);
-    if query.by.is_some()
-        || query.split.is_some()
-        || query.basis.is_some()
-        || query.event.is_some()
-        || query.showtime.is_some()
-    {
+    if query.by.is_some() || query.basis.is_some() || query.event.is_some() || query.showtime.is_some() {
         return Err(Problem::malformed("query", "", "the journal can be narrowed by date only"));
     }
     if format == Format::Json {
         return Err(Problem::malformed("query", "format", "expected csv or xlsx"));
     }
-    let (period, locale) = (query.period()?, locale_in_query(query.language.as_deref())?);
+    let locale = locale_in_query(query.language.as_deref())?;
     app.read(query.consistency.unwrap_or(Consistency::Linearizable)).await?;
     let (state, index) = ledger_at(&app, query.index)?;
+    let period = query.period(&state, organization)?;
     let name = query.file_name("journal", index);
     let export = JournalExport { state, organization, index, period, locale };
     if format == Format::Csv {

@@ -32,7 +32,8 @@ pub(crate) struct TillBody {
     #[schema(value_type = String, pattern = "^[A-Z]{3}$")]
     currency: Currency,
     float: i64,
-    /// Cash is rounded to multiples of this, in minor units. Defaults to the currency's usual cash rounding.
+    /// Cash is rounded to multiples of this, in minor units. By default as in the last till with this currency, or
+    /// else as is usual for it.
     cash_step: Option<i64>,
 }
 
@@ -64,11 +65,10 @@ pub(crate) struct ClosingBody {
     /// Required if the counted cash differs from the expected cash.
     #[serde(default)]
     reason: String,
-    /// Why `terminal` differs from the card payments. The difference is posted with or without a reason.
+    /// Required if `terminal` differs from the card payments.
     card_reason: Option<String>,
-    /// The cash that stays in the till as the next float.
-    #[serde(default)]
-    stays: i64,
+    /// The cash that stays in the till as the next float. By default as much as it was opened with.
+    stays: Option<i64>,
 }
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -251,7 +251,10 @@ pub(crate) async fn open(AxumState(app): AxumState<App>, request: WriteRequest) 
     let organization = request.caller.authorized()?.organization;
     let TillBody { desk, currency, float, cash_step: step } = request.json()?;
     let (desk, float) = (tidy(&desk).into(), Money { amount: float, currency });
-    let cash_step = step.unwrap_or_else(|| cash_step(currency));
+    let last_step = |state: &State| {
+        state.closed_tills(organization, u32::MAX).find(|till| till.currency == currency).map(|till| till.cash_step)
+    };
+    let cash_step = step.or_else(|| last_step(&app.cluster.state())).unwrap_or_else(|| cash_step(currency));
     let open = OpenTill { id: app.mint(TillId::mint), organization, desk, float, cash_step };
     let written = app.write(&request, organization, open).await?;
     let till = till_json(&app.cluster.state(), &written.reply);
@@ -286,8 +289,11 @@ pub(crate) async fn close(
     must_be_own(&app, &request.caller, till).await?;
     let ClosingBody { counted, expected, terminal, reason, card_reason, stays } = request.json()?;
     let (reason, card_reason) = (tidy(&reason).into(), Added(card_reason.map(|reason| tidy(&reason).into())));
-    let counted = counted.into_iter().map(|CountedJson { value, count }| DenominationCount { value, count }).collect();
-    let close = CloseTill { organization, till, counted, expected, terminal, reason, card_reason, next_float: stays };
+    let counted: Vec<_> =
+        counted.into_iter().map(|CountedJson { value, count }| DenominationCount { value, count }).collect();
+    let float = app.find(|state| Some(state.till(till)?.float)).await?.unwrap_or(0);
+    let next_float = stays.unwrap_or_else(|| float.min(DenominationCount::total(&counted)));
+    let close = CloseTill { organization, till, counted, expected, terminal, reason, card_reason, next_float };
     let written = app.write(&request, organization, close).await?;
     let till = till_json(&app.cluster.state(), &written.reply);
     written.ok(&till)

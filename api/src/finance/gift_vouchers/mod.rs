@@ -1,5 +1,4 @@
-//! `/api/v1/gift-vouchers`: selling gift vouchers and looking them up. Spending one is part of paying for an order, as
-//! a tender.
+//! `/api/v1/gift-vouchers`: looking gift vouchers up. One is sold as a line of an order, and spent as a tender.
 //!
 //! - `shop`, `withdrawal`: buying one online, and withdrawing from that purchase
 //! - `gift_changes`: blocking, replacing and voiding them
@@ -10,23 +9,21 @@ pub(crate) mod withdrawal;
 
 use axum::extract::State as AxumState;
 use booking::State;
-use booking::command::{NewGift, SellGift};
+use booking::command::NewGift;
 use booking::finance::books::ledger::{Posting, PostingKind};
 use booking::finance::gift_vouchers::Gift;
-use booking::finance::money::{Currency, Money};
+use booking::finance::money::Currency;
 use booking::ids::{CustomerId, GiftId, OrderId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::books::authorize_list;
-use super::books::tenders::{TenderBody, tendering};
 use super::gift_vouchers::gift_changes::{StateJson, StepJson, VoidingJson};
 use crate::app::App;
 use crate::http::pagination::{Page, page};
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, Id, ReadRequest};
 use crate::http::response::ApiResponse;
-use crate::http::write_request::WriteRequest;
 use crate::json::names;
 use crate::json::time::Time;
 use crate::selling::promo_codes;
@@ -35,20 +32,6 @@ use crate::selling::promo_codes;
 pub(crate) const USES_MAX: usize = 200;
 /// The kind of use by which a replacement takes the balance over.
 pub(crate) const MOVED: &str = "moved";
-
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct GiftVoucherBody {
-    amount: i64,
-    #[schema(value_type = String, pattern = "^[A-Z]{3}$")]
-    currency: Currency,
-    /// How the voucher is paid for: cash, card, transfer or at another register.
-    tenders: Vec<TenderBody>,
-    /// The code, if it is already printed on a card; random by default.
-    code: Option<String>,
-    #[serde(default)]
-    note: String,
-}
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = GiftVoucher)]
@@ -166,18 +149,6 @@ pub(crate) fn new_gift(app: &App, typed: Option<&str>) -> NewGift {
     // A code cannot contain spaces, but the groups on a printed card are often separated by them.
     let typed = typed.map(|typed| names::normalize_code(typed).replace(' ', "-").into());
     NewGift { id: app.mint(GiftId::mint), code: typed.unwrap_or_else(|| promo_codes::random_code("")) }
-}
-
-#[utoipa::path(post, path = "/api/v1/gift-vouchers", tag = "Desk and books", summary = "Sell a gift voucher",
-    request_body = GiftVoucherBody, responses((status = 201, description = "The voucher", body = GiftJson)))]
-pub(crate) async fn create(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
-    let organization = request.caller.authorized()?.organization;
-    let GiftVoucherBody { amount, currency, tenders, code, note } = request.json()?;
-    let (gift, tendering) = (new_gift(&app, code.as_deref()), tendering(tenders, Some(currency)));
-    let sell =
-        SellGift { organization, gift, value: Money { amount, currency }, note: note.into(), payment: tendering };
-    let written = app.commit(&request, organization, sell).await?;
-    written.created(&gift_json(&written.reply, 0))
 }
 
 #[derive(Debug, Deserialize)]

@@ -18,7 +18,6 @@ use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
 use crate::identity::accounts::confirmation;
-use crate::identity::accounts::secret_request;
 use crate::json::time::Time;
 
 /// The maximum length of a key or a webhook secret.
@@ -231,7 +230,7 @@ pub(crate) async fn save_keys(AxumState(app): AxumState<App>, request: WriteRequ
     let key = key.map(|key| key_slot.seal(&app.tokens, key)).transpose()?;
     let webhook_secret = secret.map(|secret| secret_slot.seal(&app.tokens, secret)).transpose()?;
     let command = command(organization, MerchantChange::SaveKeys { mode, reference, key, webhook_secret });
-    let result = secret_request(&app, &request, command)?.propose(&app, Some(organization)).await?;
+    let result = app.propose_secret(&request, organization, command).await?;
     respond_to_change(&app, organization, &result).await
 }
 

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::finance::books::accounting::zone_or_own;
 use crate::finance::books::period::Period;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest};
@@ -161,11 +162,12 @@ struct ListJson {
         never unusual.",
     params(("from" = String, Query, format = Date, description = "First day", example = "2026-12-01"),
         ("until" = String, Query, format = Date, description = "Last day", example = "2026-12-31"),
-        ("time_zone" = Option<String>, Query, description = "IANA name; UTC by default")),
+        ("time_zone" = Option<String>, Query, description = "IANA name; by default the house's")),
     responses((status = 200, description = "The refunds", body = ListJson)))]
 pub(crate) async fn list(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let (organization, query) = (request.caller.authorized()?.organization, request.query::<UnusualQuery>()?);
-    let time_ms = Period::parse(Some(&query.from), Some(&query.until), query.time_zone.as_deref())?.time_ms;
+    let zone = zone_or_own(&app.cluster.state(), organization, query.time_zone.as_deref());
+    let time_ms = Period::parse(Some(&query.from), Some(&query.until), &zone)?.time_ms;
     // A day has 25 hours when the clocks change.
     if (time_ms.end - time_ms.start) / limits::DAY_MS > DAYS_MAX {
         return Err(Kind::RuleViolated.detail(format!("the period must have 1 to {DAYS_MAX} days")));

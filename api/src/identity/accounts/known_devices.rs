@@ -10,7 +10,7 @@ use booking::limits;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{secret_request, sessions};
+use super::sessions;
 use crate::app::App;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
@@ -78,8 +78,7 @@ pub(crate) async fn follow(AxumState(app): AxumState<App>, request: WriteRequest
         return Ok(ApiResponse::ok(&KnownJson { email: user.email.to_string() })?.into_response());
     }
     let (session, device) = sessions::new_session(&app, &request);
-    let result =
-        secret_request(&app, &request, FollowSignInLink { link, session, device })?.propose(&app, None).await?;
+    let result = app.propose_secret(&request, None, FollowSignInLink { link, session, device }).await?;
     let session = *result.reply_or(|_| gone())?;
     app.catch_up(result.index).await?;
     let email = app.cluster.state().session(session).and_then(|session| session.email.0.clone()).ok_or_else(gone)?;

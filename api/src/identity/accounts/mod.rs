@@ -7,7 +7,6 @@
 
 use axum::extract::State as AxumState;
 use axum::response::{IntoResponse, Response};
-use booking::Payload;
 use booking::command::reply::LinkOutcome;
 use booking::command::{AskLink, DeleteUser, FollowLink, SetPassword, UpdateUser};
 use booking::identity::accounts::{LinkPurpose, Role, User};
@@ -19,7 +18,7 @@ use utoipa::ToSchema;
 use crate::app::App;
 use crate::http::caller::lacks_factor;
 use crate::http::cookies;
-use crate::http::idempotency::{self, KeyedRequest};
+use crate::http::idempotency;
 use crate::http::outcome::CommandResultExt;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest};
@@ -180,7 +179,7 @@ pub(crate) async fn ask(AxumState(app): AxumState<App>, request: WriteRequest) -
     }
     let id = app.mint(LinkId::mint);
     let command = AskLink { id, email, user: user_id };
-    let result = secret_request(&app, &request, command)?.propose(&app, None).await?;
+    let result = app.propose_secret(&request, None, command).await?;
     result.accepted()?;
     Ok(ApiResponse::accepted().with_result(&result).into_response())
 }
@@ -229,10 +228,10 @@ pub(crate) async fn follow(AxumState(app): AxumState<App>, request: WriteRequest
     let user = app.mint(UserId::mint);
     let name = body.name.as_deref().map(|name| people::parse_name("/name", name)).transpose()?;
     let follow = |password| FollowLink { link, user, name: name.clone(), password };
-    let mut keyed = secret_request(&app, &request, follow(password))?;
+    let mut keyed = request.command_request(request.secret_idempotency(&app)?, follow(password));
     // Always record the origin: the caller may be anonymous now, but a member once the link is followed.
-    keyed.request.origin = Some(Box::new(request.origin()));
-    let mut result = keyed.propose(&app, None).await?;
+    keyed.origin = Some(Box::new(request.origin()));
+    let mut result = app.cluster.propose(None, keyed).await?;
     let to_problem = |rejection: &booking::Rejection| {
         let is_gone = matches!(rejection, booking::Rejection::NotFound(booking::Resource::Link));
         if is_gone { gone() } else { Problem::rejected(rejection, None) }
@@ -258,16 +257,6 @@ pub(crate) async fn follow(AxumState(app): AxumState<App>, request: WriteRequest
         sessions::start_session(&app, &request, &found, None, &mut response).await?;
     }
     Ok(response)
-}
-
-/// Builds a request with an idempotency key for a body that contains a secret. The body goes through an HMAC first, so
-/// that the fingerprint in the log reveals nothing about the secret.
-pub(crate) fn secret_request<C: Payload>(
-    app: &App,
-    request: &WriteRequest,
-    command: C,
-) -> Result<KeyedRequest<C::Reply>, Problem> {
-    request.keyed_request(app, command, |body| request.idempotency_for(&app.tokens.hash_request(body)))
 }
 
 #[utoipa::path(get, path = "/api/v1/account", tag = "Accounts", summary = "Get your account",
@@ -334,7 +323,7 @@ pub(crate) async fn password(AxumState(app): AxumState<App>, request: WriteReque
         is_rehash: false,
         session,
     };
-    let result = secret_request(&app, &request, command)?.propose(&app, None).await?;
+    let result = app.propose_secret(&request, None, command).await?;
     updated_account_response(&app, &result, signed_in.user.id).await
 }
 
@@ -342,6 +331,10 @@ pub(crate) async fn password(AxumState(app): AxumState<App>, request: WriteReque
 #[serde(deny_unknown_fields)]
 pub(crate) struct DeleteBody {
     password: String,
+    /// Confirms that memberships and subscriptions end without a refund. Without this, an account that has one is
+    /// refused with the reason `contract-running`.
+    #[serde(default)]
+    end_contracts: bool,
 }
 
 #[utoipa::path(post, path = "/api/v1/account/delete", tag = "Accounts", summary = "Delete your account",
@@ -352,8 +345,13 @@ pub(crate) async fn delete(AxumState(app): AxumState<App>, request: WriteRequest
     let signed_in = request.caller.must_be_signed_in()?.clone();
     let body: DeleteBody = request.json()?;
     passwords::reauthenticate(&app, &request, signed_in.user.id, "this", body.password).await?;
+    app.cluster.linearizable().await?;
+    if !body.end_contracts && app.cluster.state().deleting_ends_contract(&signed_in.user) {
+        let detail = "a membership or subscription would end without a refund: confirm that with end_contracts";
+        return Err(Kind::Conflict.detail(detail).with_reason("contract-running"));
+    }
     let delete = || DeleteUser { user: signed_in.user.id };
-    let mut result = secret_request(&app, &request, delete())?.propose(&app, None).await?;
+    let mut result = app.propose_secret(&request, None, delete()).await?;
     // Removing the personal data from many orders takes several commands, each of which handles one batch.
     while let Ok(Some(_)) = &result.outcome {
         result = app.cluster.propose(None, request.command_request(idempotency::minted(), delete())).await?;

@@ -24,7 +24,7 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 
-use super::{AccountJson, account_json, passwords, second_factor, secret_request, sessions, updated_account_response};
+use super::{AccountJson, account_json, passwords, second_factor, sessions, updated_account_response};
 use crate::app::{App, random_u128};
 use crate::http::middleware::cors::is_own_origin;
 use crate::http::problem::{Kind, Problem};
@@ -313,7 +313,7 @@ pub(crate) async fn add(AxumState(app): AxumState<App>, request: WriteRequest) -
         sign_count: parsed.sign_count,
         proof,
     };
-    let result = secret_request(&app, &request, command)?.propose(&app, None).await?;
+    let result = app.propose_secret(&request, None, command).await?;
     updated_account_response(&app, &result, user).await
 }
 

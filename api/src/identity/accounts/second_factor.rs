@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 use utoipa::ToSchema;
 
-use super::{AccountJson, passwords, secret_request, updated_account_response};
+use super::{AccountJson, passwords, updated_account_response};
 use crate::app::{App, random_u128};
 use crate::catalogue::programme::base_url;
 use crate::http::idempotency;
@@ -201,7 +201,7 @@ pub(crate) async fn take(AxumState(app): AxumState<App>, request: WriteRequest) 
             .detail("this is not the current code from the app: check that your phone's clock is right"));
     };
     let command = SetSecondFactor { user, seed, step, session: signed_in.session };
-    let result = secret_request(&app, &request, command)?.propose(&app, None).await?;
+    let result = app.propose_secret(&request, None, command).await?;
     result.accepted()?;
     let codes = (0..limits::RECOVERY_CODES as u8).map(|number| recovery_code(&app.tokens, user, seed, number));
     let formatted =
@@ -225,7 +225,7 @@ pub(crate) async fn remove(AxumState(app): AxumState<App>, request: WriteRequest
     let account = app.must_find(|state| state.user(user).cloned()).await?;
     let proof = Some(verify_second_factor(&app, &request, &account, &body.code).await?);
     let command = RemoveSecondFactor { user, proof };
-    let result = secret_request(&app, &request, command)?.propose(&app, None).await?;
+    let result = app.propose_secret(&request, None, command).await?;
     updated_account_response(&app, &result, user).await
 }
 

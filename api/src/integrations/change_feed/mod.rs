@@ -14,7 +14,7 @@ use axum::extract::State as AxumState;
 use booking::ids::{ChangeEventId, OrganizationId};
 use booking::integrations::change_feed::{self, ChangeEvent, FeedPosition};
 use booking::operations::archive::{ArchiveSegment, Stream};
-use booking::{Record, RecordKey, rules_version};
+use booking::{Record, RecordKey};
 use raft::StateGuard;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
@@ -91,9 +91,6 @@ async fn authorize_feed(
 ) -> Result<OrganizationId, Problem> {
     let organization = request.caller.authorized()?.organization;
     app.read(consistency.unwrap_or(Consistency::Linearizable)).await?;
-    if app.cluster.state().meta().rules_version < rules_version::CHANGE_FEED {
-        return Err(Problem::upgrading("the change feed starts once every node of the cluster has been upgraded"));
-    }
     Ok(organization)
 }
 

@@ -9,12 +9,12 @@ use std::borrow::Cow;
 use axum::extract::State as AxumState;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use booking::State;
 use booking::command::{ChangeContact, ContactChange, Subscribe};
 use booking::identity::api_keys::Scope;
 use booking::ids::{EntryId, HoldId, OrderId, OrganizationId, ShowtimeId};
 use booking::messages::consent::SubscriptionId;
 use booking::messages::contacts::{Channel, ContactId, PushSubscription};
-use booking::{State, rules_version};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -115,10 +115,14 @@ pub(crate) fn parse_phone(
     let plan = showtime.and_then(|id| state.showtime(id)).and_then(|showtime| state.plan(showtime.details.plan));
     let country = plan.and_then(|plan| state.venue(plan.venue)).map_or("", |venue| &*venue.details.country);
     let detail = "expected a complete phone number, with its country code (such as +49) if it is from another country";
-    let (number, countries) =
-        (phone::parse(input, country).ok_or_else(|| violation(pointer, detail))?, &app.config.sms_countries);
-    if !phone::is_in_countries(&number, countries) {
-        let detail = format!("text messages are sent only to numbers that start with {}", countries.join(", "));
+    let number = phone::parse(input, country).ok_or_else(|| violation(pointer, detail))?;
+    // Buyers choose the number and the house pays, so foreign numbers have to be allowed first.
+    let is_served = match &*app.config.sms_countries {
+        [] => phone::calling_code(country).is_some_and(|code| number.starts_with(&format!("+{code}"))),
+        countries => phone::is_in_countries(&number, countries),
+    };
+    if !is_served {
+        let detail = "text messages are sent only to the countries in sms.countries, or else to that of the venue";
         return Err(violation(pointer, detail).with_reason("country-not-served"));
     }
     Ok(number)
@@ -232,26 +236,25 @@ pub(crate) async fn requested_phone(
 }
 
 /// Where an order's text messages go if the buyer's number becomes `input`: that number in international form, or an
-/// empty string if it cannot get any. `None` during an upgrade for an order without text messages, whose correction
-/// need not wait for the new rules.
+/// empty string if it cannot get any.
 pub(crate) fn corrected_phone(
     app: &App,
     request: &WriteRequest,
     id: OrderId,
     staff: Option<OrganizationId>,
     input: &str,
-) -> Result<Option<Box<str>>, Problem> {
-    let (phone, is_redirected, is_supported) = {
+) -> Result<Box<str>, Problem> {
+    let (phone, is_redirected) = {
         let state = app.cluster.state();
         let showtime = state.order(id).and_then(|order| order.parts.first()).map(|part| part.showtime);
         let phone = parse_phone(app, &state, showtime, input, "/buyer/phone").unwrap_or_default();
         let is_redirected = state.sms_phone(ContactId::Order(id)).is_some_and(|current| *current != *phone);
-        (phone, is_redirected, state.follows(rules_version::PHONE_CORRECTIONS))
+        (phone, is_redirected)
     };
     if is_redirected && !phone.is_empty() && staff.is_none() {
         request.limit_message_rate(app)?;
     }
-    Ok((is_redirected || is_supported).then_some(phone))
+    Ok(phone)
 }
 
 /// Stores an order's phone number. Repeating this has no further effect, so it does not need the client's idempotency

@@ -24,7 +24,7 @@ const SHORT_CODES: &str = "1 7 20 27 30 31 32 33 34 36 39 40 41 43 44 45 46 47 4
 const CODES_WITH_ZERO: [&str; 8] = ["39", "225", "226", "229", "241", "242", "378", "992"];
 const DIGITS: RangeInclusive<usize> = booking::limits::PHONE_DIGITS_MIN..=booking::limits::PHONE_DIGITS_MAX;
 
-fn calling_code(country: &str) -> Option<&'static str> {
+pub(super) fn calling_code(country: &str) -> Option<&'static str> {
     let code_in = |entry: &'static str| entry.strip_prefix(country).filter(|_| country.len() == 2);
     CALLING_CODES.split(' ').find_map(code_in)
 }

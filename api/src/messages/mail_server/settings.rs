@@ -7,7 +7,6 @@ use booking::command::{ChangeMailServer, MailServerChange};
 use booking::messages::contacts::Channel;
 use booking::messages::mail_server::{MailConnection, MailOauth, MailSecurity, MailServer, MailSettings};
 use booking::messages::pauses::PauseCause;
-use booking::rules_version;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -18,7 +17,6 @@ use crate::http::outcome::CommandResultExt as _;
 use crate::http::problem::{Kind, Problem};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
-use crate::identity::accounts::secret_request;
 use crate::operations::conditions::pause_remedy;
 
 /// As many as Microsoft 365 allows, and enough for ten e-mails a second from most servers.
@@ -212,9 +210,6 @@ pub(crate) async fn replace(AxumState(app): AxumState<App>, request: WriteReques
         return Err(Kind::Conflict.detail("mail.server in the node's configuration would win: remove it first"));
     }
     app.cluster.linearizable().await?;
-    if app.cluster.state().meta().rules_version < rules_version::MAIL_SERVER {
-        return Err(Problem::upgrading("a mail server can be saved once all nodes have been upgraded"));
-    }
     let (account, settings) = prepare(&app, body.server, body.secret.as_deref())?;
     match service.try_server(Some(account), None).await {
         // Limits are most likely to be set while the server complains about them.
@@ -222,7 +217,7 @@ pub(crate) async fn replace(AxumState(app): AxumState<App>, request: WriteReques
         Err(failure) => return Err(problem(failure)),
     }
     let command = ChangeMailServer(MailServerChange::Set(settings));
-    let result = secret_request(&app, &request, command)?.propose(&app, None).await?;
+    let result = app.propose_secret(&request, None, command).await?;
     result.accepted()?;
     Ok(ApiResponse::no_content().with_result(&result))
 }

@@ -57,7 +57,7 @@ impl MailSource {
 struct BacklogJson {
     /// E-mails that go out once a server takes them, unless they have become obsolete.
     waiting: u64,
-    /// E-mails that will not go out, because they have waited for two days.
+    /// E-mails that will not go out, because they have waited for two days and are not about a showtime to come.
     too_old: u64,
     /// When a server last accepted one.
     last_sent_at: Option<Time>,
@@ -87,7 +87,7 @@ async fn count_backlog(app: &App) -> BacklogJson {
             let state = app.cluster.state();
             let mut messages = state.messages_from(first);
             for message in messages.by_ref().take(CHUNK_LEN).filter(|message| message.channel() == Channel::Email) {
-                let is_late = state.is_message_late(message, now_ms);
+                let is_late = state.is_message_late(message, now_ms) && !message.kind.is_current(&state, now_ms);
                 match message.delivery {
                     DeliveryStatus::Waiting if is_late => backlog.too_old += 1,
                     DeliveryStatus::Waiting => backlog.waiting += 1,

@@ -101,7 +101,7 @@ conditions! {
         "Run `usher payments tasks --trouble`, and check the provider's status and your keys."
     MailPaused "mail_paused" URGENT Other UsherLettersPaused
         "E-mails are not being sent"
-        "Customers do not get their tickets by e-mail. They are kept for two days, and sending resumes by itself."
+        "Customers do not get their tickets by e-mail. They are kept, and sending resumes by itself."
         "Send a test e-mail under Settings › Mail server, which shows the mail server's reply."
     DiskNearlyFull "disk_nearly_full" URGENT Nodes UsherDiskNearlyFull
         "A disk is nearly full"

@@ -2,7 +2,6 @@
 
 use axum::extract::State as AxumState;
 use booking::command::{ChangeSuccession, OpenSales, SendSetAside, SuccessionChange};
-use booking::rules_version;
 use serde::Deserialize;
 
 use crate::app::App;
@@ -32,7 +31,7 @@ struct OpenQuery {
 pub(crate) async fn open_sales(AxumState(app): AxumState<App>, request: WriteRequest) -> Result<ApiResponse, Problem> {
     request.no_body()?;
     // A trial has `backup.send` turned off, and must not take over if somebody turns it on later.
-    let takes_over = app.config.backup.is_some() && app.cluster.state().follows(rules_version::LOST_SALES);
+    let takes_over = app.config.backup.is_some();
     let change = match request.query::<OpenQuery>()?.r#as {
         Some(Role::Successor) => Some(SuccessionChange::TakeOver { is_confirmed: true }),
         Some(Role::Copy) => Some(SuccessionChange::OpenAsCopy),

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use axum::extract::State as AxumState;
 use booking::command::{BackupChange, ChangeBackup};
 use booking::operations::backups::{BackupSettings, BackupTarget, Bucket};
-use booking::rules_version;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -15,7 +14,6 @@ use crate::http::outcome::CommandResultExt as _;
 use crate::http::problem::{Kind, Problem};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
-use crate::identity::accounts::secret_request;
 
 /// Five weeks, so that a mistake that is noticed at a month's end can still be undone.
 const KEEP_DAYS: u16 = 35;
@@ -128,9 +126,6 @@ async fn read_settings(
     let target = body.target.to_target()?;
     let service = app.config.backup.clone().ok_or_else(|| Kind::Conflict.detail("backup.send is off on this node"))?;
     app.cluster.linearizable().await?;
-    if app.cluster.state().meta().rules_version < rules_version::BACKUPS {
-        return Err(Problem::upgrading("the continuous backup can be set up once all nodes have been upgraded"));
-    }
     let current = app.cluster.state().backup().map(|backup| backup.settings.clone());
     let kept = current.as_ref().and_then(|current| secrets::backup_keys(&app.tokens, current)).unwrap_or_default();
     let is_same_access = current.as_ref().is_some_and(|old| access_key_id(&old.target) == access_key_id(&target));
@@ -173,7 +168,7 @@ pub(crate) async fn replace(AxumState(app): AxumState<App>, request: WriteReques
         keeps_deleted_objects,
         on_data_disk,
     };
-    let result = secret_request(&app, &request, ChangeBackup(BackupChange::Set(settings)))?.propose(&app, None).await?;
+    let result = app.propose_secret(&request, None, ChangeBackup(BackupChange::Set(settings))).await?;
     result.accepted()?;
     Ok(ApiResponse::ok(&json)?.with_result(&result))
 }

@@ -5,11 +5,11 @@
 //! `slots` lets one door serve a day of timed entry, `cards` reads season tickets, and `guests` is the guest list.
 
 use axum::extract::State as AxumState;
+use booking::Added;
 use booking::command::{ScanTicket, TransferHeldTicket, TransferTicket, UndoTransfer};
 use booking::ids::{OrganizationId, ShowtimeId, TicketId};
 use booking::selling::door::{Direction, Holder, Scanned, Verdict};
 use booking::selling::orders::{Order, Payment, TicketNumber};
-use booking::{Added, rules_version};
 use documents::showtime_view::order_showtimes;
 use raft::CommandResult;
 use serde::{Deserialize, Deserializer, Serialize, de};
@@ -345,13 +345,12 @@ async fn transferrer(
     replace_holder: bool,
 ) -> Result<(OrganizationId, Transferrer), Problem> {
     let order = app.must_find(|s| s.order_of_ticket(id).cloned()).await?;
-    let is_in_force = app.cluster.state().meta().rules_version >= rules_version::HOLDER_TRANSFERS;
     let generation = request.caller.ticket_generation(app, &order, id);
     match (orders::authorize_change(app, request, order.id).await, generation) {
         // The rules decide whether the caller still holds the ticket, so that a retry gets the original result.
-        (Err(_), Some(generation)) if is_in_force => Ok((order.organization, Transferrer::Holder(generation))),
+        (Err(_), Some(generation)) => Ok((order.organization, Transferrer::Holder(generation))),
         // A buyer who also holds the ticket is not taking it from anybody.
-        (Ok((None, _)), Some(generation)) if is_in_force && !replace_holder => {
+        (Ok((None, _)), Some(generation)) if !replace_holder => {
             Ok((order.organization, Transferrer::Holder(generation)))
         }
         (Ok((organization, tenant)), _) => Ok((tenant, Transferrer::Owner(organization))),
@@ -384,8 +383,7 @@ pub(crate) async fn transfer(
     }
     let result = match by {
         Transferrer::Owner(organization) => {
-            let is_in_force = app.cluster.state().meta().rules_version >= rules_version::UNLESS_TRANSFERRED;
-            let unless_transferred = Added((!body.replace_holder && is_in_force).then_some(()));
+            let unless_transferred = Added((!body.replace_holder).then_some(()));
             app.propose(&request, tenant, TransferTicket { organization, ticket: id, holder, unless_transferred })
                 .await?
         }
@@ -407,7 +405,7 @@ pub(crate) async fn transfer(
 #[utoipa::path(delete, path = "/api/v1/tickets/{ticket}/transfer", tag = "Holds and orders",
     summary = "Take a transferred ticket back",
     description = "For the buyer, and for staff with the scope `sell`, until the ticket has been used. It gets a new \
-        code, and the holder's code and token stop working. The holder gets an e-mail.",
+        code, and the holder's code and token stop working. A holder with an address gets an e-mail.",
     responses((status = 200, description = "The order", body = OrderJson)))]
 pub(crate) async fn undo_transfer(
     AxumState(app): AxumState<App>,

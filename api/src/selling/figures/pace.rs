@@ -79,7 +79,7 @@ fn curve(state: &State, event: EventId, index: u64, now_ms: u64) -> Option<Curve
     let run = state.run_of(event);
     let (opening, ids) = (run.first()?, run.iter().map(|showtime| showtime.id).collect::<BTreeSet<_>>());
     let (details, zone) = (&opening.details, zone_in_query(&opening.details.zone).ok()?);
-    let period = Period::parse(None, None, Some(&details.zone)).ok()?;
+    let period = Period::parse(None, None, &details.zone).ok()?;
     let days_before = |at_ms| (date_of(details.starts_at_ms, &zone) - date_of(at_ms, &zone)).get_days();
     let sections = state.report(&ReportSpec {
         organization: opening.organization,

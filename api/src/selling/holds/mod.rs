@@ -16,7 +16,7 @@ use booking::selling::holds::Hold;
 use booking::selling::inventory::Inventory;
 use booking::selling::memberships::benefits::Beneficiary;
 use booking::selling::presales::Presale;
-use booking::{Added, Rejection, Resource, limits, rules_version};
+use booking::{Added, Rejection, Resource, limits};
 use documents::showtime_view::ShowtimeView;
 use raft::CommandResult;
 use serde::de::value::MapAccessDeserializer;
@@ -344,13 +344,9 @@ pub(crate) fn hold_command(
     let id = if let HoldPermission::Proved(id) = permission { id } else { app.mint(HoldId::mint) };
     let (showtime, plan, voucher) =
         (showtime_view.showtime.id, showtime_view.plan.id, voucher_code(body.voucher.clone())?);
-    // During an upgrade, the hold is an ordinary one, so that exchanges go on.
-    let named = body.replaces.as_ref().filter(|_| app.cluster.state().follows(rules_version::TERMS));
-    let replaces = Added(named.map(|old| Replaced { order: old.order, tickets: old.tickets.clone() }.into()));
-    // An empty list must not keep a hold from being placed during an upgrade.
-    let extras =
-        body.extras.as_deref().filter(|all| !all.is_empty() || app.cluster.state().follows(rules_version::ORDER_LINES));
-    let extras = Added(extras.map(|all| WantedExtraBody::for_hold(all, showtime)).transpose()?);
+    let old = body.replaces.as_ref().map(|old| Replaced { order: old.order, tickets: old.tickets.clone() });
+    let replaces = Added(old.map(Into::into));
+    let extras = Added(body.extras.as_deref().map(|all| WantedExtraBody::for_hold(all, showtime)).transpose()?);
     let hold = PlaceHold {
         id,
         showtime,

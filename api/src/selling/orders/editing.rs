@@ -84,7 +84,7 @@ pub(crate) async fn update(
     let tidied = |text: Option<Box<str>>| text.map(|text| tidy(&text).into());
     let phone: Option<Box<str>> = tidied(buyer.phone);
     let sms_phone = match &phone {
-        Some(phone) => contacts::corrected_phone(&app, &request, id, organization, phone)?,
+        Some(phone) => Some(contacts::corrected_phone(&app, &request, id, organization, phone)?),
         None => None,
     };
     let update = UpdateOrder {

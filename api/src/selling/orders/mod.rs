@@ -203,7 +203,7 @@ async fn place_order(app: App, request: WriteRequest, body: OrderBody) -> Result
         consent: Added(body.marketing_consent),
         waiver: Added(body.waiver.map(|json| json.into_waiver().into())),
         lines: Added(lines.map(Box::new)),
-        campaign: campaign::parse(&app, body.utm_source.as_deref(), body.utm_campaign.as_deref()),
+        campaign: campaign::parse(body.utm_source.as_deref(), body.utm_campaign.as_deref()),
     };
     if let Pay::Remote { gifts, .. } = &order.pay {
         shop::limit_code_attempts(&app, &request, tenant, gifts).await?;

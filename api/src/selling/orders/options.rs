@@ -1,11 +1,11 @@
 //! `POST /api/v1/payment-options`: how holds can be paid, and what is due after gift vouchers.
 
 use axum::extract::State as AxumState;
+use booking::State;
 use booking::command::rejection::Violation;
 use booking::identity::api_keys::Scope;
 use booking::ids::{HoldId, OrderId};
 use booking::selling::orders::Quote;
-use booking::{State, rules_version};
 use documents::receipt::Receipt;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -142,8 +142,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
         request.caller.proved().into_iter().flat_map(|own| CreditJson::of_account(&state, &own.user, organization));
     let options = OptionsJson {
         credit: credit.filter(|credit| credit.balance.currency == total.currency).collect(),
-        asks_for_consent: state.follows(rules_version::CUSTOMERS)
-            && !state.customer_settings(organization).hides_consent_box,
+        asks_for_consent: !state.customer_settings(organization).hides_consent_box,
         total: total.into(),
         receipt: Receipt::for_parts(&state, total.currency, &parts)
             .ok_or_else(|| Kind::NotFound.problem())?
@@ -154,9 +153,7 @@ pub(crate) async fn read(AxumState(app): AxumState<App>, request: WriteRequest) 
         discount: discount.map(money),
         gifts: gifts.collect(),
         due: money(total.amount - tenders.iter().map(|tender| tender.amount).sum::<i64>()),
-        takes_gifts: state.meta().rules_version >= rules_version::REMOTE_PAYMENTS
-            && state.has_gifts(organization)
-            && !buys_gift,
+        takes_gifts: state.has_gifts(organization) && !buys_gift,
         transfer: state
             .transfer_deadlines(organization, total.currency, &parts, now_ms)
             .filter(|_| adds_to.is_none())

@@ -1,13 +1,11 @@
 //! Parses and validates the payment method of an order request. Whether the amount allows that method is checked in
 //! `costs`.
 
-use booking::command::{Pay, PayRest, TenderInput};
+use booking::command::{Pay, PayRest};
 use booking::finance::bank_transfers::transfers::Transfer;
-use booking::finance::books::tenders::Method;
 use booking::finance::money::Currency;
 use booking::identity::api_keys::Scope;
 use booking::ids::{HoldId, OrderId, OrganizationId, PaymentId};
-use booking::rules_version;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -105,12 +103,7 @@ pub(crate) async fn parse_payment(
                 Seller::Known(_, currency) => Some(currency),
             })
             .await?;
-        let tendering = tendering(tenders, currency);
-        // During an upgrade the box office must still be able to take cash, so fall back to the older payment type.
-        let is_cash = matches!(&*tendering.tenders, [TenderInput { method: Method::Cash, amount: None, .. }]);
-        let is_upgraded = app.cluster.state().meta().rules_version >= rules_version::BOOKS;
-        let pay = if is_cash && !is_upgraded { Pay::Cash } else { Pay::Desk(Box::new(tendering)) };
-        return Ok((pay, Some(organization)));
+        return Ok((Pay::Desk(Box::new(tendering(tenders, currency))), Some(organization)));
     }
     let organization = match seller {
         Seller::OfHold(hold) => method::seller(app, hold).await?,
@@ -120,14 +113,7 @@ pub(crate) async fn parse_payment(
     let (gifts, rest) = parse_remote_payment(app, body, organization, order)?;
     let pay = match rest {
         PayRest::Online { id, return_url, token } if gifts.is_empty() => Pay::Online { id, return_url, token },
-        PayRest::Nothing
-            if gifts.is_empty() && app.cluster.state().meta().rules_version >= rules_version::FREE_ORDERS =>
-        {
-            Pay::Free
-        }
-        PayRest::Nothing if gifts.is_empty() => {
-            Pay::Online { id: app.mint(PaymentId::mint), return_url: None, token: None }
-        }
+        PayRest::Nothing if gifts.is_empty() => Pay::Free,
         PayRest::Nothing | PayRest::Online { .. } | PayRest::Transfer => Pay::Remote { gifts, rest },
     };
     Ok((pay, request.caller.organization_with(&[Scope::Sell])))

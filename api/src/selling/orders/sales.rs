@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::app::App;
+use crate::finance::books::accounting::zone_or_own;
 use crate::http::problem::{Kind, Problem};
 use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
@@ -62,14 +63,10 @@ struct Day {
 }
 
 impl SalesQuery {
-    fn zone(&self) -> &str {
-        self.time_zone.as_deref().unwrap_or("UTC")
-    }
-
     /// The days of the period, with all counts at zero.
-    fn days(&self) -> Result<Vec<Day>, Problem> {
+    fn days(&self, zone: &str) -> Result<Vec<Day>, Problem> {
         let (from, until) = (date_in_query("from", &self.from)?, date_in_query("until", &self.until)?);
-        let zone = zone_in_query(self.zone())?;
+        let zone = zone_in_query(zone)?;
         let start_ms = |date: Date| Some(date.to_zoned(zone.clone()).ok()?.timestamp().as_millisecond());
         let day = |date: Date| {
             let span_ms = start_ms(date)?..start_ms(date.tomorrow().ok()?)?;
@@ -123,22 +120,23 @@ impl Day {
     description = "Counts valid tickets on the day they were ordered, for up to 1,100 days.",
     params(("from" = String, Query, format = Date, description = "First day", example = "2026-12-01"),
         ("until" = String, Query, format = Date, description = "Last day", example = "2026-12-31"),
-        ("time_zone" = Option<String>, Query, description = "IANA name; UTC by default"),
+        ("time_zone" = Option<String>, Query, description = "IANA name; by default the house's"),
         ("event" = Option<String>, Query, description = "Only of this event"),
         ("showtime" = Option<String>, Query, description = "Only of this showtime")),
     responses((status = 200, description = "Every day of the period", body = SalesJson)))]
 pub(crate) async fn read(AxumState(app): AxumState<App>, request: ReadRequest) -> Result<ApiResponse, Problem> {
     let organization = request.caller.authorized()?.organization;
     let query: SalesQuery = request.query()?;
-    let mut days = query.days()?;
     app.read(query.consistency.unwrap_or(Consistency::Local)).await?;
+    let time_zone = zone_or_own(&app.cluster.state(), organization, query.time_zone.as_deref());
+    let mut days = query.days(&time_zone)?;
     let span = days.first().zip(days.last()).map(|(first, last)| [first.span_ms.start, last.span_ms.end]);
     let [from_ms, until_ms] = span.unwrap_or_default().map(|at_ms| at_ms.max(0).cast_unsigned());
     let copy = app.cluster.detach();
     let index = copy.index();
     let count = move || {
         query.count_all(copy.state(), organization, &(from_ms..until_ms), &mut days);
-        SalesJson { time_zone: query.zone().to_owned(), days: days.into_iter().map(Day::view).collect() }
+        SalesJson { time_zone, days: days.into_iter().map(Day::view).collect() }
     };
     let sales = app.finance.report_pool.run(count).await?;
     Ok(ApiResponse::ok(&sales)?.at_index(index).with_body_etag())

@@ -16,7 +16,6 @@ use crate::http::problem::Problem;
 use crate::http::read_request::{Consistency, ReadRequest};
 use crate::http::response::ApiResponse;
 use crate::http::write_request::WriteRequest;
-use crate::identity::accounts::secret_request;
 use crate::json::time::Time;
 
 #[derive(Debug, Serialize, ToSchema)]
@@ -99,7 +98,7 @@ fn wallet_of(request: &WriteRequest, platform: Platform) -> Result<WalletId, Pro
 
 async fn change(app: &App, request: &WriteRequest, id: WalletId, change: WalletChange) -> Result<ApiResponse, Problem> {
     let command = ChangeWallet { id, change };
-    let result = secret_request(app, request, command)?.propose(app, Some(id.organization)).await?;
+    let result = app.propose_secret(request, id.organization, command).await?;
     result.accepted()?;
     app.catch_up(result.index).await?;
     Ok(view(app, id.organization)?.with_result(&result))

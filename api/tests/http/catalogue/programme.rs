@@ -46,6 +46,7 @@ async fn a_series_is_created_atomically_from_a_rule() {
     let headers = [("authorization", authorization.as_str()), ("idempotency-key", "season")];
     let created = node.request("POST", &path, &headers, &body).await;
     assert_eq!(starts(&created.expect(201)), expected);
+    assert_eq!(node.staff("POST", &path, &body).await.problem(409, "conflict")["reason"], "showtime-exists");
     assert_eq!(node.request("POST", &path, &headers, &body).await.body, created.body, "a repeat makes none");
     assert_eq!(listed().await, 8);
     let last = &created.json()["showtimes"][6];
@@ -64,6 +65,7 @@ async fn a_series_is_created_atomically_from_a_rule() {
 
     // At least one showtime's sale would end before it opens, so none of the series is created.
     let mut wrong = body.clone();
+    wrong["allow_duplicates"] = json!(true);
     wrong["showtime"]["on_sale_from"] = json!("2098-04-05T12:45:00Z");
     node.staff("POST", &path, &wrong).await.problem(422, "rule-violated");
     wrong["showtime"]["starts_at"] = json!("2098-04-05T12:45:00Z");
@@ -81,6 +83,9 @@ async fn a_series_is_created_atomically_from_a_rule() {
         node.with_token(theirs, "POST", &format!("{path}{query}"), &body).await.problem(404, "not-found");
     }
     node.buyer("POST", &path, &body).await.problem(401, "token-missing");
+
+    let in_second_hall = json!({"showtime": body["showtime"], "extra": body["extra"], "allow_duplicates": true});
+    node.staff("POST", &path, &in_second_hall).await.expect(201);
 }
 
 #[tokio::test]
@@ -97,7 +102,7 @@ async fn plan_migration_keeps_tickets_holds_and_blocks() {
     let order = id(&node.staff("POST", "/api/v1/orders", &order).await.expect(201));
     let another = node.buyer("POST", &fixture.holds_path(), &json!({"places": ["2-10"]})).await.expect(201);
     let blocks = format!("/api/v1/showtimes/{}/blocks", fixture.showtime);
-    node.staff("POST", &blocks, &json!({"places": ["2-9"]})).await.expect(201);
+    fixture.block(&node, json!({"places": ["2-9"]})).await;
 
     // A plan with a new row in front, in which the first seat of the old first row is renumbered.
     let mut body = plan();

@@ -254,10 +254,9 @@ async fn blocks_take_places_off_sale_and_give_them_back() {
     let fixture = Fixture::build(&node).await;
     let path = format!("/api/v1/showtimes/{}/blocks", fixture.showtime);
     let body = json!({"places": ["1-1", "1-2"], "areas": [{"area": "GA", "quantity": 50}], "reason": "cameras"});
-    node.buyer("POST", &path, &body).await.problem(401, "token-missing");
-    let block = node.staff("POST", &path, &body).await.expect(201);
+    node.buyer("POST", "/api/v1/blocks", &body).await.problem(401, "token-missing");
+    let block = fixture.block(&node, body).await;
     assert_eq!(block["places"][0], json!({"id": "1-1", "label": "Hall 1-1"}));
-    node.staff("POST", &path, &json!({"places": ["1-2"]})).await.problem(409, "seats-taken");
     node.buyer("POST", &fixture.holds_path(), &json!({"places": ["1-1"]})).await.problem(409, "seats-taken");
     let list = node.staff("GET", &path, &Value::Null).await.expect(200);
     assert_eq!(list["items"], json!([block]));
@@ -387,13 +386,4 @@ async fn a_postcode_is_saved_shown_to_search_engines_and_cleared() {
         let address = &data["@graph"][0]["location"]["address"];
         assert_eq!((&address["@type"], &address["postalCode"]), (&json!("PostalAddress"), &postcode), "{data}");
     }
-}
-
-#[tokio::test]
-async fn a_postcode_is_rejected_until_every_node_supports_it() {
-    let node = Node::start_with_rules(8, Arc::new(raft::SystemClock), |_| {}).await;
-    let venue = |postcode| json!({"name": "House", "zone": "Europe/London", "postcode": postcode});
-    let refused = node.staff("POST", "/api/v1/venues", &venue("SE1 9PX")).await.expect(409);
-    assert_eq!(refused["reason"], "upgrade-in-progress");
-    node.staff("POST", "/api/v1/venues", &venue("")).await.expect(201);
 }

@@ -67,8 +67,7 @@ async fn new_event_is_found_immediately_with_all_details() {
     // Availability is read from the current state, without reindexing.
     let hold = node.buyer("POST", &fixture.holds_path(), &json!({"areas": [{"area": "GA", "quantity": 45}]})).await;
     assert_eq!(hold.status, 422, "more than an order may have");
-    let block = format!("/api/v1/showtimes/{}/blocks", fixture.showtime);
-    node.staff("POST", &block, &json!({"areas": [{"area": "GA", "quantity": 45}]})).await.expect(201);
+    fixture.block(&node, json!({"areas": [{"area": "GA", "quantity": 45}]})).await;
     assert_eq!(search(&node, None, "places=10", "0").await["total"], 1);
     assert_eq!(search(&node, None, "places=11", "0").await["total"], 0);
 

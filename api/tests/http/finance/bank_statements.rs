@@ -1,16 +1,13 @@
 //! Bank statements over HTTP: previews, column mappings, invoice numbers, and the formats that can be uploaded.
 
 use std::io::{Cursor, Write};
-use std::sync::Arc;
 
-use raft::SystemClock;
 use serde_json::{Value, json};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
 use crate::finance::bank_credits::{Shop, camt_statement, counts, csv, entry, reference, upload};
 use crate::finance::books::TICKET_PRICE;
-use crate::support::Node;
 
 /// The given fields of each item in a list.
 fn fields(list: &Value, names: &[&str]) -> Value {
@@ -173,17 +170,6 @@ async fn a_long_statement_is_imported_in_several_commands() {
     assert_eq!(counts(&shop.preview(file.clone()).await["summary"]), format!("unmatched {count}"));
     assert_eq!(counts(&shop.import(file.clone()).await), format!("unmatched {count}"));
     assert_eq!(counts(&shop.import(file).await), format!("known {count}"));
-}
-
-#[tokio::test]
-async fn statements_are_imported_while_some_nodes_are_not_upgraded() {
-    let node = Node::start_with_rules(8, Arc::new(SystemClock), |_| {}).await;
-    let file = csv(&[("Council", "Grant", "900.00")]);
-    let previewed = upload(&node, &node.key, "/bank-statement-previews", file.clone()).await.expect(200);
-    assert_eq!(counts(&previewed["summary"]), "unmatched 1");
-    for expected in ["unmatched 1", "known 1"] {
-        assert_eq!(counts(&upload(&node, &node.key, "/bank-statements", file.clone()).await.expect(200)), expected);
-    }
 }
 
 #[tokio::test]

@@ -34,6 +34,13 @@ pub(crate) async fn file(node: &Node, path: &str) -> String {
     String::from_utf8(response.body).unwrap()
 }
 
+/// Sells a gift voucher for cash, and returns it.
+async fn sell_gift(node: &Node, gift: Value) -> Value {
+    let order = json!({ "gift": gift, "payment": { "method": "box_office", "kind": "cash" } });
+    post(node, "/orders", order).await.expect(201);
+    get(node, "/gift-vouchers").await["items"][0].take()
+}
+
 #[tokio::test]
 async fn till_totals_add_up_and_do_not_change_after_closing() {
     let node = Node::start().await;
@@ -83,6 +90,7 @@ async fn till_totals_add_up_and_do_not_change_after_closing() {
     let closed =
         post(&node, &format!("{till}/close"), json!({ "counted": counted, "reason": "Miscounted" })).await.expect(200);
     assert_eq!(json!(["number", "cash", "difference"].map(|name| &closed["closing"][name])), json!([1, 8_500, -500]));
+    assert_eq!(closed["closing"]["stays"], 8_500.min(closed["float"].as_i64().unwrap()), "the float stays");
     sell(&node, &hold(&node, &fixture, &["1-3"]).await, json!([{ "method": "cash" }])).await;
     assert_eq!(get(&node, &till).await, closed);
     assert_eq!(get(&node, "/tills?state=closed").await["items"], json!([closed]));
@@ -124,8 +132,8 @@ async fn reports_cover_days_in_a_zone_and_are_sent_in_the_morning() {
         let rows = report["sections"][0]["rows"].as_array().cloned().unwrap_or_default();
         json!(rows.iter().map(|row| json!([row["key"], row["figures"]["tickets"]])).collect::<Vec<_>>())
     };
-    assert_eq!(rows("by=day").await, json!([["2027-01-08", 3]]));
-    assert_eq!(rows("by=day&time_zone=Europe/Berlin").await, json!([["2027-01-08", 1], ["2027-01-09", 2]]));
+    assert_eq!(rows("by=day&time_zone=UTC").await, json!([["2027-01-08", 3]]));
+    assert_eq!(rows("by=day").await, json!([["2027-01-08", 1], ["2027-01-09", 2]]));
     assert_eq!(rows("by=method&from=2027-01-09&time_zone=Europe/Berlin").await, json!([["card", 2]]));
     assert_eq!(rows("by=channel&basis=played&from=2099-01-01&until=2099-01-01").await, json!([["desk", 3]]));
     assert_eq!(rows("basis=played&until=2098-12-31").await, json!([]));
@@ -168,8 +176,7 @@ async fn a_reservation_is_found_by_name_and_collected_with_a_gift_voucher_and_an
     assert_eq!(mail["subject"], "Your reservation: Play");
     assert!(mail["text"].as_str().unwrap().contains("by Thursday, 1 January 2099, 19:00"), "{mail}");
 
-    let gift = json!({ "amount": 5_000, "currency": "EUR", "tenders": [{ "method": "cash" }] });
-    let gift = post(&node, "/gift-vouchers", gift).await.expect(201);
+    let gift = sell_gift(&node, json!({ "amount": 5_000 })).await;
     let typed = format!(" {} ", gift["code"].as_str().unwrap().to_lowercase());
     let order =
         sell(&node, &held, json!([{ "method": "gift", "amount": 3_000, "reference": typed }, { "method": "invoice" }]))
@@ -234,8 +241,7 @@ async fn no_organization_sees_or_touches_the_books_of_another() {
     let fixture = Fixture::build(&node).await;
     let till = id(&post(&node, "/tills", json!({ "desk": "A", "currency": "EUR", "float": 0 })).await.expect(201));
     let cash = json!([{ "method": "cash" }]);
-    let gift = json!({ "amount": 9_000, "currency": "EUR", "tenders": cash, "code": "OURS" });
-    let gift = id(&post(&node, "/gift-vouchers", gift).await.expect(201));
+    let gift = id(&sell_gift(&node, json!({ "amount": 9_000, "code": "OURS" })).await);
     let order = id(&sell(&node, &hold(&node, &fixture, &["1-1"]).await, json!([{ "method": "invoice" }])).await);
     let seller = json!({ "name": "We", "address": "Ring 1", "tax_id": "ATU12345678" });
     let settings = json!({ "seller": seller, "prefix": "", "footer": "Exempt from VAT", "due_days": 1 });

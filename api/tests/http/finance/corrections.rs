@@ -162,8 +162,11 @@ async fn mistakes_are_corrected_with_a_reason_and_an_audit_entry() {
         assert_eq!(entries.expect(200)["items"][0]["name"], reason);
     }
 
-    // Released callers give no reason for a card difference.
-    let closing = json!({ "counted": [{ "value": 10_300, "count": 1 }], "terminal": TICKET_PRICE - 1_850 });
+    let counted = json!([{ "value": 10_300, "count": 1 }]);
+    let mut closing = json!({ "counted": counted, "terminal": TICKET_PRICE - 1_850, "stays": 0 });
+    let refused = post(&node, &format!("{till}/close"), closing.clone()).await.problem(422, "rule-violated");
+    assert_eq!(refused["reason"], "card-difference-needs-reason");
+    closing["card_reason"] = json!("Declined");
     post(&node, &format!("{till}/close"), closing).await.expect(200);
     let journal = file(&node, "/ledger").await;
     assert!(journal.contains(",18.50,") && journal.contains(",103.00,"), "{journal}");

@@ -1,9 +1,10 @@
 //! Changes to gift vouchers, receipts, a till's list of postings, and the desk without cash.
 
+use booking::finance::books::tenders::Method;
 use serde_json::{Value, json};
 
 use crate::identity::accounts::invite_member;
-use crate::support::{Fixture, Node, TestResponse, id};
+use crate::support::{Fixture, Node, TestResponse, id, money};
 
 async fn get(node: &Node, path: &str) -> Value {
     node.staff("GET", &format!("/api/v1{path}"), &Value::Null).await.expect(200)
@@ -21,8 +22,7 @@ async fn sell(node: &Node, fixture: &Fixture, place: &str, tenders: Value) -> Te
 
 /// Sells a gift voucher for 25.00 in cash, and returns its path.
 async fn sell_gift(node: &Node, code: &str) -> String {
-    let body = json!({ "amount": 2_500, "currency": "EUR", "code": code, "tenders": [{ "method": "cash" }] });
-    format!("/gift-vouchers/{}", id(&post(node, "/gift-vouchers", body).await.expect(201)))
+    format!("/gift-vouchers/{}", node.sell_gift_without_order(code, money(2_500, "EUR"), Method::Cash).await)
 }
 
 fn column(list: &Value, name: &str) -> Value {

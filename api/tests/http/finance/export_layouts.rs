@@ -1,6 +1,7 @@
 //! Scripts read the exports, so these only ever gain columns at their ends. `export_layouts.txt` pins each export's
 //! columns, and its kinds of rows for one evening's business. Excel files are written from the same tables.
 
+use booking::finance::books::tenders::Method;
 use std::collections::BTreeMap;
 
 use serde_json::json;
@@ -8,7 +9,7 @@ use serde_json::json;
 use crate::finance::books::{file, get, post};
 use crate::finance::months::{download, sell, start};
 use crate::selling::waitlist::{join_body, sell_out, waitlist_path};
-use crate::support::{Fixture, Node, id};
+use crate::support::{Fixture, Node, id, money};
 
 const SEPARATOR: &str = " | ";
 const GROUPINGS: [&str; 12] = [
@@ -44,8 +45,7 @@ async fn do_business(node: &Node, show: &str) {
     let refunded = post(node, &format!("/orders/{order}/refunds"), json!({ "reason": "Ill" })).await.expect(201);
     let payout = json!({ "refund": refunded["refunds"][0]["id"], "tenders": [{ "method": "cash" }] });
     post(node, &format!("/orders/{order}/payouts"), payout).await.expect(201);
-    let gift = json!({ "currency": "EUR", "amount": 2_140, "tenders": [{ "method": "card" }] });
-    post(node, "/gift-vouchers", gift).await.expect(201);
+    node.sell_gift_without_order("WINTER-4821-KD", money(2_140, "EUR"), Method::Card).await;
     post(node, &format!("/tills/{till}/movements"), json!({ "amount": -600, "reason": "Stamps" })).await.expect(201);
     post(node, &format!("/tills/{till}/close"), json!({ "counted": [], "reason": "Miscounted" })).await.expect(200);
 }

@@ -1,5 +1,6 @@
 //! Closing a month, its download, and the exports of the journal and of reports.
 
+use booking::finance::books::tenders::Method;
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read as _};
 use std::sync::Arc;
@@ -8,7 +9,7 @@ use raft::ManualClock;
 use serde_json::{Value, json};
 
 use crate::finance::bank_credits::{reference, upload};
-use crate::support::{Fixture, Node, TestResponse, id, showtime};
+use crate::support::{Fixture, Node, TestResponse, id, money, showtime};
 
 const HOUR_MS: u64 = 3_600_000;
 
@@ -81,8 +82,7 @@ async fn a_closed_month_and_its_download_never_change() {
     settings["datev"]["accounts"] = json!({ "card": 1_369 });
     call(&node, "PUT", "/accounting-settings", settings).await.expect(200);
     let order = sell(&node, &show, "1-1", json!([{ "method": "card", "amount": 700 }, { "method": "cash" }])).await;
-    let gift = json!({ "currency": "EUR", "amount": 2_140, "tenders": [{ "method": "card" }] });
-    call(&node, "POST", "/gift-vouchers", gift).await.expect(201);
+    node.sell_gift_without_order("WINTER-4821-KD", money(2_140, "EUR"), Method::Card).await;
     let close = async |month: &str| call(&node, "POST", &format!("/months/{month}/close"), json!({})).await;
     assert_eq!(close("2027-01").await.problem(409, "conflict")["reason"], "month-not-ready");
     assert!(download(&node, "2027-01", "en").await.contains_key("summary-2027-01-draft.csv"));
@@ -140,16 +140,16 @@ async fn exports_name_their_period_and_the_journal_streams_every_entry_once() {
     assert!(response.header("content-disposition").contains("report-2027-01-01-to-2027-01-31-"));
     let by_tax = String::from_utf8(response.body).unwrap();
     assert!(by_tax.contains("\r\n7%,EUR,1,") && by_tax.contains("\r\nClosing balance: Gift vouchers,EUR,"), "{by_tax}");
-    assert!(by_tax.contains(",2027-01-01,2027-01-31,UTC,7.00\r\n"), "{by_tax}");
+    assert!(by_tax.contains(",2027-01-01,2027-01-31,Europe/Berlin,7.00\r\n"), "{by_tax}");
     assert!(by_tax.lines().all(|line| line.split(',').count() == 18), "{by_tax}");
     let by_method = text(&node, &format!("/reports?by=method&{days}")).await;
     assert!(by_method.contains("\r\nCash,EUR,1,0,0,100.00,") && by_method.contains("\r\nCard,EUR,0,0,0,7.00,"));
-    assert_eq!(get(&node, "/reports?by=method").await.expect(200)["sections"][0]["rows"][0]["key"], "mixed");
+    assert_eq!(get(&node, "/reports?by=method").await.expect(200)["sections"][0]["rows"][0]["key"], "cash");
 
     // The clock stands still, so the chunks end between entries that have the same time.
     for _ in 0..200 {
-        let gift = json!({ "currency": "EUR", "amount": 100, "tenders": [{ "method": "card" }] });
-        call(&node, "POST", "/gift-vouchers", gift).await.expect(201);
+        let payment = json!({ "method": "box_office", "tenders": [{ "method": "card" }] });
+        call(&node, "POST", "/orders", json!({ "gift": { "amount": 100 }, "payment": payment })).await.expect(201);
     }
     let journal = text(&node, "/ledger").await;
     assert!(journal.len() > 32 * 1024, "{}", journal.len());
@@ -188,8 +188,7 @@ async fn a_month_waits_for_its_last_statement_and_counts_what_the_bank_booked_in
 async fn there_is_no_datev_file_that_datev_would_refuse() {
     let (_clock, node, ..) = start().await;
     for currency in ["JPY", "KWD"] {
-        let gift = json!({ "currency": currency, "amount": 9_090, "tenders": [{ "method": "card" }] });
-        call(&node, "POST", "/gift-vouchers", gift).await.expect(201);
+        node.sell_gift_without_order(&format!("WINTER-{currency}"), money(9_090, currency), Method::Card).await;
     }
     let files = download(&node, "2027-01", "en").await;
     assert!(files["no-DATEV-file-2027-01-draft-JPY.txt"].contains("adviser and client"));

@@ -170,11 +170,12 @@ async fn lists_come_newest_first_on_request() {
             ("/api/v1/vouchers", json!({"discount": {"basis_points": 1000}})),
             ("/api/v1/keys", json!({"name": "More", "scopes": ["read"]})),
             (&plans, plan),
-            (&blocks, json!({"places": [format!("2-{nth}")]})),
             (&fixture.holds_path(), json!({"places": [format!("1-{nth}")]})),
         ] {
             last.push((path.to_owned(), id(&node.staff("POST", path, &body).await.expect(201))));
         }
+        let block = json!({"places": [format!("2-{nth}")], "reason": format!("Camera {nth}")});
+        last.push((blocks.clone(), id(&fixture.block(node, block).await)));
     }
     let ids = async |path: &str, query: &str| lists.all_items(path, query).await.iter().map(id).collect::<Vec<_>>();
     for (path, newest) in &last {

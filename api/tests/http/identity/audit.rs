@@ -24,10 +24,9 @@ async fn owners_can_read_filter_and_export_the_audit_log() {
     let fixture = Fixture::build(&node).await;
     let organization = first_organization(&node).await;
     let owner = invite_member(&node, &node.key, &organization, "ada@example.org", "owner").await;
-    let block = json!({"places": ["1-1", "1-2"], "reason": "camera"});
+    let block = json!({"showtimes": [fixture.showtime], "places": ["1-1", "1-2"], "reason": "camera"});
     let headers = [("cookie", owner.cookie()), ("sec-fetch-site", "same-origin"), ("x-request-id", "a-request-of-ada")];
-    let blocks = format!("/api/v1/showtimes/{}/blocks", fixture.showtime);
-    node.request("POST", &blocks, &headers, &block).await.expect(201);
+    node.request("POST", "/api/v1/blocks", &headers, &block).await.expect(200);
     node.buyer("POST", &fixture.holds_path(), &json!({"best_available": {"quantity": 2}})).await.expect(201);
 
     let read = async |query: &str| {
@@ -178,29 +177,23 @@ async fn a_key_shows_its_last_use_and_prefix() {
 }
 
 #[tokio::test]
-async fn an_entry_says_what_changed_once_all_nodes_can_store_that() {
-    for rules in [9, booking::RULES_VERSION] {
-        let node = Node::start_with_rules(rules, Arc::new(raft::SystemClock), |_| ()).await;
-        let fixture = Fixture::build(&node).await;
-        let mut tiers = crate::support::showtime("")["price_tiers"].clone();
-        tiers[0]["price"]["amount"] = json!(5_000);
-        let change = json!({"starts_at": "2099-01-02T19:00:00Z", "price_tiers": tiers});
-        node.staff("PATCH", &format!("/api/v1/showtimes/{}", fixture.showtime), &change).await.expect(200);
-        let change = json!({"title": "Replay", "description": "Long."});
-        node.staff("PATCH", &format!("/api/v1/events/{}", fixture.event), &change).await.expect(200);
-        let query = "?action=showtime_changed,event_changed";
-        let page = node.staff("GET", &format!("/api/v1/audit{query}"), &Value::Null).await.expect(200);
-        let [event, showtime] = &page["items"].as_array().unwrap()[..] else { panic!("{page}") };
-        assert_eq!(showtime["performance"]["zone"], "Europe/Berlin");
-        if rules == 9 {
-            assert_eq!(showtime.get("changes"), None);
-            continue;
-        }
-        let title = json!({"field": "title", "before": {"text": "Play"}, "after": {"text": "Replay"}});
-        assert_eq!(event["changes"], json!([title, {"field": "description"}]));
-        assert_eq!(showtime["changes"][0]["after"]["time"], showtime["performance"]["starts_at"]);
-        let csv = String::from_utf8(node.staff("GET", &format!("/api/v1/audit.csv{query}"), &Value::Null).await.body)
-            .unwrap();
-        assert!(csv.contains("price (All): 45.00 EUR -> 50.00 EUR"), "{csv}");
-    }
+async fn an_entry_says_what_changed() {
+    let node = Node::start().await;
+    let fixture = Fixture::build(&node).await;
+    let mut tiers = crate::support::showtime("")["price_tiers"].clone();
+    tiers[0]["price"]["amount"] = json!(5_000);
+    let change = json!({"starts_at": "2099-01-02T19:00:00Z", "price_tiers": tiers});
+    node.staff("PATCH", &format!("/api/v1/showtimes/{}", fixture.showtime), &change).await.expect(200);
+    let change = json!({"title": "Replay", "description": "Long."});
+    node.staff("PATCH", &format!("/api/v1/events/{}", fixture.event), &change).await.expect(200);
+    let query = "?action=showtime_changed,event_changed";
+    let page = node.staff("GET", &format!("/api/v1/audit{query}"), &Value::Null).await.expect(200);
+    let [event, showtime] = &page["items"].as_array().unwrap()[..] else { panic!("{page}") };
+    assert_eq!(showtime["performance"]["zone"], "Europe/Berlin");
+    let title = json!({"field": "title", "before": {"text": "Play"}, "after": {"text": "Replay"}});
+    assert_eq!(event["changes"], json!([title, {"field": "description"}]));
+    assert_eq!(showtime["changes"][0]["after"]["time"], showtime["performance"]["starts_at"]);
+    let csv =
+        String::from_utf8(node.staff("GET", &format!("/api/v1/audit.csv{query}"), &Value::Null).await.body).unwrap();
+    assert!(csv.contains("price (All): 45.00 EUR -> 50.00 EUR"), "{csv}");
 }

@@ -15,9 +15,7 @@ async fn no_data_of_one_organization_is_visible_to_another() {
     // Create records that only the first organization's staff may see.
     let draft = id(&node.staff("POST", "/api/v1/events", &json!({"title": "Secret"})).await.expect(201));
     let venue = id(&node.staff("POST", "/api/v1/venues", &json!({"name": "Secret", "zone": "UTC"})).await.expect(201));
-    let block =
-        node.staff("POST", &format!("/api/v1/showtimes/{}/blocks", ours.showtime), &json!({"places": ["2-9"]})).await;
-    let block = id(&block.expect(201));
+    let block = id(&ours.block(&node, json!({"places": ["2-9"]})).await);
     let hold = node.buyer("POST", &ours.holds_path(), &json!({"places": ["1-1"]})).await.expect(201);
     let body = json!({"holds": [id(&hold)], "payment": {"method": "box_office", "kind": "cash"}});
     node.with_token(other_key, "POST", "/api/v1/orders", &body).await.problem(404, "not-found");
@@ -58,8 +56,8 @@ async fn no_data_of_one_organization_is_visible_to_another() {
     }
     let places = json!({"places": ["2-1"]});
     node.with_token(other_key, "PATCH", &format!("/api/v1/holds/{}", id(&second)), &places).await.expect(404);
-    let path = format!("/api/v1/showtimes/{}/blocks", ours.showtime);
-    node.with_token(other_key, "POST", &path, &places).await.problem(404, "not-found");
+    let blocking = json!({"showtimes": [ours.showtime], "places": ["2-1"]});
+    node.with_token(other_key, "POST", "/api/v1/blocks", &blocking).await.problem(404, "not-found");
     let mut showtime_body = crate::support::showtime(&ours.plan);
     let path = format!("/api/v1/events/{}/showtimes", foreign.event);
     node.with_token(other_key, "POST", &path, &showtime_body).await.problem(404, "not-found");

@@ -1,8 +1,5 @@
 //! What the box office and the accountant can do with real orders and tills.
 
-use std::sync::Arc;
-
-use raft::SystemClock;
 use serde_json::{Value, json};
 
 use crate::identity::accounts::{Browser, invite_member};
@@ -117,8 +114,9 @@ async fn an_accountant_records_and_corrects_transfers_but_handles_no_cash() {
 async fn whoever_cannot_sell_sees_only_the_end_of_a_voucher_code() {
     let office = Office::with("accountant").await;
     let code = "PRESENT-7KQ2";
-    let sale = json!({"amount": 9_000, "currency": "EUR", "code": code, "tenders": [{"method": "cash"}]});
-    let gift = id(&office.by_key("gift-vouchers", sale).await);
+    let sale = json!({"gift": {"amount": 9_000, "code": code}, "payment": {"method": "box_office", "kind": "cash"}});
+    office.by_key("orders", sale).await;
+    let gift = id(&office.node.staff("GET", "/api/v1/gift-vouchers", &Value::Null).await.expect(200)["items"][0]);
     let (order, _) = office.sell("1-1", json!({"method": "gift", "reference": code})).await;
     office.by_key(&format!("{order}/refunds"), json!({})).await;
     let paths = ["gift-vouchers", &format!("gift-vouchers/{gift}"), "orders", &order, &format!("{order}/payments")];
@@ -237,12 +235,4 @@ async fn an_owner_enters_the_password_before_a_program_gets_access() {
     let (cookie, confirmation) = (("cookie", office.member.cookie()), office.member.confirm(&office.node).await);
     office.node.request("POST", "/api/v1/keys", &[cookie], &key).await.expect(403);
     office.node.request("POST", "/api/v1/keys", &[cookie, ("x-confirmation", &confirmation)], &key).await.expect(201);
-}
-
-#[tokio::test]
-async fn the_roles_wait_until_all_nodes_know_them() {
-    let node = Node::start_with_rules(9, Arc::new(SystemClock), |_| ()).await;
-    let path = format!("/api/v1/organizations/{}/invitations", organization(&node).await);
-    let refused = node.staff("POST", &path, &json!({"email": "ben@example.org", "role": "accountant"})).await;
-    assert_eq!(refused.expect(409)["reason"], "upgrade-in-progress");
 }

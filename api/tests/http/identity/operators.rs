@@ -1,8 +1,6 @@
 //! Operators cannot be locked out, and API keys and clients end for good with the cluster secret that they came from.
 
-use std::sync::Arc;
-
-use raft::{FormerSecret, Secret, SystemClock};
+use raft::{FormerSecret, Secret};
 use serde_json::{Value, json};
 
 use crate::identity::accounts::{PASSWORD, invite_member, latest_link};
@@ -97,10 +95,6 @@ async fn an_invitation_makes_an_operator_only_if_an_operator_sent_it() {
     assert_eq!(id(&sent), first(&node, "/api/v1/audit?action=operator_invited").await["object"]);
     let follow = json!({"token": latest_link(&node, "ada@example.org").await.0, "name": "Ada", "password": PASSWORD});
     assert_eq!(node.buyer("POST", "/api/v1/account/links/follow", &follow).await.expect(200)["operator"], true);
-
-    let mixed = Node::start_with_rules(8, Arc::new(SystemClock), |_| ()).await;
-    let path = format!("/api/v1/organizations/{}/invitations", id(&first(&mixed, "/api/v1/organizations").await));
-    assert_eq!(mixed.staff("POST", &path, &invitation).await.problem(409, "conflict")["reason"], "upgrade-in-progress");
 }
 
 #[tokio::test]

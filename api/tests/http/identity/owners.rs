@@ -81,18 +81,6 @@ async fn a_key_needs_a_scope_that_only_owners_have_and_every_owner_is_told() {
 }
 
 #[tokio::test]
-async fn no_notice_is_stored_that_an_older_node_could_not_read() {
-    let node = Node::start_with_rules(8, Arc::new(SystemClock), |_| ()).await;
-    let (organization, owner, staff) = members(&node).await;
-    node.staff("PUT", &format!("/api/v1/organizations/{organization}/retention"), &json!({"months": 1}))
-        .await
-        .expect(200);
-    owner.put_with(&node, &owner.confirm(&node).await, ACCOUNT, &account("House", FIRST, 7)).await.expect(200);
-    staff.request(&node, "PUT", ACCOUNT, &account("House", SECOND, 7)).await.problem(403, "role-required");
-    assert_eq!(notices(&node, "changed").await, []);
-}
-
-#[tokio::test]
 async fn every_session_is_asked_for_the_password_again() {
     let clock = Arc::new(ManualClock::new(SystemClock.wall_ms()));
     let node = Node::start_at(clock.clone()).await;

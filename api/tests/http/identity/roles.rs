@@ -95,6 +95,11 @@ impl TestCaller {
                     let by_script = node.request(method, path, &[("cookie", browser.cookie())], &Value::Null).await;
                     let statuses = [&by_script, &on_page].map(access_status);
                     assert_eq!(statuses[0], statuses[1], "{method} {path} without a browser's headers");
+                    // An answer that names the time differs by itself.
+                    let again = browser.request(node, method, path, &Value::Null).await;
+                    if on_page.status.is_success() && again.body == on_page.body {
+                        assert!(by_script.body == on_page.body, "the body of {path} without a browser's headers");
+                    }
                 }
                 on_page
             }
@@ -203,7 +208,6 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/customers/{customer}/merges/{other}/undo",
     "/customers/{customer}/merges/{other}/undo/preview",
     "/customers/{customer}/orders/{order}",
-    "/gift-vouchers",
     "/gift-vouchers/{gift}/block",
     "/gift-vouchers/{gift}/replace",
     "/gift-vouchers/{gift}/unblock",
@@ -229,7 +233,6 @@ const BOX_OFFICE_CHANGES: &[&str] = &[
     "/season-tickets/{season_ticket}",
     "/seat-rights/{right}/code",
     "/seat-rights/{right}/offer",
-    "/showtimes/{showtime}/blocks",
     "/showtimes/{showtime}/blocks/{block}",
     "/showtimes/{showtime}/briefing",
     "/showtimes/{showtime}/calls/{call}",

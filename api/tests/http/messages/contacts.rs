@@ -110,17 +110,6 @@ async fn text_messages_follow_a_corrected_phone_number() {
 }
 
 #[tokio::test]
-async fn during_an_upgrade_only_a_phone_number_without_text_messages_can_be_corrected() {
-    let node = Node::start_with_rules(9, Arc::new(SystemClock), |_| ()).await;
-    let fixture = Fixture::build(&node).await;
-    let path = format!("/api/v1/orders/{}", id(&sell(&node, &fixture, "+49 171 2345680").await.0.expect(201)));
-    let change = json!({"buyer": {"phone": "+49 171 2345681"}});
-    assert_eq!(node.staff("PATCH", &path, &change).await.problem(409, "conflict")["reason"], "upgrade-in-progress");
-    node.staff("PATCH", &format!("{path}/contact"), &json!({"phone": ""})).await.expect(200);
-    node.staff("PATCH", &path, &change).await.expect(200);
-}
-
-#[tokio::test]
 async fn text_messages_to_listed_countries_have_no_link() {
     let (node, fixture) = start(|config| config.sms_without_links_to = vec!["+90".to_owned()]).await;
     for phone in ["+90 (0532) 123 45 67", "+49 0171 3920012"] {
@@ -200,6 +189,13 @@ async fn push_notifications_go_only_to_allowed_push_services() {
     assert_eq!(build(&PushConfig { services: Vec::new(), ..push.clone() }), None);
     api::remove_push_subscription(&node.cluster, &message).await;
     assert_eq!(build(&push), None);
+}
+
+#[tokio::test]
+async fn by_default_only_the_venues_country_gets_text_messages() {
+    let (node, fixture) = start(|config| config.sms_countries.clear()).await;
+    assert_eq!(sell(&node, &fixture, "+1 900 555 0100").await.0.expect(422)["reason"], "country-not-served");
+    sell(&node, &fixture, "+49 171 2345680").await.0.expect(201);
 }
 
 #[tokio::test]

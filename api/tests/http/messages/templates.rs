@@ -70,6 +70,7 @@ async fn owner_saves_previews_and_activates_a_template() {
     for part in ["Dear Ada <b>{{ house }}</b>,\n\nPlay\n", "Seats: Hall, Row 1, Seat 1\n", "\n\n--\n\nHouse"] {
         assert!(email.text.contains(part), "{part:?} is not in {}", email.text);
     }
+    assert!(email.text.contains("http://localhost/"), "the template has no link, so one is added: {}", email.text);
     assert!(email.html.contains("Dear Ada &lt;b&gt;{{ house }}&lt;/b&gt;,"), "{}", email.html);
     let list = node.staff("GET", &all, &Value::Null).await.expect(200);
     assert_eq!(list["items"][0]["languages"][0], json!({"language": "en", "own": true, "draft": false}));

@@ -1,24 +1,28 @@
-//! An upgraded node in a cluster that still runs the first rules version.
+//! An upgraded node in a cluster whose other nodes know only older rules.
 
 use std::sync::Arc;
 
+use booking::{Command, OLDEST_WRITABLE_RULES, Request};
 use raft::SystemClock;
-use serde_json::{Value, json};
+use serde_json::json;
+use storage::MemDisk;
 
-use crate::support::{Node, id};
+use crate::support::{Node, cluster_at};
 
 /// The status must not be 503, which would make a proxy try every other node and mark each one as unhealthy.
 #[tokio::test]
 async fn requests_that_need_newer_rules_get_a_conflict() {
-    let node = Node::start_with_rules(booking::FIRST_RULES_VERSION, Arc::new(SystemClock), |_| {}).await;
-    let organizations = node.staff("GET", "/api/v1/organizations", &Value::Null).await.expect(200);
-    let retention = format!("/api/v1/organizations/{}/retention", id(&organizations["items"][0]));
-    for (method, path, body) in [
-        ("PUT", retention.as_str(), json!({ "months": 12 })),
-        ("GET", "/api/v1/reports", Value::Null),
-        ("GET", "/api/v1/changes", Value::Null),
-    ] {
-        let problem = node.staff(method, path, &body).await.problem(409, "conflict");
-        assert_eq!(problem["reason"], "upgrade-in-progress", "{path}");
-    }
+    let node = Node::start_with_rules(OLDEST_WRITABLE_RULES, Arc::new(SystemClock), |_| {}).await;
+    let numbered = json!({"name": "Ada", "number": "17"});
+    let problem = node.staff("POST", "/api/v1/customers", &numbered).await.problem(409, "conflict");
+    assert_eq!(problem["reason"], "upgrade-in-progress");
+    node.staff("POST", "/api/v1/customers", &json!({"name": "Ada"})).await.expect(201);
+}
+
+#[tokio::test]
+async fn nothing_is_written_under_rules_that_only_replay() {
+    let cluster = cluster_at(Arc::new(SystemClock), OLDEST_WRITABLE_RULES - 1, MemDisk::new()).await;
+    cluster.initialize().await.unwrap();
+    let refused = cluster.propose(None, Request::from_node(Command::Tick)).await;
+    assert!(matches!(refused, Err(raft::Error::UpgradeInProgress)), "{refused:?}");
 }

@@ -195,18 +195,6 @@ async fn half_price_exchange(node: &Node) -> (String, Value) {
     (path, body)
 }
 
-/// The old ticket's discount was taken off under another reason than it had been added with.
-#[tokio::test]
-async fn a_receipt_forgets_the_discount_of_an_exchanged_ticket_without_terms() {
-    let node = &Node::start_with_rules(10, Arc::new(SystemClock), |_| {}).await;
-    let (path, body) = half_price_exchange(node).await;
-    let order = node.staff("POST", &format!("{path}/exchanges"), &body).await.expect(201);
-    assert_eq!(
-        order["receipt"]["reductions"],
-        json!([{"reason": "other", "amount": {"amount": 3_750, "currency": "EUR"}}])
-    );
-}
-
 #[tokio::test]
 async fn previews_receipts_and_emails_name_the_voucher_after_an_exchange() {
     let node = &Node::start().await;

@@ -168,15 +168,7 @@ async fn buyers_see_the_view_from_a_section() {
 
 #[tokio::test]
 async fn intervals_are_saved_with_their_event_or_not_at_all() {
-    save_intervals(&Node::start().await).await;
-}
-
-#[tokio::test]
-async fn intervals_are_saved_while_the_cluster_still_has_the_rules_of_0_2_0() {
-    save_intervals(&Node::start_with_rules(8, std::sync::Arc::new(raft::SystemClock), |_| {}).await).await;
-}
-
-async fn save_intervals(node: &Node) {
+    let node = Node::start().await;
     let event = id(&node.staff("POST", "/api/v1/events", &json!({"title": "Lear", "intervals": 2})).await.expect(201));
     let path = format!("/api/v1/events/{event}");
     for (patch, status, intervals) in [

@@ -52,7 +52,7 @@ async fn the_sheet_has_everybody_who_needs_something_and_nobody_else() {
     set(&gone, json!("collected")).await.expect(409);
     reserve(&node, &fixture, json!(["2-1", "2-2"])).await;
     let house = json!({"places": ["1-10"], "reason": "House", "release_minutes_before": 120});
-    call(&node, "POST", &format!("showtimes/{}/blocks", fixture.showtime), &house).await.expect(201);
+    fixture.block(&node, house).await;
 
     let path = format!("showtimes/{}/front-of-house", fixture.showtime);
     let sheet = get(&node, &path).await;

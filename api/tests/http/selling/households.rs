@@ -142,6 +142,17 @@ async fn an_import_of_members_names_the_line_that_shares_an_address() {
 }
 
 #[tokio::test]
+async fn deleting_an_account_ends_a_membership_only_once_that_is_confirmed() {
+    let node = Node::start().await;
+    let (_, her) = with_member(&node).await;
+    let account = register(&node, HOME).await;
+    let delete = async |body: Value| account.request(&node, "POST", "/api/v1/account/delete", &body).await;
+    assert_eq!(delete(json!({"password": PASSWORD})).await.problem(409, "conflict")["reason"], "contract-running");
+    assert_eq!(periods(&node, &her).await, 1);
+    delete(json!({"password": PASSWORD, "end_contracts": true})).await.expect(204);
+}
+
+#[tokio::test]
 async fn erasing_one_or_deleting_their_account_leaves_the_other() {
     for by_account in [false, true] {
         let node = Node::start().await;

@@ -197,7 +197,7 @@ async fn a_voucher_unlocks_a_type_opens_a_block_and_counts_its_buyers() {
         {"id": "press", "name": "Press", "price": eur(500), "hidden": true}]);
     let tiers = json!({"price_tiers": [{"id": "t1", "name": "All", "categories": ["All"], "ticket_types": types}]});
     node.staff("PATCH", &path, &tiers).await.expect(200);
-    let block = node.staff("POST", &format!("{path}/blocks"), &json!({"places": ["2-1", "2-2"]})).await.expect(201);
+    let block = fixture.block(&node, json!({"places": ["2-1", "2-2"]})).await;
     let body = json!({"code": "PRESS", "unlocks_hidden": true, "ticket_types": ["press"], "block": id(&block),
         "max_uses_per_buyer": 1});
     let voucher = create_voucher(&node, &body).await;

@@ -201,9 +201,7 @@ async fn a_new_address_or_staff_end_a_code_and_the_subscriber_gets_the_new_one()
 async fn a_subscriber_is_rolled_over_invited_and_keeps_the_seats_with_only_a_code() {
     let house = House::start().await;
     let (node, (old, _)) = (&house.node, house.season.sell(&house.node, &["1-1", "1-2"]).await);
-    call(node, "POST", &format!("showtimes/{}/blocks", house.dates[1]), &json!({"places": ["1-1"], "reason": "Pit"}))
-        .await
-        .expect(201);
+    node.block(&house.dates[1], json!({"places": ["1-1"], "reason": "Pit"})).await;
     let preview =
         house.send("POST", "rollover", &json!({"from": house.season.package, "preview": true})).await.expect(200);
     assert_eq!(

@@ -96,7 +96,7 @@ async fn a_different_tier_is_shown_and_blocked_seats_need_the_right_to_unblock()
     let fixture = Fixture { showtime: id(&node.staff("POST", &path, &body).await.expect(201)), ..fixture };
     let order = sell(&node, &fixture, &["1-1"]).await;
     let blocks = format!("/api/v1/showtimes/{}/blocks", fixture.showtime);
-    node.staff("POST", &blocks, &json!({"places": ["2-5"], "reason": "house seats"})).await.expect(201);
+    fixture.block(&node, json!({"places": ["2-5"], "reason": "house seats"})).await;
     let seller = json!({"name": "desk", "scopes": ["sell"]});
     let seller = node.staff("POST", "/api/v1/keys", &seller).await.expect(201);
     let seller = seller["secret"].as_str().unwrap();

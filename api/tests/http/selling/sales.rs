@@ -38,16 +38,16 @@ async fn valid_tickets_count_on_the_local_day_of_their_order() {
     let refund = json!({"tickets": [id(&order["tickets"][0])]});
     node.staff("POST", &format!("/api/v1/orders/{}/refunds", id(&order)), &refund).await.expect(201);
 
-    let sales = node.staff("GET", &format!("{WEEKEND}&time_zone=Europe/Berlin"), &Value::Null).await.expect(200);
+    let sales = node.staff("GET", WEEKEND, &Value::Null).await.expect(200);
     let days = json!([
         {"day": "2026-10-24", "orders": 1, "tickets": 2, "takings": [{"amount": 9_300, "currency": "EUR"}]},
         {"day": "2026-10-25", "orders": 2, "tickets": 5, "takings": [{"amount": 23_250, "currency": "EUR"}]},
         {"day": "2026-10-26", "orders": 0, "tickets": 0, "takings": []},
     ]);
     assert_eq!(sales, json!({"time_zone": "Europe/Berlin", "days": days}));
-    assert_eq!(counts(&node, &node.key, "").await, json!([[2, 3], [1, 4], [0, 0]]));
+    assert_eq!(counts(&node, &node.key, "&time_zone=UTC").await, json!([[2, 3], [1, 4], [0, 0]]));
     let (play_filter, concert_filter) = (format!("&event={}", play.event), format!("&showtime={}", concert.showtime));
-    assert_eq!(counts(&node, &node.key, &play_filter).await, json!([[2, 3], [0, 0], [0, 0]]));
+    assert_eq!(counts(&node, &node.key, &play_filter).await, json!([[1, 2], [1, 1], [0, 0]]));
     assert_eq!(counts(&node, &node.key, &concert_filter).await, json!([[0, 0], [1, 4], [0, 0]]));
     let other = node.staff("POST", "/api/v1/organizations", &json!({"name": "Other"})).await.expect(201);
     assert_eq!(counts(&node, other["key"].as_str().unwrap(), &play_filter).await, json!([[0, 0], [0, 0], [0, 0]]));

@@ -20,7 +20,7 @@ pub(crate) async fn sell_out(node: &Node, fixture: &Fixture) -> Value {
     let order = node.staff("POST", "/api/v1/orders", &order).await.expect(201);
     let seats: Vec<String> = (3..=10).map(|n| format!("1-{n}")).chain((1..=10).map(|n| format!("2-{n}"))).collect();
     let block = json!({"places": seats, "areas": [{"area": "GA", "quantity": 50}], "reason": "all gone"});
-    node.staff("POST", &format!("/api/v1/showtimes/{}/blocks", fixture.showtime), &block).await.expect(201);
+    fixture.block(node, block).await;
     order
 }
 

@@ -182,6 +182,7 @@ reasons! {
     CompanionAlone => "a companion's free ticket needs another ticket for the same performance",
     ReleasePassed => "the places would be released at once: choose a time closer to the start",
     DeadlineAfterStart => "the deadline for answers and the swap round must end before the package's next showtime",
+    CardDifferenceNeedsReason => "the card terminal's total differs from the card payments: give a card_reason",
 }
 
 reasons! {

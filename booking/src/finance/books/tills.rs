@@ -262,11 +262,7 @@ pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &Close
         text::between("value", *value, 1, limits::TENDER_MAX)?;
         text::between("count", *count, 0, limits::COUNTED_MAX)?;
     }
-    let cash = c
-        .counted
-        .iter()
-        .map(|denomination| denomination.value.saturating_mul(denomination.count.into()))
-        .fold(0, i64::saturating_add);
+    let cash = DenominationCount::total(&c.counted);
     text::between("counted", cash, 0, limits::TENDER_MAX)?;
     text::between("stays", c.next_float, 0, cash)?;
     text::between("terminal", c.terminal.unwrap_or(0), -limits::TENDER_MAX, limits::TENDER_MAX)?;
@@ -274,6 +270,10 @@ pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &Close
     text::at_most("card_reason", c.card_reason.as_deref().unwrap_or_default(), limits::REASON_CHARS_MAX)?;
     if c.expected.is_some_and(|seen| seen != till.expected_cash()) {
         return Err(Conflict::TillChanged.into());
+    }
+    let lacks_card_reason = c.card_reason.as_deref().is_none_or(|reason| reason.trim().is_empty());
+    if state.follows(rules_version::CARD_REASONS) && card_difference(&till, c) != 0 && lacks_card_reason {
+        return Err(Violation::CardDifferenceNeedsReason.into());
     }
     let difference = cash.saturating_sub(till.expected_cash());
     if difference != 0 {
@@ -304,11 +304,23 @@ pub(crate) fn close(state: &mut State, cx: &mut Context, actor: Actor, c: &Close
     reply(state, c.till)
 }
 
-/// Posts the difference from the card terminal's total, and the part of the counted `cash` that goes to the safe.
-fn post_closing(state: &mut State, cx: &mut Context, by: Actor, till: &Till, c: &CloseTill, cash: i64) {
+impl DenominationCount {
+    pub fn total(counted: &[Self]) -> i64 {
+        counted.iter().map(|one| one.value.saturating_mul(one.count.into())).fold(0, i64::saturating_add)
+    }
+}
+
+/// How much more the card terminal has taken than the till has recorded.
+fn card_difference(till: &Till, c: &CloseTill) -> i64 {
     let cards = till.totals.flows.iter().filter(|flow| flow.method == Method::Card);
     let cards: i64 = cards.map(|flow| flow.received - flow.paid_out).sum();
-    if let Some(amount) = c.terminal.map(|terminal| terminal.saturating_sub(cards)).filter(|amount| *amount != 0) {
+    c.terminal.map_or(0, |terminal| terminal.saturating_sub(cards))
+}
+
+/// Posts the difference from the card terminal's total, and the part of the counted `cash` that goes to the safe.
+fn post_closing(state: &mut State, cx: &mut Context, by: Actor, till: &Till, c: &CloseTill, cash: i64) {
+    let amount = card_difference(till, c);
+    if amount != 0 {
         let reference = c.card_reason.as_deref().unwrap_or_default().into();
         let tenders = [Tender { method: Method::Card, amount, reference, gift: None }].into();
         let posting = Posting::new(PostingKind::CardDifference, by, till.currency);

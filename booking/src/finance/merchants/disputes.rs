@@ -58,7 +58,7 @@ impl Dispute {
     }
 
     /// Whether this report says anything that these disputes do not, and is not outdated by them.
-    pub(crate) fn is_news_to(&self, known: &[Self]) -> bool {
+    pub fn is_news_to(&self, known: &[Self]) -> bool {
         let mut same = known.iter().filter(|known| known.reference == self.reference);
         same.all(|known| {
             known.recency() < self.recency() && *known != Self { as_of_ms: known.as_of_ms, ..self.clone() }

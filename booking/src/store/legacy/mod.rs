@@ -1,14 +1,11 @@
 //! The forms in which records and commands were stored up to rules version 8 (Usher 0.2.0).
 //!
 //! Structs could not gain a field then, so a new attribute became a *side record* beside its owner, or a *legacy
-//! command* that duplicated an existing command. The rest of the crate now works only with the fields. This module
-//! translates in both directions:
+//! command* that duplicated an existing command. The rest of the crate works only with the fields. Old data and old log
+//! entries are converted when they are read. While a log is replayed under those rules, records are hashed and cached
+//! in their old forms, so that the digests are those that the old version had.
 //!
-//! - Old data and old log entries are converted when they are read.
-//! - Until rules version 9 is in force, a cluster may have nodes that know only the old forms, or be downgraded to
-//!   such a binary. So until then, everything is still written, sent and hashed in the old forms.
-//!
-//! Only `store`, `State::apply` and the encoding of commands import this module.
+//! Only `store`, `State::apply` and the decoding of commands import this module.
 
 pub mod commands;
 pub mod records;

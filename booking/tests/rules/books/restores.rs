@@ -137,6 +137,18 @@ fn the_days_until_sales_are_opened_do_not_count_against_a_waiting_message() {
 }
 
 #[test]
+fn tickets_are_worth_sending_until_their_showtime_begins() {
+    let mut office = BoxOffice::new();
+    office.sell(1, all_by(Method::Cash)).unwrap();
+    let state = &office.fixture.state;
+    let tickets = &state.messages_from(MessageId(0)).next().unwrap().kind;
+    let start_ms = state.showtime(SHOW).unwrap().details.starts_at_ms;
+    assert_eq!([start_ms - 1, start_ms].map(|now_ms| tickets.is_current(state, now_ms)), [true, false]);
+    let failure = booking::messages::MessageKind::PaymentFailed(tickets.order().unwrap());
+    assert!(!failure.is_current(state, start_ms - 1));
+}
+
+#[test]
 fn nothing_is_sold_or_opened_while_the_clocks_deny_the_date() {
     let (mut office, mismatch) = (BoxOffice::new(), Some(Conflict::DateMismatch.into()));
     let earlier = office.hold(SHOW, 1);

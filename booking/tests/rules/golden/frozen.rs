@@ -19,6 +19,15 @@ const RELEASED: [(&str, &str, u64); 6] = [
     ("0.6.0.txt", include_str!("0.6.0.txt"), 0x290f_a77d_53c0_9f48),
 ];
 
+/// These are read as another command, and never written. The module `legacy` replays logs that have them.
+const LEGACY_COMMANDS: [(&str, &str); 5] = [
+    ("Command::CreateEventWithIntervals", "CreateEvent"),
+    ("Command::UpdateEventWithIntervals", "UpdateEvent"),
+    ("Command::PlaceStaffHold", "PlaceHold"),
+    ("Command::RefundToGift", "RefundOrder"),
+    ("Command::PlaceQueuedHold", "PlaceHold"),
+];
+
 fn lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter(|line| !line.starts_with('#'))
 }
@@ -66,6 +75,10 @@ fn released_bytes_still_decode() {
             let (name, released) = line.split_once("::").unwrap();
             let kind = kinds.iter().find(|kind| kind.name == name).unwrap_or_else(|| panic!("nothing reads a {name}"));
             let current = (kind.rewrite)(&bytes(&line)).unwrap_or_else(|error| error.to_string());
+            if let Some((_, successor)) = LEGACY_COMMANDS.iter().find(|(legacy, _)| *legacy == label(&line)) {
+                assert_eq!(label(&current), *successor, "{line} of {file}");
+                continue;
+            }
             assert_eq!(current, released, "a {name} of {file} has changed\n{WHAT_TO_DO}");
         }
     }

@@ -18,7 +18,6 @@ use booking::selling::orders::lines::Product;
 use booking::selling::packages::renewal::{Origin, RightState};
 use booking::selling::reservations::ReservationMessageKind;
 use booking::store::added;
-use booking::store::legacy::commands::LegacyCommand;
 use booking::{Command, Record, RecordKey, Rejection, Reply, Request, Resource};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -78,17 +77,10 @@ fn plain<T: Stored>(name: &'static str) -> Kind {
     with_text::<T>(name, |_| "".into())
 }
 
-/// Some commands have a legacy form too, which older nodes are still sent.
-fn rewrite_command(bytes: &[u8]) -> bincode::Result<String> {
-    let command: Command = decode(bytes)?;
-    let legacy = LegacyCommand::from_command(command.clone()).filter(|legacy| encode(legacy) == bytes);
-    Ok(legacy.map_or_else(|| line(&command, ""), |legacy| line(&legacy, "")))
-}
-
 /// A reason's text is the sentence that older rules record for it.
 pub(super) fn all() -> Vec<Kind> {
     vec![
-        Kind { rewrite: Box::new(rewrite_command), ..plain::<Command>("Command") },
+        plain::<Command>("Command"),
         with_text("AnswerFault", AnswerFault::first_wording),
         with_text("ArchiveKey", |key: &ArchiveKey| key.index_hash().to_string().into()),
         with_text("Conflict", Conflict::first_wording),

@@ -24,7 +24,7 @@ use booking::messages::contacts::Channel;
 use booking::messages::pauses::PauseReason;
 use booking::messages::{DeliveryStatus, Message, MessageKind};
 use booking::selling::waitlist::WaitlistMessageKind;
-use booking::{Change, Command, Request, State, rules_version};
+use booking::{Change, Command, Request, State};
 use futures_util::StreamExt;
 use raft::Cluster;
 use tokio::sync::{Notify, mpsc};
@@ -159,7 +159,7 @@ impl<'a, S> MessageSender<'a, S> {
             }
             let reason = lock(&self.breaker).reason().cloned();
             let is_recorded = self.cluster.state().pause(self.channel).map(|pause| &pause.reason) == reason.as_ref();
-            if !is_recorded && self.cluster.status().rules_version >= rules_version::SENDING_PAUSES {
+            if !is_recorded {
                 let report = Command::ReportPause(ReportPause { channel: self.channel, reason });
                 if let Err(error) = self.propose(report).await {
                     tracing::debug!(%error, "a pause in sending has not been recorded yet");
@@ -282,19 +282,23 @@ where
         let message = self.cluster.state().message(id).filter(|message| message.is_waiting()).cloned();
         let Some(message) = message else { return skip(NextStep::Done) };
         let is_late = self.cluster.state().is_message_late(&message, self.cluster.now_ms());
-        if !is_late && let Some(delay) = self.hold_back(&message).await {
+        let is_current = !is_late || message.kind.is_current(&self.cluster.state(), self.cluster.now_ms());
+        if is_current && let Some(delay) = self.hold_back(&message).await {
             return skip(NextStep::Retry(delay));
         }
         // Drop a message that is stale on its first attempt, for example because no mail server was configured until
         // now.
-        let sent = if is_late && progress.attempt == 1 {
+        let sent = if !is_current && progress.attempt == 1 {
             Err(CallError::Refused("it could not be sent in time".to_owned()).into())
         } else {
             (self.send)(Arc::clone(&message)).await
         };
-        let failed = match self.judge(began, &message, sent) {
+        let judged = self.judge(began, &message, sent);
+        // A late message that only its own recipient's server defers must fail, so that staff ring or post instead.
+        let may_wait = !is_late || (is_current && lock(&self.breaker).reason().is_some());
+        let failed = match judged {
             Ok(()) => None,
-            Err(failure @ (CallError::Transient(_) | CallError::Busy(_))) if !is_late => {
+            Err(failure @ (CallError::Transient(_) | CallError::Busy(_))) if may_wait => {
                 tracing::debug!(mail = %id, attempt = progress.attempt, "a message could not be sent; will retry");
                 let delay = self.policy.backoff().delay(id.0, progress.attempt);
                 return if let CallError::Busy(_) = failure {

@@ -99,8 +99,9 @@ async fn payment(rest: &mut RestClient, story: Story) -> anyhow::Result<Value> {
         Story::Cash => json!({"method": "box_office", "kind": "cash"}),
         Story::Invoice => json!({"method": "box_office", "tenders": [{"method": "invoice"}]}),
         Story::GiftVoucher => {
-            let gift = json!({"amount": 5_000, "currency": "EUR", "tenders": [{"method": "cash"}]});
-            let code = text(&rest.post_without_key("/api/v1/gift-vouchers", &gift).await?, "code");
+            let sale = json!({"gift": {"amount": 5_000}, "payment": {"method": "box_office", "kind": "cash"}});
+            let order = rest.post_without_key("/api/v1/orders", &sale).await?;
+            let code = order.pointer("/lines/0/gift/code").context("a gift voucher has no code")?;
             json!({"method": "mock", "token": CARD_TOKEN, "gift_vouchers": [code]})
         }
     })

@@ -10,7 +10,7 @@ use booking::finance::merchants::AccountId;
 use booking::finance::money::{Currency, Money};
 use booking::ids::OrderId;
 use booking::selling::orders::{Order, order_ids_minted};
-use booking::{Added, Command, Request, State, rules_version};
+use booking::{Added, Command, Request, State};
 use effects::{CallError, OpenAccountError};
 use raft::Cluster;
 use serde::Deserialize;
@@ -53,10 +53,8 @@ pub(super) async fn run(cluster: &Cluster, open: impl Fn(AccountId) -> Result<Ar
         cluster.wait_for_leadership(true).await;
         // A copy, because finding an account's first order takes too long to hold the lock.
         let state = State::clone(&cluster.state());
-        let is_supported = state.meta().rules_version >= rules_version::CORRECTIONS;
-        let accounts = state.merchant_accounts().filter(|_| is_supported);
         let mut starts = Vec::new();
-        for id in accounts.map(|(id, _)| id).collect::<Vec<_>>() {
+        for id in state.merchant_accounts().map(|(id, _)| id).collect::<Vec<_>>() {
             starts.extend(start_ms(&state, id, &mut first_orders).await.map(|from_ms| (id, from_ms)));
         }
         drop(state);
@@ -117,7 +115,7 @@ async fn catch_up(
         let Period { entries, changes } = fetch(|path| async move { stripe.calls.get(&path).await }, period)
             .await
             .map_err(|error| error.to_string())?;
-        let changes = Added(cluster.state().follows(rules_version::RECONCILIATION).then_some(changes));
+        let changes = Added(Some(changes));
         let import = Command::ImportBalance(Box::new(ImportBalance { account, from_ms, until_ms, entries, changes }));
         let result = cluster.propose(account.organization, Request::from_node(import)).await?;
         result.outcome.map_err(|rejection| format!("{rejection:?}"))?;

@@ -169,6 +169,8 @@
   const priced = $derived(form.how === 'copy' ? all.every((of) => (of.showtime.price_tiers as Priced['price_tiers']).some((tier) => tier.categories.length)) : !prices.none);
   const add = () => work.do(async () => {
     const [can, usualBlocks] = [priced, carriesBlocks ? model?.id : undefined];
+    // Copies of a second hall's dates are not among the existing ones.
+    const allowsDuplicates = form.how === 'copy' || wantedAnyway.some((key) => existing.has(key));
     const wanted = all.map((series, group) => ({ ...series, extra: series.extra.filter((wall) => !left.has(`${group} ${wall}`)) }));
     // After a failure the count goes on from what has been added.
     progress.all = wanted.reduce((n, { extra }) => n + extra.length, progress.done);
@@ -176,7 +178,7 @@
       if (isTimed && !event.timed_entry) await given(client.PATCH('/api/v1/events/{event}', { params: { path: { event: event.id } }, body: { timed_entry: true } }));
       await blocks.send();
       for (const [group, series] of wanted.entries()) {
-        for await (const part of sendSeries(event.id, series, false)) {
+        for await (const part of sendSeries(event.id, series, false, allowsDuplicates)) {
           progress.done += part.length;
           // Trying again after a failure must not add these twice.
           form.without = [...form.without, ...part.map(({ wall }) => `${group} ${wall}`)];

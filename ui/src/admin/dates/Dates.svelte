@@ -21,7 +21,8 @@
   import Tabs from '../event/Tabs.svelte';
   import { isExample } from '../example/example.svelte';
   import Head from '../frame/Head.svelte';
-  import { currencyOf, keyOf } from '../prices/sheet';
+  import { keyOf } from '../prices/sheet';
+  import { houseCurrency } from '../till/currencies';
   import { costsMoney } from '../../show/sale';
   import { method } from '../payments/method';
   import Refusal from '../Refusal.svelte';
@@ -95,7 +96,7 @@
       return;
     }
     const all = (await listed({ from: new Date().toISOString() }).catch(() => [])).filter((of) => of.event !== id);
-    currency = currencyOf(all[0] ?? { price_tiers: [] }) ?? currency;
+    currency = await houseCurrency().catch(() => currency);
     elsewhere = all.filter(takesPlace).map(slotOf);
   }
   onMount(async () => {

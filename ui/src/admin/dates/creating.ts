@@ -14,6 +14,7 @@ export async function* sendSeries(
   event: string,
   { extra, showtime, duration_minutes, sales_end_minutes_before }: Series,
   preview: boolean,
+  allow_duplicates = false,
 ): AsyncGenerator<Start[]> {
   if (showtime.presales) showtime = { ...showtime, presales: await withoutDeleted(showtime.presales as Presale[]) };
   for (let from = 0; from < extra.length; from += STARTS_PER_REQUEST) {
@@ -21,6 +22,7 @@ export async function* sendSeries(
       showtime,
       duration_minutes,
       sales_end_minutes_before,
+      allow_duplicates,
       extra: extra.slice(from, from + STARTS_PER_REQUEST),
     } as Schemas['SeriesBody'];
     const { showtimes, adjusted, zone } = await given(

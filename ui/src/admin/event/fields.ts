@@ -8,7 +8,7 @@ export type Picture = Schemas['EventImage'];
 export type Fields = Required<Omit<Schemas['EventBody'], 'state' | 'questions' | 'images'>> & { questions: Question[]; images: Picture[] };
 export type Field = keyof Fields;
 
-export const EMPTY: Fields = { title: '', summary: '', summaries: {}, description: '', descriptions: {}, timed_entry: false, category: '', tags: [], languages: [], age_limit: null, intervals: null, accessibility: '', visibility: 'public', refunds: null, exchanges: null, resale: false, resale_same_price: false, questions: [], images: [] };
+export const EMPTY: Fields = { title: '', summary: '', summaries: {}, description: '', descriptions: {}, timed_entry: false, category: '', tags: [], languages: [], age_limit: null, intervals: null, accessibility: '', visibility: 'public', refunds: null, exchanges: null, resale: false, resale_same_price: true, questions: [], images: [] };
 export const FIELDS = Object.keys(EMPTY) as Field[];
 /** What pages keep in view of a picture if nobody says. */
 export const MIDDLE: Schemas['Focus'] = { x: 50, y: 50 };

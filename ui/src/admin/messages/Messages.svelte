@@ -21,7 +21,7 @@
   import Refusal from '../Refusal.svelte';
   import { organization, who } from '../session.svelte';
   import Condition from './Condition.svelte';
-  import { Fields, linksToOrder } from './fields';
+  import { Fields } from './fields';
   import Head from '../frame/Head.svelte';
   import Preview from './Preview.svelte';
   import Source from './Source.svelte';
@@ -180,8 +180,6 @@
   });
   const needsCode = $derived(!fields.canShow(`${wording.subject}\n${wording.text}`));
   const chips = $derived(wantsCode || needsCode ? undefined : fields);
-  const lacksLink = $derived(occasion === 'tickets' && ![wording.text, wording.html.trim() || wording.text].every(linksToOrder));
-  let warning = $state(false);
   const status = $derived(wrong ? tell('unsaved.wrong') : dirty ? tell('saving') : template?.changed_at ? tell('saved', { time: time(template.changed_at, houseZone) }) : '');
   const inUse = $derived(template?.draft || dirty ? 'use.draft' : template?.own ? 'use.now' : 'use.original');
 </script>
@@ -198,7 +196,7 @@
   {#snippet sub()}<span role="status">{status}</span>{/snippet}
   <a class="button quiet" href="/admin/audience">{tell('messages.audience')}</a>
   {#if !isLetter}<button class="button" type="button" disabled={work.busy || !template} onclick={test}>{tell('test')}</button>{/if}
-  <button class="button main" type="button" disabled={work.busy || !!wrong || !(template?.draft || dirty)} aria-describedby="in-use" onclick={() => (lacksLink ? (warning = true) : use())}>{tell('use')}</button>
+  <button class="button main" type="button" disabled={work.busy || !!wrong || !(template?.draft || dirty)} aria-describedby="in-use" onclick={use}>{tell('use')}</button>
 </Head>
 <div class="desk">
   <nav aria-label={tell('messages.list')}>
@@ -255,11 +253,6 @@
     {#if mail}<Preview {mail} {page} {shown} {isLetter} {orders} onorder={(chosen) => { order = chosen; void work.do(look); }} />{/if}
   </section>
 </div>
-{#if warning}
-  <Confirm title={tell('use.no_link')} does={tell('use.anyway')} grave onyes={() => { warning = false; void use(); }} onno={() => (warning = false)}>
-    <p>{tell('use.no_link.more', { button: tell('var.button'), link: tell('var.link') })}</p>
-  </Confirm>
-{/if}
 {#if resetting}
   <Confirm title={tell('reset.title')} does={tell('reset')} busy={work.busy} onyes={reset} onno={() => (resetting = false)}>
     <p><Exact text={name} />, {LANGUAGES[language]}. {tell('reset.more')}</p>

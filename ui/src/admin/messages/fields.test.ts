@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Fields, linksToOrder } from './fields';
+import { Fields } from './fields';
 import de from '../../../locales/de/admin-messages.json';
 import en from '../../../locales/en/admin-messages.json';
 import tr from '../../../locales/tr/admin-messages.json';
@@ -31,13 +31,4 @@ test('a chip is deleted whole, and cannot be typed into', () => {
   expect(fields.mend('a [day] b', 8, 'a [b', 3)).toEqual({ text: 'a b', at: 2 });
   expect(fields.mend('a [day] b', 4, 'a [dxay] b', 5)).toEqual({ text: 'a [day]x b', at: 8 });
   expect(fields.mend('[event]', 0, '[entrance]', 10).text).toBe('[entrance]');
-});
-
-test('a link in a comment does not count', () => {
-  expect(['{{button}}', '{{ link }}', 'link', '{# {{ link }} #}'].map(linksToOrder)).toEqual([
-    true,
-    true,
-    false,
-    false,
-  ]);
 });

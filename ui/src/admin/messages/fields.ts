@@ -102,7 +102,3 @@ export class Fields {
     return this.names.includes(variable) ? this.tell(`var.${variable}` as MessageKey) : undefined;
   }
 }
-
-/** A large order has no PDF attached, so the link is the only sure way to its tickets. */
-export const linksToOrder = (source: string): boolean =>
-  /\{\{-?\s*(link|button)\s*-?\}\}/.test(source.replace(/\{#.*?#\}/gs, ''));

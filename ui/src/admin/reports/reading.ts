@@ -5,4 +5,4 @@ import type { Report } from './figures';
 
 type Query = Omit<NonNullable<paths['/api/v1/reports']['get']['parameters']['query']>, 'format'>;
 
-export const readReport = async (query: Query, signal?: AbortSignal): Promise<Report> => (await given(client.GET('/api/v1/reports', { params: { query: { ...query, split: true } }, signal }))) as Report;
+export const readReport = async (query: Query, signal?: AbortSignal): Promise<Report> => (await given(client.GET('/api/v1/reports', { params: { query }, signal }))) as Report;

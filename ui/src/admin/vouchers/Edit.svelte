@@ -17,6 +17,7 @@
   import { does } from './says';
   import { bodyOf, type Draft, draftOf, EMPTY, KINDS, type Voucher, type Wrong } from './voucher';
   import Where from './Where.svelte';
+  import { houseCurrency } from '../till/currencies';
   import { type Key as VoucherKey, word } from 'texts:admin-vouchers';
 
   let { id }: { id: string } = $props();
@@ -72,7 +73,7 @@
       [before, version] = [isNew ? { ...found.draft, code: '' } : found.draft, found.version];
     }
     await events;
-    if (isNew && !of) await catalogue.want([]).then(() => (before = { ...EMPTY, currency: Object.values(catalogue.dates).flat()[0]?.prices?.[0]?.ticket_types[0]?.price.currency ?? EMPTY.currency }));
+    if (isNew && !of) await Promise.all([houseCurrency(), catalogue.want([])]).then(([currency]) => (before = { ...EMPTY, currency }));
     draft = structuredClone(before);
     if (kept) [draft, before, version] = [kept.draft, kept.before, kept.version];
     await catalogue.want(draft.picks.map((pick) => pick.event));
