@@ -21,7 +21,8 @@ struct Script {
 }
 
 /// The scripts that need only Python and its libraries.
-const SCRIPTS: [Script; 16] = [
+const SCRIPTS: [Script; 17] = [
+    Script { file: "tests/clients/api_examples.py", imports: "aiohttp, standardwebhooks" },
     Script { file: "tests/clients/books.py", imports: "openpyxl, pypdf" },
     Script { file: "tests/clients/changes.py", imports: "aiosmtpd, cryptography, standardwebhooks" },
     Script { file: "tests/clients/draw.py", imports: "altcha" },
