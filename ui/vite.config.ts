@@ -5,6 +5,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { TARGET } from './build/browsers.mjs';
 import { devProxy } from './build/dev-proxy.ts';
+import { ALIASES } from './build/imports/rules.mjs';
 import { filled } from './build/texts/notices.mjs';
 import { texts } from './build/texts/plugin.mjs';
 
@@ -27,22 +28,24 @@ export default defineConfig({
       experimental: { chunkOptimization: false },
       output: {
         entryFileNames: (chunk) => (chunk.name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js'),
-        // The first script lists the names of many files, and these compress better than the default of Base64.
+        // The first script lists the names of many files. So they are short, and in hex, which compresses better than Base64.
+        chunkFileNames: 'assets/[hash].js',
+        assetFileNames: ({ names }) => (names[0]?.endsWith('.css') ? 'assets/[hash].css' : 'assets/[name]-[hash][extname]'),
         hashCharacters: 'hex',
         // Few files: a browser asks for six at a time, and each time takes a round trip.
         codeSplitting: {
           groups: [
-            { name: 'base', test: /node_modules\/|src\/(router|pages\/(browse\/when|event\/address)|show\/(directions|letters|payment-method)|seats\/(alike|quotas|tiers)|(api|i18n|parts)\/(?!Answered|download|Month|Prose|[Qq]uestions|SaleTerms|weeks).*\.(ts|svelte)$)/, minShareCount: 2 },
-            { name: 'seating', test: /src\/(live|seats)\/(?!SeatList|SeatMark|list\.css|best|cart|party)/ },
+            { name: 'base', test: /node_modules\/|src\/(shop\/(programme\/when|events\/url-state|showtimes\/(directions|letters)|waitlist\/WaitlistLink)|domain\/(showtimes\/payment-method|seat-map\/(alike|quotas|tiers)|orders\/(Receipt|reductions|taxes))|lib\/(navigation\/router|(api|i18n|components)\/(?!download|Prose|weeks).*\.(ts|svelte)$))/, minShareCount: 2 },
+            { name: 'seating', test: /src\/domain\/(live-seats|seat-map)\/(?!SeatList|SeatFeatureIcon|seat-list\.css|best|cart|party)/ },
             // A group takes all that it imports, unless an earlier group has it. Other pages need the store without the picker.
-            { name: 'store', test: /src\/basket\/store/ },
-            { name: 'picker', test: /src\/pages\/Seats/ },
+            { name: 'store', test: /src\/shop\/basket\/store/ },
+            { name: 'picker', test: /src\/shop\/pages\/SeatSelectionPage/ },
           ],
         },
       },
     },
   },
-  resolve: process.env.VITEST ? { conditions: ['browser'] } : {},
+  resolve: { alias: ALIASES, ...(process.env.VITEST ? { conditions: ['browser'] } : {}) },
   // Vitest would leave one core idle, which is half of a small machine. In this pool each file gets a fresh context instead of a
   // fresh process, which would spend most of its time loading happy-dom. Threads will not do: tests set the time zone.
   test: { testTimeout: 60_000, hookTimeout: 60_000, maxWorkers: '100%', pool: 'vmForks', environment: 'happy-dom', include: ['src/**/*.test.ts', 'build/**/*.test.mjs'] },

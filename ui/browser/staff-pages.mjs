@@ -36,9 +36,9 @@ function allAddresses({
   linesOrder,
   scheme,
 }) {
-  const source = readFileSync(new URL('../src/admin/frame/places.ts', import.meta.url), 'utf8');
+  const source = readFileSync(new URL('../src/admin/shared/navigation/places.ts', import.meta.url), 'utf8');
   const pages = [...source.matchAll(/^ {2}'?([\w/-]*)'?: \{\s+under/gm)].map(([, page]) => page);
-  assert.equal(pages.length, source.match(/=> import\(/g).length);
+  assert.equal(pages.length, source.match(/ for: \[/g).length);
   const ids = {
     house: showtime,
     sale: showtime,

@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import * as staff from '../src/admin/limits.ts';
-import { AMOUNT_MAX } from '../src/paying/amount.ts';
-import { CODES_MAX } from '../src/paying/codes.ts';
-import { WISHES_MAX } from '../src/subscriptions/renewal/wishes.ts';
+import * as staff from '../src/admin/kit/limits.ts';
+import { AMOUNT_MAX } from '../src/domain/payments/amount.ts';
+import { CODES_MAX } from '../src/shop/payments/codes.ts';
+import { WISHES_MAX } from '../src/shop/renewal/wishes.ts';
 
 const folder = join(import.meta.dirname, '../../booking/src/limits');
 const source = readdirSync(folder)

@@ -2,7 +2,7 @@
 //! head: a browser then fetches them beside the program, and not once that has asked for them.
 import { isForStaff, languages, staffLanguages } from './texts/locales.mjs';
 
-const PAGES = { e: ['Event'], events: ['Event'], s: ['Seats'], q: ['queue/Queue'], c: ['Basket'], basket: ['Basket'], legal: ['Text'], withdraw: ['Withdraw'], o: ['Order'], t: ['Order'], w: ['waitlist/Join', 'waitlist/Entry'], unsubscribe: ['unsubscribe/Unsubscribe'], gift: ['gift/Shop'], donate: ['donate/Donate'], join: ['join/Join'], member: ['member/Member'], subscriptions: ['Subscriptions'], renew: ['Renew'], find: ['Find'], account: ['Account'] };
+const PAGES = { e: ['pages/Event'], events: ['pages/Event'], s: ['pages/SeatSelectionPage'], q: ['queue/Queue'], c: ['pages/BasketPage'], basket: ['pages/BasketPage'], legal: ['pages/Text'], withdraw: ['pages/WithdrawalPage'], o: ['pages/OrderPage'], t: ['pages/OrderPage'], w: ['waitlist/Join', 'waitlist/Entry'], unsubscribe: ['messages/Unsubscribe'], gift: ['gift-vouchers/Shop'], donate: ['donations/DonationPage'], join: ['memberships/MembershipJoinPage'], member: ['memberships/MemberPage'], subscriptions: ['pages/SubscriptionShopPage'], renew: ['pages/RenewPage'], find: ['pages/MyTicketsPage'], account: ['pages/Account'] };
 
 /** A module's file and styles, and those of all that it imports without being asked; `manifest` is Vite's. */
 function files(manifest, name, found = new Set()) {
@@ -28,15 +28,15 @@ export function pieces(manifest, { hash, needs }) {
   const more = (name) => [...files(manifest, name)].filter((file) => !first.has(file));
   /** A browser warns of preloaded styles that go unused, so only those count that every page at the address needs. */
   const preloads = (pages) => {
-    const each = pages.map((page) => more(`src/pages/${page}.svelte`));
+    const each = pages.map((page) => more(`src/shop/${page}.svelte`));
     return [...new Set(each.flat())].filter((file) => !file.endsWith('.css') || each.every((all) => all.includes(file)));
   };
   return {
     visits: {
       'first page': visit(),
-      'seat map': visit('src/pages/Seats.svelte', 'src/pages/seats/later.ts'),
-      checkout: visit('src/pages/Basket.svelte', 'src/basket/HeaderLink.svelte'),
-      'first staff page': visit('src/admin/Admin.svelte', 'src/admin/Today.svelte'),
+      'seat map': visit('src/shop/pages/SeatSelectionPage.svelte', 'src/shop/seat-picker/deferred-parts.ts'),
+      checkout: visit('src/shop/pages/BasketPage.svelte', 'src/shop/basket/BasketHeaderLink.svelte'),
+      'first staff page': visit('src/admin/shell/frame/Admin.svelte', 'src/admin/shell/today/Today.svelte'),
       widget: languages().map((language) => ['/widget.js', ...(language === 'en' ? [] : [`/widget/${language}.json`])]),
     },
     pages: Object.fromEntries(Object.entries(PAGES).map(([word, pages]) => [word, preloads(pages)])),

@@ -1,13 +1,13 @@
-//! Writes `src/api/types.ts` from the OpenAPI document of a running node: `npm run types -- URL`; with `--check` it only says
+//! Writes `src/lib/api/types.ts` from the OpenAPI document of a running node: `npm run types -- URL`; with `--check` it only says
 //! whether they agree.
 import { readFileSync, writeFileSync } from 'node:fs';
 import openapi, { astToString } from 'openapi-typescript';
 
 const given = process.argv.slice(2);
 const url = given.find((word) => !word.startsWith('--')) ?? 'http://127.0.0.1:8080';
-const file = new URL('../src/api/types.ts', import.meta.url).pathname;
+const file = new URL('../src/lib/api/types.ts', import.meta.url).pathname;
 const document = await (await fetch(new URL('/api/v1/openapi.json', url))).json();
-// Refusals are all alike (`src/api/problem.ts`), and headers are read by name: left out, the file is a fifth as long.
+// Refusals are all alike (`src/lib/api/problem.ts`), and headers are read by name: left out, the file is a fifth as long.
 for (const operation of Object.values(document.paths).flatMap((methods) => Object.values(methods))) {
   for (const status of Object.keys(operation.responses ?? {})) {
     if (status.startsWith('2')) delete operation.responses[status].headers;

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { TARGET } from './browsers.mjs';
+import { ALIASES } from './imports/rules.mjs';
 import { compiled, languages } from './texts/locales.mjs';
 import { modules } from './texts/plugin.mjs';
 
@@ -54,7 +55,7 @@ await build({
   publicDir: false,
   logLevel: 'warn',
   plugins: [texts],
-  resolve: { alias: { 'openapi-fetch': join(folder, 'fetch-client.ts') } },
+  resolve: { alias: { ...ALIASES, 'openapi-fetch': join(folder, 'fetch-client.ts') } },
   // The texts' state need not be reactive here, and `Object(x)` is `x`.
   define: { $state: 'Object' },
   css: { postcss: { plugins: [styles] } },

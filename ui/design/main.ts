@@ -1,10 +1,10 @@
 //! Begins the gallery: `npm run dev`, then `/design/`. No build has it.
 import { mount } from 'svelte';
-import '../src/app.css';
-import '../src/seats/seats.css';
-import '../src/admin/admin.css';
+import '$lib/styles/app.css';
+import '$domain/seat-map/seats.css';
+import '$admin/shell/frame/admin.css';
 import 'texts:admin';
-import { loadWords } from '../src/i18n/words.svelte';
+import { loadWords } from '$lib/i18n/words.svelte';
 import Gallery from './Gallery.svelte';
 
 await loadWords();

@@ -1,9 +1,9 @@
 //! What the gallery shows in the parts: a small house with seats in every state, and what they cost.
-import type { Schemas } from '../src/api/client';
-import type { Entry } from '../src/api/waitlist';
-import type { Show } from '../src/show/show';
-import { BLOCKED, FREE, HELD, House, SOLD } from '../src/seats/house';
-import { tiersOf } from '../src/seats/tiers';
+import type { Schemas } from '$lib/api/client';
+import type { Entry } from '$lib/api/waitlist';
+import type { Show } from '$shop/showtimes/show';
+import { BLOCKED, FREE, HELD, House, SOLD } from '$domain/seat-map/house';
+import { tiersOf } from '$domain/seat-map/tiers';
 
 export const euro = (amount: number) => ({ amount, currency: 'EUR' });
 

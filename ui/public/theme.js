@@ -13,7 +13,7 @@
   // House lights, and the language.
   var theme = kept('usher.theme');
   if (theme) document.documentElement.dataset.theme = theme;
-  // The build fills in the list. `src/i18n/match.ts` chooses in the same way.
+  // The build fills in the list. `src/lib/i18n/match.ts` chooses in the same way.
   var offered = [/* languages */];
   var language = kept('usher.language');
   (navigator.languages || [navigator.language]).forEach(function (tag) {

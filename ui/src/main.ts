@@ -1,17 +1,17 @@
 //! Where the program begins: loads the words of the visitor's language, then shows the page.
 import { mount } from 'svelte';
-import './app.css';
-import App from './App.svelte';
-import { meta, nodes, ownerAtFirst } from './api/client';
-import { keepNodes } from './api/kept';
-import { standBy } from './api/storage';
-import { matchLanguage } from './i18n/match';
-import { loadWords, setHasMailServer, STAFF_LANGUAGES, usherTexts } from './i18n/words.svelte';
-import { wear } from './parts/brand.svelte';
-import { followTranslation } from './parts/translated';
-import { here, routeOf } from './router.svelte';
-import { keepPositions } from './scroll';
-import { reloadIfUpgraded } from './upgrade';
+import '$lib/styles/app.css';
+import App from '$shop/App.svelte';
+import { meta, nodes, ownerAtFirst } from '$lib/api/client';
+import { keepNodes } from '$lib/api/kept';
+import { standBy } from '$lib/api/storage';
+import { matchLanguage } from '$lib/i18n/match';
+import { loadWords, setHasMailServer, STAFF_LANGUAGES, usherTexts } from '$lib/i18n/words.svelte';
+import { wear } from '$lib/components/brand.svelte';
+import { followTranslation } from '$lib/components/translated';
+import { here, routeOf } from '$lib/navigation/router.svelte';
+import { keepPositions } from '$lib/navigation/scroll';
+import { reloadIfUpgraded } from '$lib/navigation/upgrade';
 
 async function start(): Promise<void> {
   addEventListener('vite:preloadError', reloadIfUpgraded);
@@ -38,7 +38,7 @@ async function start(): Promise<void> {
       document.adoptedStyleSheets = [];
     }).observe(target, { childList: true, subtree: true });
   }
-  mount(staff ? (await import('./admin/Admin.svelte')).default : App, { target });
+  mount(staff ? (await import('$admin/shell/frame/Admin.svelte')).default : App, { target });
   keepNodes(nodes);
   if (!import.meta.env.DEV) standBy('/sw.js');
 }

@@ -1,5 +1,5 @@
 //! An organization's branding in its e-mails: its logo, an event's poster, and its accent colour, darkened or lightened
-//! until it is readable. The rules are the same as for the web pages (`ui/src/parts/colour.ts`; WCAG 2.2: 1.4.3 and
+//! until it is readable. The rules are the same as for the web pages (`ui/src/lib/components/colour.ts`; WCAG 2.2: 1.4.3 and
 //! 1.4.11).
 
 use booking::State;

@@ -177,7 +177,7 @@ mod tests {
     #[test]
     fn amounts_seats_and_words_read_as_on_the_web_pages() {
         let cases: serde_json::Value =
-            serde_json::from_str(include_str!("../../../ui/src/i18n/wording-cases.json")).unwrap();
+            serde_json::from_str(include_str!("../../../ui/src/lib/i18n/wording-cases.json")).unwrap();
         let list = |name: &str| cases[name].as_array().unwrap().clone();
         for language in ["en", "de", "tr"] {
             let formatter = Formatter::for_language(Some(language));

@@ -2,7 +2,7 @@
 
 use booking::finance::money::{Currency, Money};
 
-/// A currency's decimal places according to ISO 4217. The web UI uses the same list (`ui/src/i18n/decimals.json`),
+/// A currency's decimal places according to ISO 4217. The web UI uses the same list (`ui/src/lib/i18n/decimals.json`),
 /// because the browsers' own list omits minor units that are no longer in use.
 pub fn decimal_places(currency: Currency) -> u32 {
     match currency.to_string().as_str() {
@@ -82,7 +82,7 @@ mod tests {
     #[test]
     fn web_ui_uses_the_same_decimal_places() {
         let ui_decimals: BTreeMap<u32, String> =
-            serde_json::from_str(include_str!("../../../ui/src/i18n/decimals.json")).unwrap();
+            serde_json::from_str(include_str!("../../../ui/src/lib/i18n/decimals.json")).unwrap();
         let letters = || 'A'..='Z';
         for code in letters().flat_map(|a| letters().flat_map(move |b| letters().map(move |c| format!("{a}{b}{c}")))) {
             let ui_digits =

@@ -7,7 +7,7 @@ use image::RgbImage;
 /// Red, green and blue.
 pub type Colour = [u8; 3];
 
-/// The light theme's text colour. This colour and `LIGHT_TEXT` must match `ui/src/tokens.css`.
+/// The light theme's text colour. This colour and `LIGHT_TEXT` must match `ui/src/lib/styles/tokens.css`.
 const DARK_TEXT: Colour = [0x21, 0x14, 0x1a];
 const WHITE: Colour = [255; 3];
 const LIGHT_TEXT: Colour = [0xfa, 0xf0, 0xee];

@@ -5,8 +5,8 @@ import { BUYERS, STAFF } from '../browsers.mjs';
 import { check } from './check.mjs';
 
 test('a finding names the line and the browsers, also in a file that ESLint skips', () => {
-  expect(check('src/api/client.ts', '\nconst signal: AbortSignal = AbortSignal.any([]);')).toEqual([
-    'src/api/client.ts:2: AbortSignal.any does not work in safari_ios 15.4, safari 15.4, firefox 115, chrome 109',
+  expect(check('src/lib/api/client.ts', '\nconst signal: AbortSignal = AbortSignal.any([]);')).toEqual([
+    'src/lib/api/client.ts:2: AbortSignal.any does not work in safari_ios 15.4, safari 15.4, firefox 115, chrome 109',
   ]);
 });
 

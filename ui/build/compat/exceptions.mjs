@@ -18,23 +18,23 @@ const EVERYWHERE = [
 /** These files test for the feature first, or have a fallback. */
 const GUARDED = {
   'public/theme.js': /CSSStyleSheet|replaceSync|adoptedStyleSheets/,
-  'src/account/passkeys.ts': /^PublicKeyCredential\./,
-  'src/admin/plan/Sheet.svelte': /getCoalescedEvents/,
-  'src/admin/signal.ts': /vibrate/,
-  'src/admin/venues/venue.ts': /getTimeZones/,
+  'src/shop/account/passkeys.ts': /^PublicKeyCredential\./,
+  'src/admin/catalogue/plan-editor/Sheet.svelte': /getCoalescedEvents/,
+  'src/admin/door/scanning/signal.ts': /vibrate/,
+  'src/admin/shared/plans/venue.ts': /getTimeZones/,
   'src/main.ts': /adoptedStyleSheets/,
-  'src/messages/browser.ts': /^Notification\.|applicationServerKey|getSubscription/,
-  'src/pages/Event.svelte': /navigator\.share/,
-  'src/pages/order/OneTicket.svelte': /wakeLock/,
-  'src/parts/weeks.ts': /getWeekInfo/,
-  'src/seats/rounded.ts': /roundRect/,
+  'src/shop/messages/browser.ts': /^Notification\.|applicationServerKey|getSubscription/,
+  'src/shop/pages/Event.svelte': /navigator\.share/,
+  'src/shop/orders/SingleTicketView.svelte': /wakeLock/,
+  'src/lib/components/weeks.ts': /getWeekInfo/,
+  'src/domain/seat-map/rounded-rect.ts': /roundRect/,
   'src/sw.ts': /showNotification/,
   'src/widget/main.ts': /CSSStyleSheet|replaceSync|adoptedStyleSheets/,
   // The inert plan is also invisible.
-  'src/pages/seats/Picker.svelte': /^inert$/,
+  'src/shop/seat-picker/SeatPicker.svelte': /^inert$/,
   // Without container queries, the widget keeps its narrow layout and a thin strip of a poster stays.
   'src/widget/widget.css': /^@?container/,
-  'src/pages/seats/picker.css': /^@?container/,
+  'src/shop/seat-picker/picker.css': /^@?container/,
 };
 
 export const isExcepted = (name, file) => [...EVERYWHERE, GUARDED[file]].some((pattern) => pattern?.test(name));

@@ -13,7 +13,7 @@ if (!existsSync(join(root, CONTENTS)) || !existsSync(changelog)) {
 }
 const sources = [...filesIn(join(root, 'docs')), changelog].filter((file) => pageOf(relative(root, file)));
 const icon = join(UI, 'public/favicon.svg');
-const inputs = [...sources, ...filesIn(import.meta.dirname), icon, join(UI, 'src/fonts/bricolage.woff2')];
+const inputs = [...sources, ...filesIn(import.meta.dirname), icon, join(UI, 'src/lib/styles/fonts/bricolage.woff2')];
 
 await addToDist('manual', inputs, async (out, scratch) => {
   const [srcDir, outDir] = [join(scratch, 'pages'), join(out, 'manual')];

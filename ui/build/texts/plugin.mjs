@@ -8,7 +8,7 @@ import { allCompiled, compiled, FOLDER, hashOf, languages, namesIn, staffLanguag
 import { notices } from './notices.mjs';
 import { writeTypes } from './types.mjs';
 
-const RUNTIME = JSON.stringify(join(import.meta.dirname, '../../src/i18n/words.svelte.ts'));
+const RUNTIME = JSON.stringify(join(import.meta.dirname, '../../src/lib/i18n/words.svelte.ts'));
 const TEXTS = '\0texts:';
 
 /** What a language calls itself, as it stands in a list. */

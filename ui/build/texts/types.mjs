@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { namesIn } from './locales.mjs';
 
 const declaration = (name) => `declare module 'texts:${name}' {
-  export type Key = import('./src/i18n/words.svelte').KeyOf<typeof import('./locales/en/${name}.json')>;
-  export function word(key: Key, values?: import('./src/i18n/words.svelte').Values): string;
+  export type Key = import('./src/lib/i18n/words.svelte').KeyOf<typeof import('./locales/en/${name}.json')>;
+  export function word(key: Key, values?: import('./src/lib/i18n/words.svelte').Values): string;
   export { word as tell };
-  export function say(key: Key | import('./src/i18n/words.svelte').Key, values?: Parameters<typeof word>[1]): string;
+  export function say(key: Key | import('./src/lib/i18n/words.svelte').Key, values?: Parameters<typeof word>[1]): string;
 }
 `;
 

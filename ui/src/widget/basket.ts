@@ -1,16 +1,16 @@
 //! The basket: what is selected for the open date, what is held for other dates, one total, one timer and the next step.
-import { drawn, type Schemas } from '../api/client';
-import { cluster, minutes } from '../api/clock';
-import { type Problem, problemOf } from '../api/problem';
-import { orderFee, repeatedCodes } from '../basket/adjustments';
-import { sumOfLines, ticketsTotal } from '../basket/tickets';
-import { dayShort, lasting, money, time } from '../i18n/format';
-import { say } from '../i18n/words.svelte';
-import { reductionName } from '../parts/reductions';
-import { cost, type Line, once, places, total } from '../seats/cart';
-import { AISLE } from '../seats/house';
-import { inWords, seatNamed } from '../show/rows';
-import { buyable, zone } from '../show/sale';
+import { drawn, type Schemas } from '$lib/api/client';
+import { cluster, minutes } from '$lib/api/clock';
+import { type Problem, problemOf } from '$lib/api/problem';
+import { orderFee, repeatedCodes } from '$domain/basket/adjustments';
+import { sumOfLines, ticketsTotal } from '$domain/basket/tickets';
+import { dayShort, lasting, money, time } from '$lib/i18n/format';
+import { say } from '$lib/i18n/words.svelte';
+import { reductionName } from '$domain/orders/reductions';
+import { cost, type Line, once, places, total } from '$domain/seat-map/cart';
+import { AISLE } from '$domain/seat-map/house';
+import { inWords, seatNamed } from '$domain/showtimes/rows';
+import { buyable, zone } from '$domain/showtimes/sale';
 import type { Choice } from './choice';
 import { type Child, exact, h, icon } from './dom';
 import {
@@ -28,7 +28,7 @@ import { notesOf } from './list';
 import { leaveFor } from './nodes';
 import { link, note, problemNote, whenSoldOut } from './parts';
 import { noSpaceNote, otherTimes, replaceQuestion, spaceQuestion } from './questions';
-import { leftText } from '../seats/quotas';
+import { leftText } from '$domain/seat-map/quotas';
 import { isSoon, type Warning } from './warning';
 import { word } from './words';
 

@@ -1,11 +1,11 @@
 //! The list of an event's dates. Each opens its seats, or leads to the page of Usher that can help: the queue, the waitlist, the event.
-import { client, given, type Schemas } from '../api/client';
-import { cluster } from '../api/clock';
-import { date, day, money, time, yourTime } from '../i18n/format';
-import { say } from '../i18n/words.svelte';
-import { buyable, isSoldOut, lowest, opensIn, upcoming, zone } from '../show/sale';
-import type { SlotPicker } from '../show/slot-picker';
-import { stateOnline } from '../show/too-near';
+import { client, given, type Schemas } from '$lib/api/client';
+import { cluster } from '$lib/api/clock';
+import { date, day, money, time, yourTime } from '$lib/i18n/format';
+import { say } from '$lib/i18n/words.svelte';
+import { buyable, isSoldOut, lowest, opensIn, upcoming, zone } from '$domain/showtimes/sale';
+import type { SlotPicker } from '$domain/showtimes/slot-picker';
+import { stateOnline } from '$domain/showtimes/transfer-cut-off';
 import { type Child, exact, h } from './dom';
 import { isHolding } from './kept';
 import { link, whenSoldOut } from './parts';

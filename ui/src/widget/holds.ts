@@ -1,10 +1,10 @@
 //! The holds in the website's basket, one for each performance. All widgets on a page share them.
-import { client, given, type Schemas } from '../api/client';
-import { Skew } from '../api/clock';
-import { holdToken } from '../api/kept';
-import { problemOf } from '../api/problem';
-import { extrasOf, requestFor, ticketsOf } from '../basket/tickets';
-import { withProof } from '../pages/queue/proof';
+import { client, given, type Schemas } from '$lib/api/client';
+import { Skew } from '$lib/api/clock';
+import { holdToken } from '$lib/api/kept';
+import { problemOf } from '$lib/api/problem';
+import { extrasOf, requestFor, ticketsOf } from '$domain/basket/tickets';
+import { withProof } from '$domain/queue/proof';
 import { basketOf, keepBasket, storedDates } from './kept';
 import { readEvent } from './nodes';
 

@@ -1,6 +1,6 @@
 //! What the widget keeps in the storage of the site that embeds it: a basket for each date, and which date is open. No cookies.
-import { device, store, stored, visit } from '../api/storage';
-import type { Named } from '../seats/cart';
+import { device, store, stored, visit } from '$lib/api/storage';
+import type { Named } from '$domain/seat-map/cart';
 
 /** `hold.until` is by this device's clock. `unanswered` is a request for a hold that may have succeeded, with its idempotency key.
     `isHeld` says that `chosen` has no changes of its own, so it follows the hold when that is changed at the checkout. */

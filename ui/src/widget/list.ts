@@ -1,7 +1,7 @@
 //! The seats as a form: a section, a row, and a checkbox for each seat in it. It does everything that the plan does.
-import { money } from '../i18n/format';
-import { say } from '../i18n/words.svelte';
-import { AISLE, COMPANION, RESTRICTED, WHEELCHAIR } from '../seats/house';
+import { money } from '$lib/i18n/format';
+import { say } from '$lib/i18n/words.svelte';
+import { AISLE, COMPANION, RESTRICTED, WHEELCHAIR } from '$domain/seat-map/house';
 import type { Choice } from './choice';
 import { type Child, h } from './dom';
 import { word } from './words';

@@ -1,8 +1,8 @@
 //! Which nodes the widget asks: the one that served the script, then the cluster's other addresses. They are remembered, so that
 //! a cached script still starts when its own node is down.
-import { campaign } from '../api/campaign';
-import { answering, client, given, nodes, type Schemas } from '../api/client';
-import { store, stored } from '../api/storage';
+import { campaign } from '$lib/api/campaign';
+import { answering, client, given, nodes, type Schemas } from '$lib/api/client';
+import { store, stored } from '$lib/api/storage';
 
 let key = '';
 

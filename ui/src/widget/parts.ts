@@ -1,7 +1,7 @@
 //! Small pieces that the widget's views share.
-import { client, type Schemas } from '../api/client';
-import { type Problem, toldInParts } from '../api/problem';
-import { say } from '../i18n/words.svelte';
+import { client, type Schemas } from '$lib/api/client';
+import { type Problem, toldInParts } from '$lib/api/problem';
+import { say } from '$lib/i18n/words.svelte';
 import { type Child, h } from './dom';
 import { addressOf, leaveFor } from './nodes';
 

@@ -1,9 +1,9 @@
 //! The seating plan on a canvas. It is hidden from screen readers, which have the list and the best seats instead.
-import { say } from '../i18n/words.svelte';
-import { Camera } from '../seats/camera';
-import { SeatCanvas } from '../seats/canvas';
-import { GridIndex } from '../seats/grid-index';
-import { approach, areaAt, areaLabel, paletteOf, sectionLabel } from '../seats/surface';
+import { say } from '$lib/i18n/words.svelte';
+import { Camera } from '$domain/seat-map/camera';
+import { SeatCanvas } from '$domain/seat-map/canvas';
+import { GridIndex } from '$domain/seat-map/grid-index';
+import { approach, areaAt, areaLabel, paletteOf, sectionLabel } from '$domain/seat-map/surface';
 import type { Choice } from './choice';
 import { type Child, h, icon } from './dom';
 import { seatInWords } from './list';

@@ -1,7 +1,7 @@
 // What the widget asks before it holds places. The questions stand in its bar, because a dialog would cover the website.
-import type { Schemas } from '../api/client';
-import { freeSpaces, shortage } from '../seats/need';
-import { timesBeside } from '../show/times';
+import type { Schemas } from '$lib/api/client';
+import { freeSpaces, shortage } from '$domain/seat-map/wheelchair-need';
+import { timesBeside } from '$domain/showtimes/times';
 import type { Choice } from './choice';
 import { type Child, h } from './dom';
 import { basketFor, type Held } from './holds';

@@ -1,11 +1,11 @@
 //! The view of one date: who is coming, prices, the best seats, the plan or the list, and areas without numbered seats.
-import { money } from '../i18n/format';
-import { say } from '../i18n/words.svelte';
-import { places } from '../seats/cart';
-import { type Area, WHEELCHAIR } from '../seats/house';
-import { freeSpaces, shortage, spacesIn } from '../seats/need';
-import { isAccompanied, partySize, partyTypes } from '../seats/party';
-import { leftText } from '../seats/quotas';
+import { money } from '$lib/i18n/format';
+import { say } from '$lib/i18n/words.svelte';
+import { places } from '$domain/seat-map/cart';
+import { type Area, WHEELCHAIR } from '$domain/seat-map/house';
+import { freeSpaces, shortage, spacesIn } from '$domain/seat-map/wheelchair-need';
+import { isAccompanied, partySize, partyTypes } from '$domain/seat-map/party';
+import { leftText } from '$domain/seat-map/quotas';
 import type { Choice } from './choice';
 import { type Child, exact, h } from './dom';
 import { List } from './list';

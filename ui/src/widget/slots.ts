@@ -1,11 +1,11 @@
 // Timed entry in the widget: first the day, then the time.
-import { cluster } from '../api/clock';
-import { day, time } from '../i18n/format';
-import { say } from '../i18n/words.svelte';
-import { partsOf, weekdayMark } from '../show/nights';
-import { zone } from '../show/sale';
-import { dayLines, hasEarlier, type SlotPicker } from '../show/slot-picker';
-import { leftIn, pathOf, type Slot } from '../show/slots';
+import { cluster } from '$lib/api/clock';
+import { day, time } from '$lib/i18n/format';
+import { say } from '$lib/i18n/words.svelte';
+import { partsOf, weekdayMark } from '$domain/showtimes/night-slots';
+import { zone } from '$domain/showtimes/sale';
+import { dayLines, hasEarlier, type SlotPicker } from '$domain/showtimes/slot-picker';
+import { leftIn, pathOf, type Slot } from '$domain/showtimes/slots';
 import { type Child, exact, h } from './dom';
 import { isHolding } from './kept';
 import { addressOf } from './nodes';

@@ -1,7 +1,7 @@
 // The warning before a hold's time is up. It is a dialog, because the visitor may have scrolled far from the widget.
-import { minutes } from '../api/clock';
-import { type Problem, problemOf, told } from '../api/problem';
-import { gainsTime, holdTimeMs, READ_AHEAD_MS, warningMs } from '../basket/timed';
+import { minutes } from '$lib/api/clock';
+import { type Problem, problemOf, told } from '$lib/api/problem';
+import { gainsTime, holdTimeMs, READ_AHEAD_MS, warningMs } from '$domain/basket/hold-deadlines';
 import { type Child, h } from './dom';
 import { ended, extendHold, type Held, refreshHolds, timeLeft } from './holds';
 import { word } from './words';

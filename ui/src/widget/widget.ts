@@ -1,14 +1,14 @@
 //! The widget for one event: loads it, and shows its dates or the seats of one of them.
-import { answering, type Schemas } from '../api/client';
-import { cluster } from '../api/clock';
-import { type Problem, problemOf } from '../api/problem';
-import { day, time } from '../i18n/format';
-import { language, say } from '../i18n/words.svelte';
-import { accentTokens } from '../parts/colour';
-import { costsMoney, zone } from '../show/sale';
-import { SlotPicker } from '../show/slot-picker';
-import { dayOf, readDates } from '../show/slots';
-import { isBoxOfficeOnly } from '../show/too-near';
+import { answering, type Schemas } from '$lib/api/client';
+import { cluster } from '$lib/api/clock';
+import { type Problem, problemOf } from '$lib/api/problem';
+import { day, time } from '$lib/i18n/format';
+import { language, say } from '$lib/i18n/words.svelte';
+import { accentTokens } from '$lib/components/colour';
+import { costsMoney, zone } from '$domain/showtimes/sale';
+import { SlotPicker } from '$domain/showtimes/slot-picker';
+import { dayOf, readDates } from '$domain/showtimes/slots';
+import { isBoxOfficeOnly } from '$domain/showtimes/transfer-cut-off';
 import { Basket } from './basket';
 import { Choice } from './choice';
 import { Dates } from './dates';

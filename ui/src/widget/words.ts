@@ -1,8 +1,8 @@
 //! The widget's texts: its own, and those of the pages that it uses. `build/widget.mjs` puts the English ones into the script,
 //! and writes a file for each other language.
-import { nodes } from '../api/client';
-import { matchLanguage } from '../i18n/match';
-import { LANGUAGES, setWords } from '../i18n/words.svelte';
+import { nodes } from '$lib/api/client';
+import { matchLanguage } from '$lib/i18n/match';
+import { LANGUAGES, setWords } from '$lib/i18n/words.svelte';
 
 export { word } from 'texts:widget';
 

@@ -1,5 +1,5 @@
 //! The barcodes of imported tickets. Only their hashes are stored. Offline door scanners look tickets up by the same
-//! hashes, which `ui/src/admin/door-list.ts` calculates in the same way.
+//! hashes, which `ui/src/admin/door/scanning/door-list.ts` calculates in the same way.
 
 use booking::ids::{OrganizationId, ShowtimeId};
 use sha2::{Digest, Sha256};

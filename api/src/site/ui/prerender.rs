@@ -1,7 +1,7 @@
 //! The content of the programme and of an event's page as HTML, for search engines, for browsers without scripts, and
 //! for the time until the scripts have loaded.
 //!
-//! The header and the hero have the markup and the classes of `ui/src/App.svelte` and `ui/src/pages`, so that nothing
+//! The header and the hero have the markup and the classes of `ui/src/shop/App.svelte` and `ui/src/shop`, so that nothing
 //! moves when the scripts replace them. What follows has the class `late`: a browser that runs scripts shows it only if
 //! they take long.
 
@@ -33,7 +33,7 @@ use crate::http::read_request::languages;
 pub(super) const HERO_IMAGE_SIZES: &str = "(min-width: 44rem) 50vw, 100vw";
 const SHOWTIMES_MAX: usize = 200;
 const SLOTS_MAX: usize = 48;
-/// A longer summary stands below the booking button, as in `ui/src/pages/Event.svelte`.
+/// A longer summary stands below the booking button, as in `ui/src/shop/pages/Event.svelte`.
 const SHORT_SUMMARY_MAX: usize = 110;
 const MARK: &str = "<svg viewBox=\"0 0 32 22\" width=\"32\" height=\"22\" aria-hidden=\"true\"><path d=\"M2 0h18v3h2V0h8a2 \
     2 0 0 1 2 2v5a4 4 0 0 0 0 8v5a2 2 0 0 1-2 2h-8v-3h-2v3H2a2 2 0 0 1-2-2v-5a4 4 0 0 0 0-8V2a2 2 0 0 1 2-2zm18 6v4h2V6zm0 \
@@ -55,7 +55,7 @@ impl Prerendered {
         let _ = write!(self.properties, "--{name}:#{};", hex::encode(colour));
     }
 
-    /// Sets what limits the size of the title, as `ui/src/show/letters.ts` does.
+    /// Sets what limits the size of the title, as `ui/src/shop/showtimes/letters.ts` does.
     fn set_title_size(&mut self, title: &str) {
         let longest = title.split([' ', '-']).map(|word| word.chars().count()).max().unwrap_or_default();
         let letters = longest.max((title.chars().count() * 2).div_ceil(5)).max(6);
@@ -360,7 +360,7 @@ impl Renderer {
         let poster = organization.and_then(|organization| organization.brand.poster.as_ref()).filter(|_| !is_filtered);
         let lead = lead_event(state, hits, self.language()).filter(|_| !is_filtered && poster.is_none());
         let venues = || hits.iter().filter_map(|hit| next_venue(state, hit));
-        // An organization's own programme leaves out what never differs, as `ui/src/pages/Browse.svelte` does.
+        // An organization's own programme leaves out what never differs, as `ui/src/shop/pages/Browse.svelte` does.
         let name_of: fn(&Venue) -> Option<String> =
             match venues().next().filter(|_| organization.is_some() && !is_filtered) {
                 Some(first) if venues().all(|venue| venue.id == first.id) => |_| None,

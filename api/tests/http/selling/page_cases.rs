@@ -33,7 +33,7 @@ async fn create_showtime(node: &Node, event: &str, body: &Value) -> String {
 async fn a_hold_costs_what_the_price_editors_show() {
     let node = Node::start().await;
     let fixture = Fixture::build(&node).await;
-    for (nth, case) in cases("admin/prices/price-cases.json").iter().enumerate() {
+    for (nth, case) in cases("admin/catalogue/prices/price-cases.json").iter().enumerate() {
         let (tickets, mut body) = (case["tickets"].as_array().unwrap(), showtime(&fixture.plan));
         body["price_tiers"][0]["price"] = eur(&tickets[0]["price"]);
         body["price_tiers"][0]["fees"] = eur(&tickets[0]["fees"]);
@@ -84,7 +84,7 @@ async fn the_best_seats_are_those_that_the_seat_map_proposes() {
     let tier = |name| json!({"id": name, "name": name, "price": eur(&json!(1_000)), "categories": [name]});
     body["price_tiers"] = tiers.into_iter().map(tier).collect();
     (body["orphan_rule"], body["orphan_rule_until_percent"]) = (json!("strict"), json!(100));
-    for case in cases("seats/best-cases.json") {
+    for case in cases("domain/seat-map/best-cases.json") {
         let show = create_showtime(&node, &fixture.event, &body).await;
         let sold: Vec<String> = case["sold"].as_array().unwrap().iter().map(Value::to_string).collect();
         for places in sold.chunks(4) {
@@ -112,7 +112,7 @@ async fn the_best_seats_are_those_that_the_seat_map_proposes() {
 
 #[tokio::test]
 async fn a_scan_has_the_verdict_that_an_offline_door_gives() {
-    for case in cases("admin/door-cases.json") {
+    for case in cases("admin/door/scanning/door-cases.json") {
         let clock = Arc::new(ManualClock::new(api::parse_rfc3339_ms("2099-01-01T09:00:00Z").unwrap()));
         let node = Node::start_at(clock.clone()).await;
         let other = Fixture::build(&node).await;

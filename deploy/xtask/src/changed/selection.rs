@@ -5,10 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// Words in a path that do not name a feature, in the singular.
-const GENERIC_WORDS: [&str; 22] = [
+const GENERIC_WORDS: [&str; 28] = [
     "admin",
     "api",
     "booking",
+    "component",
+    "dialog",
+    "domain",
     "finance",
     "http",
     "identity",
@@ -23,6 +26,9 @@ const GENERIC_WORDS: [&str; 22] = [
     "part",
     "payload",
     "selling",
+    "shared",
+    "shell",
+    "shop",
     "src",
     "svelte",
     "test",
@@ -191,7 +197,7 @@ fn stem(file: &str) -> &str {
 /// at any depth.
 fn feature_words(file: &str) -> BTreeSet<String> {
     // Tests call promo codes by the API's name.
-    let path = file.strip_suffix(extension(file)).unwrap_or(file).replace("promo_codes", "vouchers");
+    let path = file.strip_suffix(extension(file)).unwrap_or(file).replace('-', "_").replace("promo_codes", "vouchers");
     words(&path).filter(|word| word.len() > 2 && !GENERIC_WORDS.contains(&word.as_str())).collect()
 }
 

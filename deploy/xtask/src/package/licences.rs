@@ -75,7 +75,7 @@ fn system(libc: &str) -> Result<Vec<Component>> {
             "Unicode-3.0",
             &[step::root().join("booking/src/finance/books/countries-licence.txt")],
         ),
-        component("Bricolage Grotesque font", "OFL-1.1", &[step::root().join("ui/src/fonts/OFL.txt")]),
+        component("Bricolage Grotesque font", "OFL-1.1", &[step::root().join("ui/src/lib/styles/fonts/OFL.txt")]),
         component(
             "Scalar, with the libraries in its bundle",
             "MIT, Apache-2.0, ISC and BSD",

@@ -1,10 +1,10 @@
 <!-- Asks before a request is sent, and shows its refusal. Pressing again after a lost answer does nothing twice. -->
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { Once } from '../../api/once';
-  import { Work } from '../../parts/work.svelte';
-  import Confirm from '../Confirm.svelte';
-  import Refusal from '../Refusal.svelte';
+  import { Once } from '$lib/api/idempotency';
+  import { Work } from '$lib/components/work.svelte';
+  import Confirm from './Confirm.svelte';
+  import Refusal from './Refusal.svelte';
 
   type Props = Omit<ComponentProps<typeof Confirm>, 'busy' | 'onyes'> & {
     /** What staff have entered. Once it differs from what was sent, the next press is a new request with a new key. */

@@ -1,7 +1,7 @@
 <!-- A list as a table. It scrolls sideways if it must, and by default each row is a card on a phone. -->
 <script lang="ts" generics="Row extends { id: string }">
   import type { Snippet } from 'svelte';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from '$lib/i18n/words.svelte';
 
   type Props = {
     /** The headings. A column of numbers has the class `n`. */

@@ -1,7 +1,7 @@
 <!-- An input with its label, and a hint that an error replaces. -->
 <script lang="ts" generics="Value extends string | number | null">
   import type { HTMLInputAttributes } from 'svelte/elements';
-  import { say } from '../../i18n/words.svelte';
+  import { say } from '$lib/i18n/words.svelte';
 
   type Props = Omit<HTMLInputAttributes, 'value'> & {
     label: string;

@@ -1,7 +1,7 @@
 <!-- Shows a query's value, a skeleton until it has one, and a refusal with "Try again". -->
 <script lang="ts" generics="T, Input">
   import type { Snippet } from 'svelte';
-  import Refusal from '../Refusal.svelte';
+  import Refusal from './Refusal.svelte';
   import type { Query } from './query.svelte';
 
   let { of, children }: { of: Query<T, Input>; children: Snippet<[T]> } = $props();

@@ -1,7 +1,7 @@
 import { createRawSnippet, flushSync, mount, unmount } from 'svelte';
 import { afterEach, beforeAll, expect, test } from 'vitest';
-import { Refused } from '../../api/problem';
-import { loadWords } from '../../i18n/words.svelte';
+import { Refused } from '$lib/api/problem';
+import { loadWords } from '$lib/i18n/words.svelte';
 import ActionDialog from './ActionDialog.svelte';
 
 let dialog: ReturnType<typeof mount>;

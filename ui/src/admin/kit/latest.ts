@@ -1,5 +1,5 @@
 // Answers can overtake each other, so only the latest request counts. Pages use this through `Query`.
-import { type Problem, problemOf } from '../../api/problem';
+import { type Problem, problemOf } from '$lib/api/problem';
 
 type Request<T> = {
   /** The signal is aborted once the request no longer counts, so that one of several steps can stop early. */

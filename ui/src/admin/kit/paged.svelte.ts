@@ -1,6 +1,6 @@
 // A list that is read a page at a time. An answer to an older search is dropped.
-import type { Problem } from '../../api/problem';
-import { here } from '../../router.svelte';
+import type { Problem } from '$lib/api/problem';
+import { here } from '$lib/navigation/router.svelte';
 import { Latest } from './latest';
 
 type PageQuery = { limit: number; cursor?: string };

@@ -1,7 +1,7 @@
 // What the server says about an input. It is read again whenever the input changes, and late answers are dropped.
 import { onDestroy, untrack } from 'svelte';
-import type { Problem } from '../../api/problem';
-import { repeat } from '../repeat.svelte';
+import type { Problem } from '$lib/api/problem';
+import { repeat } from './repeat.svelte';
 import { Latest } from './latest';
 
 type Options<T> = {

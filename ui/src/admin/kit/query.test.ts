@@ -1,8 +1,8 @@
 import { flushSync, mount, unmount } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { Refused } from '../../api/problem';
-import { loadWords } from '../../i18n/words.svelte';
+import { Refused } from '$lib/api/problem';
+import { loadWords } from '$lib/i18n/words.svelte';
 import Probe from './Probe.test.svelte';
 import { Query } from './query.svelte';
 

@@ -1,4 +1,0 @@
-//! The name at the top of printed reports.
-import { houses, organization } from '../session.svelte';
-
-export const organizationName = (): string => houses().find((one) => one.organization === organization())?.name ?? '';

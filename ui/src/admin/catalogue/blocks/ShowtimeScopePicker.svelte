@@ -1,0 +1,63 @@
+<!-- Chooses this performance, all upcoming ones of its event, or some of them. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import Exact from '$lib/components/Exact.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { type Performance, upcoming, whenOf } from './showtime-scope';
+  import { word } from 'texts:admin-house';
+
+  type Props = { current: Performance; sameVenue?: boolean; onchange: (chosen: Performance[]) => void };
+  let { current, sameVenue = false, onchange }: Props = $props();
+  const work = new Work();
+  let run: Performance[] = $state.raw([]);
+  let scope: 'this' | 'all' | 'some' = $state('this');
+  let ticked: string[] = $state([]);
+  const offered = $derived(run.some(({ id }) => id === current.id) ? run : [current, ...run]);
+  const choices = $derived({ this: [current], all: run, some: offered.filter(({ id }) => ticked.includes(id)) });
+
+  const load = () =>
+    work.do(async () => {
+      run = await upcoming(current.event, sameVenue ? current.venue : undefined);
+      ticked = [current.id];
+    });
+  onMount(load);
+</script>
+
+{#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+{#if offered.length > 1}
+  <fieldset onchange={() => onchange(choices[scope])}>
+    <legend class="vh">{word('scope')}</legend>
+    <label class="check"><input type="radio" name="scope" value="this" bind:group={scope} />{word('scope.this')}</label>
+    <label class="check">
+      <input type="radio" name="scope" value="all" bind:group={scope} />{word(sameVenue ? 'scope.venue' : 'scope.all', {
+        n: run.length,
+      })}
+    </label>
+    <label class="check"><input type="radio" name="scope" value="some" bind:group={scope} />{word('scope.some')}</label>
+    {#if scope === 'some'}
+      <div>
+        {#each offered as one (one.id)}
+          <label class="check">
+            <input type="checkbox" value={one.id} bind:group={ticked} /><Exact text={whenOf(one)} />
+          </label>
+        {/each}
+      </div>
+    {/if}
+  </fieldset>
+{/if}
+
+<style>
+  fieldset,
+  div {
+    display: grid;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  div {
+    max-block-size: 12rem;
+    padding-inline-start: var(--s5);
+    overflow-y: auto;
+  }
+</style>

@@ -1,0 +1,202 @@
+<!-- Creates or changes one extra. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { client, given } from '$lib/api/client';
+  import { Once } from '$lib/api/idempotency';
+  import { say } from '$lib/i18n/words.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { go, here } from '$lib/navigation/router.svelte';
+  import Amount from '$admin/kit/money/Amount.svelte';
+  import { shared } from '$admin/kit/money/words';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import Field from '$admin/kit/Field.svelte';
+  import { EXTRA_VARIANTS_MAX } from '$admin/kit/limits';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { currencies, houseCurrency } from '$admin/shared/books/currencies';
+  import { Catalogue } from '$admin/catalogue/promo-codes/catalogue.svelte';
+  import EventChecklist from './EventChecklist.svelte';
+  import { type Draft, draftOf, emptyDraft, type Fault, readDraft } from './extra';
+  import { isUnratedExtra } from './missing-vat-rate';
+  import { word } from 'texts:admin-extras';
+
+  let { id }: { id: string } = $props();
+  const isNew = $derived(id === 'new');
+  const params = $derived({ path: { extra: id } });
+  const [work, once, catalogue] = [new Work(), new Once(), new Catalogue()];
+  let draft: Draft | undefined = $state();
+  let savedName = $state('');
+  let showsFaults = $state(false);
+  let form: HTMLFormElement | undefined = $state();
+  let version = '';
+  const faults = $derived(draft && showsFaults ? readDraft(draft).faults : []);
+  const wrong = (fault: Fault, key: Parameters<typeof word>[0]) => (faults.includes(fault) ? word(key) : '');
+
+  async function read(): Promise<Draft> {
+    if (isNew) return emptyDraft(await houseCurrency(), new URLSearchParams(here.query).getAll('event'));
+    const asked = client.GET('/api/v1/extras/{extra}', { params });
+    const extra = await given(asked);
+    [savedName, version] = [extra.name, (await asked).response.headers.get('etag') ?? ''];
+    showsFaults = isUnratedExtra(extra);
+    return draftOf(extra);
+  }
+  const load = () => work.do(async () => ([draft] = await Promise.all([read(), catalogue.load()])));
+  void load();
+
+  async function addVariant(): Promise<void> {
+    draft?.variants.push({ name: '', price: '' });
+    await tick();
+    form?.querySelector<HTMLElement>('.variant:last-of-type input')?.focus();
+  }
+  async function save(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (!draft || work.busy) return;
+    showsFaults = true;
+    await tick();
+    if (faults.length) return form?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+    const { body } = readDraft(draft);
+    await work.do(async () => {
+      if (isNew) await once.send((headers) => given(client.POST('/api/v1/extras', { headers, body })));
+      else await given(client.PATCH('/api/v1/extras/{extra}', { params, headers: { 'if-match': version }, body }));
+      go('/admin/extras');
+    });
+  }
+</script>
+
+<Head
+  title={isNew ? word('setup.extra.new') : savedName || '…'}
+  back={{ href: '/admin/extras', name: word('setup.extras') }}
+>
+  <button class="button main" form="extra" disabled={work.busy || !draft}>{shared('books.save')}</button>
+</Head>
+{#if work.problem?.code === 'precondition-failed'}
+  <div class="note warn row" role="alert">
+    <p>{word('setup.changed')}</p>
+    <button class="button push" type="button" onclick={load}>{word('setup.changed.load')}</button>
+  </div>
+{:else if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
+{#if draft}
+  {@const { currency, variants } = draft}
+  <form class="cols" id="extra" novalidate bind:this={form} onsubmit={save}>
+    <div class="stack">
+      <div class="slip stack">
+        <Field
+          label={word('setup.name')}
+          maxlength={200}
+          wrong={wrong('name', 'setup.name.needed')}
+          bind:value={draft.name}
+        />
+        <Field
+          label={word('setup.description')}
+          maxlength={500}
+          hint={word('setup.extra.description.hint')}
+          bind:value={draft.description}
+        />
+        <div class="fields">
+          <Amount
+            label={word('setup.extra.price')}
+            {currency}
+            hint={word(isNew ? 'setup.extra.price.hint' : 'setup.extra.price.later')}
+            wrong={wrong('price', 'setup.extra.price.needed')}
+            bind:text={draft.price}
+          />
+          <Field
+            label={word('setup.extra.vat')}
+            inputmode="decimal"
+            hint={word('setup.extra.vat.hint')}
+            wrong={wrong('vat', 'setup.extra.vat.wrong')}
+            bind:value={draft.vat}
+          />
+          <label class="field">
+            <span>{word('setup.extra.currency')}</span>
+            <select bind:value={draft.currency}>
+              {#each currencies(currency) as { code, name } (code)}<option value={code}>{code} · {name}</option>{/each}
+            </select>
+            <span class="hint">{word('setup.extra.currency.hint')}</span>
+          </label>
+        </div>
+      </div>
+      <section class="slip stack">
+        <h2>{word('setup.extra.variants')}</h2>
+        <p class="dim">{word('setup.extra.variants.hint')}</p>
+        {#each variants as variant, nth (variant)}
+          <div class="variant">
+            <Field
+              label={word('setup.extra.variant', { n: nth + 1 })}
+              maxlength={64}
+              wrong={wrong(`variant.${nth}.name`, 'setup.extra.variant.wrong')}
+              bind:value={variant.name}
+            />
+            <Amount label={word('setup.extra.variant.price')} {currency} bind:text={variant.price} />
+            <button
+              class="button quiet"
+              type="button"
+              aria-label="{say('remove')}: {variant.name || word('setup.extra.variant', { n: nth + 1 })}"
+              onclick={() => variants.splice(nth, 1)}
+            >
+              ×
+            </button>
+          </div>
+        {/each}
+        {#if variants.length < EXTRA_VARIANTS_MAX}
+          <button class="button" type="button" onclick={addVariant}>{word('setup.extra.variant.add')}</button>
+        {/if}
+      </section>
+      <section class="slip stack">
+        <h2>{word('setup.extra.sale')}</h2>
+        <div class="fields">
+          <Field
+            label={word('setup.extra.stock')}
+            inputmode="numeric"
+            hint={word('setup.extra.stock.hint')}
+            wrong={wrong('stock', 'setup.whole')}
+            bind:value={draft.stock}
+          />
+          <Field
+            label={word('setup.extra.closes')}
+            inputmode="numeric"
+            hint={word('setup.extra.closes.hint')}
+            wrong={wrong('closes', 'setup.whole')}
+            bind:value={draft.closes}
+          />
+        </div>
+        <div>
+          <label class="check">
+            <input type="checkbox" bind:checked={draft.isOnePerTicket} />{word('setup.extra.one')}
+          </label>
+          <label class="check">
+            <input type="checkbox" bind:checked={draft.isOffered} />{word('setup.extra.offered')}
+          </label>
+          <p class="small dim">{word('setup.extra.offered.hint')}</p>
+        </div>
+      </section>
+    </div>
+    <EventChecklist
+      title={word('setup.extra.events')}
+      status={draft.events.length
+        ? word('setup.extra.events.hint', { n: draft.events.length })
+        : word('setup.extra.events.needed')}
+      events={catalogue.events}
+      bind:chosen={draft.events}
+    />
+  </form>
+{:else if !work.problem}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+
+<style>
+  .slip,
+  .slip > h2:first-child,
+  p {
+    margin-block: 0;
+  }
+  .check {
+    display: flex;
+  }
+  .variant {
+    display: grid;
+    grid-template-columns: minmax(0, 3fr) minmax(8rem, 2fr) auto;
+    gap: var(--s3);
+    align-items: start;
+  }
+  .variant .button {
+    margin-block-start: 1.4rem;
+  }
+</style>

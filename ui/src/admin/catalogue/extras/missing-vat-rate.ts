@@ -1,0 +1,9 @@
+// The extras and schemes that are on sale although nobody has chosen their VAT rate.
+import type { Schemas } from '$lib/api/client';
+
+export const isUnratedExtra = ({ offered, events, vat_rate }: Schemas['Extra']): boolean =>
+  offered && events.length > 0 && typeof vat_rate !== 'number';
+
+/** The desk can sell a scheme that is not offered online. During an upgrade, an older node does not say either way. */
+export const isUnratedScheme = ({ price, vat_rate_chosen }: Partial<Schemas['MembershipScheme']>): boolean =>
+  !!price && vat_rate_chosen === false;

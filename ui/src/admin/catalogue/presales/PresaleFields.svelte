@@ -1,0 +1,84 @@
+<!-- The rows of a form for presales: who can buy early, and from when. -->
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { say } from '$lib/i18n/words.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { PRESALES_MAX } from '$admin/kit/limits';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { type Group, readGroups } from './presale-groups';
+  import { type Row } from './presale-form';
+  import { word } from 'texts:admin-presales';
+
+  let { rows = $bindable() }: { rows: Row[] } = $props();
+  const work = new Work();
+  let groups: Group[] | undefined = $state.raw();
+  let box: HTMLElement | undefined = $state();
+  const load = () => work.do(async () => (groups = await readGroups(untrack(() => rows.map(({ who }) => who)))));
+  void load();
+
+  const isTaken = (who: string, row: Row) => rows.some((other) => other !== row && other.who === who);
+  async function add(): Promise<void> {
+    rows.push({ who: '', from: '' });
+    await tick();
+    [...(box?.querySelectorAll('select') ?? [])].at(-1)?.focus();
+  }
+</script>
+
+<div class="stack" bind:this={box} data-presales>
+  {#if work.problem}<Refusal problem={work.problem} retry={load} />
+  {:else if groups}
+    {#each rows as row, nth (row)}
+      <div class="presale" role="group" aria-label={word('pre.nth', { n: nth + 1 })}>
+        <label class="field">
+          <span>{word('pre.who')}</span>
+          <select required bind:value={row.who} onchange={() => (row.differs = false)}>
+            {#if !groups.some(({ who }) => who === row.who)}
+              <option value={row.who} disabled>{word(row.who ? 'pre.deleted' : 'pre.choose')}</option>
+            {/if}
+            {#each groups as { kind, who, name } (who)}
+              <option value={who} disabled={isTaken(who, row)}>{word(`pre.${kind}`, { name })}</option>
+            {/each}
+          </select>
+        </label>
+        <label class="field">
+          <span>{word('pre.from')}</span>
+          <input type="datetime-local" max="9999-12-31T23:59" required={!row.differs} bind:value={row.from} />
+          {#if row.differs}<span class="hint">{word('pre.differs')}</span>{/if}
+        </label>
+        <button
+          class="button quiet"
+          type="button"
+          aria-label="{say('remove')}: {word('pre.nth', { n: nth + 1 })}"
+          onclick={() => rows.splice(nth, 1)}
+        >
+          ×
+        </button>
+      </div>
+    {/each}
+    <div class="row">
+      {#if rows.length < Math.min(PRESALES_MAX, groups.length)}
+        <button class="button" type="button" onclick={add}>{word('pre.add')}</button>
+      {/if}
+      <span class="small dim">{word(groups.length ? 'pre.hint' : 'pre.nobody')}</span>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .presale {
+    display: grid;
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr) auto;
+    gap: var(--s3);
+    align-items: start;
+  }
+  .presale .button {
+    margin-block-start: 1.4rem;
+  }
+  .field {
+    min-inline-size: 0;
+  }
+  select,
+  input {
+    inline-size: 100%;
+  }
+</style>

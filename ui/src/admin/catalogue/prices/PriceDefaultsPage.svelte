@@ -1,0 +1,56 @@
+<!-- The setting for the VAT and fees that new events start with. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import { toCome } from '$admin/shared/showtimes/programme';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { readDefaults, saveDefaults, withDefaults } from './defaults';
+  import Extras from './Extras.svelte';
+  import { faults as faultsOf, pricesOf, type Sheet, sheetOf } from './sheet';
+  import { word } from 'texts:admin-prices';
+
+  let { id: _ }: { id: string } = $props();
+  const work = new Work();
+  let sheet: Sheet | undefined = $state();
+  let saved = $state('');
+  const faults = $derived(sheet ? faultsOf(sheet) : []);
+
+  const load = () =>
+    work.do(async () => {
+      const [defaults, [next]] = await Promise.all([readDefaults(), toCome(1)]);
+      // The next performance tells the house's currency.
+      const tiers = next?.price_tiers.map((tier) => ({ ...tier, categories: [] })) ?? [];
+      sheet = { ...sheetOf(withDefaults({ price_tiers: tiers }, defaults), []), columns: [{ id: '', name: '' }] };
+    });
+  onMount(load);
+
+  const save = (entered: Sheet) =>
+    work.do(async () => {
+      const text = JSON.stringify(entered);
+      await saveDefaults(pricesOf(entered));
+      saved = text;
+    });
+</script>
+
+<Head title={word('prices.defaults')} />
+{#if work.problem}<Refusal problem={work.problem} retry={sheet ? undefined : load} />{/if}
+{#if sheet}
+  <p>{word('prices.defaults.hint')}</p>
+  <Extras bind:sheet {faults} places={new Map()} fresh>
+    <p class="row">
+      <button
+        class="button main"
+        type="button"
+        disabled={work.busy || faults.length > 0}
+        onclick={() => sheet && save(sheet)}
+      >
+        {word('prices.defaults.save')}
+      </button>
+      <span role="status">
+        {#if faults[0]}{word(`prices.wrong.${faults[0].what}`, { name: faults[0].name })}
+        {:else if saved === JSON.stringify(sheet)}{word('prices.defaults.saved')}{/if}
+      </span>
+    </p>
+  </Extras>
+{/if}

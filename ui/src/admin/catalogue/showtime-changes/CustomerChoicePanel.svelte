@@ -1,0 +1,57 @@
+<!-- Offers a choice for a performance that is already cancelled or postponed, or changes the open one. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { cluster } from '$lib/api/clock';
+  import Filled from '$lib/components/Filled.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { dateTime } from '$admin/kit/time/days';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { may } from '$admin/shared/session/session.svelte';
+  import { type ChoiceDraft, choiceOf, newChoice } from './choice';
+  import CustomerChoiceFields from './CustomerChoiceFields.svelte';
+  import { word } from 'texts:admin-changes';
+
+  let { showtime, ondone }: { showtime: Schemas['Showtime']; ondone: () => unknown } = $props();
+  const work = new Work();
+  let draft: ChoiceDraft | undefined = $state();
+  const isPostponed = $derived(showtime.state !== 'cancelled');
+  const body = $derived(draft && choiceOf(draft, cluster.now()));
+  const title = $derived(word(showtime.choice ? 'change.choice.edit' : 'change.choice.offer'));
+
+  async function save(): Promise<void> {
+    if (!body) return;
+    await given(
+      client.PUT('/api/v1/showtimes/{showtime}/choice', { params: { path: { showtime: showtime.id } }, body }),
+    );
+    await ondone();
+    draft = undefined;
+  }
+</script>
+
+{#if showtime.choice}
+  {@const { until, default: outcome } = showtime.choice}
+  <p data-choice={outcome}>
+    <Filled text={word(`change.choice.open.${outcome}`)} when={dateTime(until, showtime.zone ?? 'UTC')} />
+  </p>
+{/if}
+{#if may('manage')}
+  <p>
+    <button class="button" type="button" onclick={() => (draft = newChoice(showtime, isPostponed, cluster.now()))}>
+      {title}…
+    </button>
+  </p>
+{/if}
+{#if draft}
+  <Confirm
+    {title}
+    does={word('change.choice.send')}
+    busy={work.busy}
+    ready={!!body}
+    onyes={() => work.do(save)}
+    onno={() => (draft = undefined)}
+  >
+    <CustomerChoiceFields bind:draft {isPostponed} />
+    {#if work.problem}<Refusal problem={work.problem} />{/if}
+  </Confirm>
+{/if}

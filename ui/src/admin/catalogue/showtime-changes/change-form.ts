@@ -1,0 +1,131 @@
+// What staff can ask of selected performances, and the patch that this means for each.
+import type { Schemas } from '$lib/api/client';
+import { type Limit, limitPatch, moved, type Patch, startAfter } from '$admin/catalogue/showtimes/patches';
+import { isComplete as isRowComplete, presalesOf, type Row as PresaleRow, rowsOf } from '$admin/catalogue/presales/presale-form';
+import { atClock, daysBetween, later, minutesBetween, momentOf, wallOf } from '$admin/kit/time/wall';
+import type { Edit } from './preview-rows';
+
+type Showtime = Schemas['Showtime'];
+export const KINDS = [
+  'time',
+  'length',
+  'capacity',
+  'opening',
+  'presales',
+  'limits',
+  'on_sale',
+  'closed',
+  'reinstate',
+  'postponed',
+  'cancelled',
+] as const;
+export type Kind = (typeof KINDS)[number];
+
+export const MINUTES_MAX = 10_080;
+
+export type Form = {
+  kind: Kind;
+  day: string;
+  clock: string;
+  minutes: number | null;
+  hasNewDate: boolean;
+  opens: 'at' | 'before' | 'now';
+  opensAt: string;
+  daysBefore: number | null;
+  presales: PresaleRow[];
+  limit: Limit;
+  value: string;
+  toDraft: boolean;
+  reason: string;
+  refunds: Schemas['CancellationRefunds'] | 'choice';
+};
+
+export function appliesTo(kind: Kind, { state }: Pick<Showtime, 'state'>): boolean {
+  // Putting a whole month on sale must not bring its cancelled performances back.
+  if (state === 'cancelled' || kind === 'reinstate') return state === 'cancelled' && kind === 'reinstate';
+  if (kind === 'closed') return state !== 'draft';
+  return kind !== 'on_sale' || state !== 'on_sale';
+}
+
+/** The selected performances that this kind of change is for, the earliest first. */
+export const concerned = (kind: Kind, selected: Showtime[]): Showtime[] =>
+  selected.filter((one) => appliesTo(kind, one)).sort((a, b) => a.starts_at.localeCompare(b.starts_at));
+
+const localStart = (one?: Showtime): string[] => (one ? wallOf(one.starts_at, one.zone ?? 'UTC').split('T') : []);
+
+export function newForm(kind: Kind, selected: Showtime[]): Form {
+  const showtimes = concerned(kind, selected);
+  const [day = '', clock = ''] = localStart(showtimes[0]);
+  return {
+    kind,
+    day,
+    clock: kind === 'opening' ? '10:00' : clock,
+    minutes: showtimes[0]?.ends_at ? minutesBetween(showtimes[0].starts_at, showtimes[0].ends_at) : null,
+    hasNewDate: showtimes.every((one) => one.state === 'postponed'),
+    opens: 'at',
+    opensAt: '',
+    daysBefore: 28,
+    presales: kind === 'presales' ? rowsOf(showtimes) : [],
+    limit: 'order',
+    value: '',
+    toDraft: false,
+    reason: '',
+    refunds: 'full',
+  };
+}
+
+/** A date field passes through the years 0002, 0020 and 0202 while somebody types 2027. */
+const hasYear = (text: string): boolean => /^[1-9]\d{3}-/.test(text);
+
+function isComplete({ kind, day, clock, minutes, hasNewDate, opens, opensAt, daysBefore, presales }: Form): boolean {
+  if (kind === 'presales') return presales.every(isRowComplete);
+  if (kind === 'time') return !!clock;
+  if (kind === 'length') return !!minutes && Number.isInteger(minutes) && minutes > 0 && minutes <= MINUTES_MAX;
+  if (kind === 'postponed') return !hasNewDate || (hasYear(day) && !!clock);
+  if (kind !== 'opening' || opens === 'now') return true;
+  return opens === 'at' ? hasYear(opensAt) : !!clock && /^\d{1,3}$/.test(String(daysBefore));
+}
+
+function patchOf(form: Form, one: Showtime, all: Showtime[]): Patch {
+  const [zone, reason] = [one.zone ?? 'UTC', form.reason.trim()];
+  const given = reason ? { reason } : {};
+  const moveTo = (start: string, more: Patch = {}): Patch =>
+    Date.parse(start) === Date.parse(one.starts_at) ? {} : { ...moved(one, start), ...given, ...more };
+  switch (form.kind) {
+    case 'time':
+      return moveTo(startAfter(one, 0, form.clock));
+    case 'length':
+      return { ends_at: later(one.starts_at, form.minutes ?? 0) };
+    case 'capacity':
+      // The plan for this patch comes from the server, so `Capacity.svelte` builds it.
+      return {};
+    case 'opening':
+      if (form.opens === 'before')
+        return { on_sale_from: atClock(one.starts_at, zone, form.clock, -(form.daysBefore ?? 0)) };
+      return { on_sale_from: form.opens === 'at' ? momentOf(form.opensAt, zone) : null };
+    case 'presales':
+      return { presales: presalesOf(form.presales, one) };
+    case 'limits':
+      return limitPatch(form.limit, form.value, one);
+    case 'on_sale':
+    case 'reinstate':
+      return { state: 'on_sale', ...(one.state === 'cancelled' || one.state === 'postponed' ? { reason: '' } : {}) };
+    case 'closed':
+      if (form.toDraft) return { state: 'draft' };
+      return one.state === 'on_sale' ? { state: 'closed' } : {};
+    case 'cancelled':
+      return { state: 'cancelled', reason };
+    case 'postponed': {
+      if (!form.hasNewDate) return one.state === 'postponed' ? given : { state: 'postponed', reason };
+      const days = daysBetween(localStart(all[0])[0] ?? '', form.day);
+      const start = startAfter(one, days, all.length === 1 ? form.clock : undefined);
+      return moveTo(start, one.state === 'postponed' ? { state: 'on_sale' } : {});
+    }
+  }
+}
+
+/** Returns nothing while the form is incomplete. */
+export function editsOf(form: Form, selected: Showtime[]): Edit[] | undefined {
+  const all = concerned(form.kind, selected);
+  return isComplete(form) ? all.map((one) => ({ id: one.id, patch: patchOf(form, one, all) })) : undefined;
+}

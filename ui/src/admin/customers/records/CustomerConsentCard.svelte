@@ -1,0 +1,86 @@
+<!-- A customer's answer about marketing for each channel, with its proof, and recording a new one. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { say } from '$lib/i18n/words.svelte';
+  import { CHANNELS } from '$domain/marketing/channels';
+  import { Work } from '$lib/components/work.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { dateTime } from '$admin/kit/time/days';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { pathOf, type Profile } from '$admin/shared/customers/customer';
+  import MarketingRefusalNotice from './MarketingRefusalNotice.svelte';
+  import { word } from 'texts:admin-customers';
+
+  let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
+  const work = new Work();
+  let asked: Schemas['MarketingChannel'] | undefined = $state();
+  let granted: boolean | undefined = $state();
+  let wording = $state('');
+
+  function ask(channel: Schemas['MarketingChannel']): void {
+    [asked, granted, wording, work.problem] = [channel, undefined, word(`cus.ask.${channel}`), undefined];
+  }
+  const save = () =>
+    work.do(async () => {
+      if (!asked || granted === undefined) return;
+      const body = { channel: asked, granted, wording };
+      await given(client.POST('/api/v1/customers/{customer}/consents', { ...pathOf(customer.id), body }));
+      await onchange();
+      asked = undefined;
+    });
+</script>
+
+<section class="slip">
+  <h2>{word('cus.consent')}</h2>
+  {#each CHANNELS as channel (channel)}
+    {@const consent = customer.consents.find((one) => one.channel === channel)}
+    {@const name = word(`cus.channel.${channel}`)}
+    <div data-consent={channel}>
+      <div class="row">
+        {name}
+        <span class="tag push" class:ok={consent?.state === 'granted'}>
+          {word(`cus.state.${consent?.state ?? 'none'}`)}
+        </span>
+        <button
+          class="button quiet"
+          type="button"
+          aria-label="{word('cus.change')}: {name}"
+          onclick={() => ask(channel)}
+        >
+          {word('cus.change')}
+        </button>
+      </div>
+      {#if consent?.refused_by}
+        <MarketingRefusalNotice {consent} />
+      {:else if consent}
+        <div class="small dim">
+          {word(`cus.source.${consent.source}`)}, {dateTime(consent.at)}
+          {#if consent.wording}<br /><q>{consent.wording}</q>{/if}
+        </div>
+      {/if}
+    </div>
+  {/each}
+</section>
+{#if asked}
+  <Confirm
+    title="{word('cus.consent')}: {word(`cus.channel.${asked}`)}"
+    does={say('save')}
+    busy={work.busy}
+    onyes={save}
+    onno={() => (asked = undefined)}
+  >
+    <label class="field">
+      <span>{word('cus.wording')}</span><textarea rows="2" required={granted} maxlength="1000" bind:value={wording}
+      ></textarea>
+    </label>
+    {#each [true, false] as value (value)}
+      <label class="check">
+        <input type="radio" name="granted" required {value} bind:group={granted} />{word(
+          value ? 'cus.said.yes' : 'cus.said.no',
+        )}
+      </label>
+    {/each}
+    <MarketingRefusalNotice consent={customer.consents.find(({ channel }) => channel === asked)} />
+    {#if work.problem}<Refusal problem={work.problem} />{/if}
+  </Confirm>
+{/if}

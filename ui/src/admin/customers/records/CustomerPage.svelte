@@ -1,0 +1,193 @@
+<!-- Everything that staff need while a customer is on the phone. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { Work } from '$lib/components/work.svelte';
+  import { rename } from '$lib/navigation/router.svelte';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import ReplaceLinkButton from '$admin/shared/customers/ReplaceLinkButton.svelte';
+  import { readSchemes, type Scheme } from '$admin/shared/subscriptions/read-memberships';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import CustomerSeatRightList from '$admin/subscriptions/renewal/CustomerSeatRightList.svelte';
+  import { may } from '$admin/shared/session/session.svelte';
+  import SeasonTicketList from '$admin/subscriptions/packages/SeasonTicketList.svelte';
+  import { tell } from 'texts:admin';
+  import AccessNeedsNotice from '$admin/shared/customers/AccessNeedsNotice.svelte';
+  import CustomerBalanceCard from './CustomerBalanceCard.svelte';
+  import MembershipBadges from '$admin/shared/customers/MembershipBadges.svelte';
+  import type { Bookings } from '$admin/shared/customers/bookings';
+  import CustomerChooseDialog from '$admin/shared/customers/CustomerChooseDialog.svelte';
+  import CustomerConsentCard from './CustomerConsentCard.svelte';
+  import { contactLine, type Customer, customerName, numberText, pathOf, type Profile } from '$admin/shared/customers/customer';
+  import CustomerDuplicateButtons from './CustomerDuplicateButtons.svelte';
+  import CustomerEditDialog from '$admin/shared/customers/CustomerEditDialog.svelte';
+  import CustomerHistoryCard from './CustomerHistoryCard.svelte';
+  import HouseholdCard from './HouseholdCard.svelte';
+  import CustomerMergeDialog from './CustomerMergeDialog.svelte';
+  import PersonalDataCard from './PersonalDataCard.svelte';
+  import CustomerVisitsCard from './CustomerVisitsCard.svelte';
+  import { word } from 'texts:admin-customers';
+
+  let { id }: { id: string } = $props();
+  const DUPLICATES_SHOWN = 2;
+  const work = new Work();
+  const back = { href: '/admin/customers', name: tell('nav.customers') };
+  let customer: Profile | undefined = $state.raw();
+  let etag: string | undefined = $state();
+  let pairs: Schemas['Duplicate'][] = $state.raw([]);
+  let schemes: Scheme[] = $state.raw([]);
+  let other: Customer | undefined = $state.raw();
+  let asks: 'edit' | 'merge' | undefined = $state();
+  let isLinking = $state(false);
+  let isErased = $state(false);
+  let bookings: Bookings | undefined = $state.raw();
+
+  const load = () =>
+    work.do(async () => {
+      const wanted = customer?.id ?? id;
+      bookings = undefined;
+      const request = client.GET('/api/v1/customers/{customer}', pathOf(wanted));
+      // Everything appears at once, so that no notice moves a button from under the pointer.
+      const [found, { response }, duplicates, list, allSchemes] = await Promise.all([
+        given(request),
+        request,
+        client.GET('/api/v1/customer-duplicates', { params: { query: { customer: wanted } } }),
+        client.GET('/api/v1/customers', { params: { query: { limit: 1 } } }),
+        readSchemes().catch(() => []),
+      ]);
+      [customer, etag] = [found, response.headers.get('etag')?.replace(/^W\//, '')];
+      [pairs, isLinking] = [duplicates.data?.pairs ?? [], !!list.data?.linking];
+      schemes = allSchemes;
+      // A merged record leads to the customer that it is part of.
+      if (found.id !== wanted && location.pathname.endsWith(wanted)) rename(`/admin/customer/${found.id}`);
+    });
+  onMount(load);
+  const close = () => (asks = other = undefined);
+  const changed = () => load().then(close);
+  const saved = (_: Profile, outcome: Bookings) => changed().then(() => (bookings = outcome));
+</script>
+
+{#if isErased || work.problem?.status === 404}
+  <Head title={word('cus.customer')} {back} />
+  <p class="note" role="status">{word(isErased ? 'cus.erased' : 'cus.unknown')}</p>
+{:else if customer}
+  {@const { totals, memberships, tags, emails, phone, postal_address, notes } = customer}
+  {@const facts = [numberText(customer), word('cus.visits.n', { n: totals.visits })]}
+  <Head title={customerName(customer)} {back}>
+    {#snippet sub()}
+      <span class="row">
+        <MembershipBadges customer={{ memberships }} />
+        {#each tags as tag (tag)}<span class="tag">{tag}</span>{/each}
+        {facts.filter(Boolean).join(' · ')}
+      </span>
+    {/snippet}
+    <button class="button" type="button" onclick={() => (asks = 'edit')}>{word('cus.edit')}</button>
+    <button class="button" type="button" onclick={() => (asks = 'merge')}>{word('cus.merge')}</button>
+    <a class="button main" href="/admin/desk?customer={customer.id}">{word('cus.sell')}</a>
+  </Head>
+  {#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+  <div role="status" class:vh={!bookings?.count}>
+    {#if bookings?.count}
+      <p class="note" class:warn={!bookings.areUpdated}>
+        {word('cus.saved')}
+        {word(bookings.areUpdated ? 'cus.bookings.updated' : 'cus.bookings.kept', { n: bookings.count })}
+      </p>
+    {/if}
+  </div>
+  <div class="record">
+    <div class="stack">
+      <AccessNeedsNotice {customer} />
+      {#if isLinking}<p class="note">{word('cus.linking')}</p>{/if}
+      {#each pairs.slice(0, DUPLICATES_SHOWN) as pair (pair.customer.id + pair.other.id)}
+        {@const twin = pair.other.id === customer.id ? pair.customer : pair.other}
+        <div class="note row">
+          <span>
+            <strong>{word('cus.duplicate', { name: customerName(twin) })}</strong>
+            {word(`cus.reason.${pair.reason}`)}
+            <a class="twin" href="/admin/customer/{twin.id}">{contactLine(twin) || customerName(twin)}</a>
+          </span>
+          <CustomerDuplicateButtons {customer} other={twin} ondone={load} />
+        </div>
+      {/each}
+      <CustomerVisitsCard {customer}>
+        <CustomerSeatRightList customer={customer.id} />
+        <SeasonTicketList of={{ customer: customer.id }} onchange={load} />
+      </CustomerVisitsCard>
+      {#if schemes.length}
+        {#await import('$admin/subscriptions/memberships/CustomerMembershipList.svelte') then { default: Memberships }}
+          <Memberships {customer} {schemes} onchange={load} />
+        {/await}
+      {/if}
+    </div>
+    <div class="stack details">
+      <section class="slip">
+        <h2>{word('cus.contact')}</h2>
+        <dl class="pairs">
+          {#if customer.salutation}
+            <dt>{word('cus.field.salutation')}</dt>
+            <dd>{customer.salutation}</dd>
+          {/if}
+          {#each [['phone', phone], ['emails', emails.join('\n')], ['postal_address', postal_address], ['notes', notes]] as const as [field, text] (field)}
+            <dt>{word(`cus.field.${field}`)}</dt>
+            <dd>{text || '–'}</dd>
+          {/each}
+        </dl>
+        <div class="row links">
+          <ReplaceLinkButton of="customer" id={customer.id} email={emails[0]} owner={customer} ondone={load} />
+        </div>
+      </section>
+      <HouseholdCard {customer} onchange={load} />
+      <CustomerBalanceCard {customer} />
+      <CustomerConsentCard {customer} onchange={load} />
+      {#if may('manage')}<PersonalDataCard {customer} onerased={() => (isErased = true)} />{/if}
+    </div>
+    <CustomerHistoryCard {customer} onchange={load} />
+  </div>
+  {#if asks === 'edit'}
+    <CustomerEditDialog {customer} {etag} onstale={load} onsaved={saved} onno={close} />
+  {:else if other}
+    <CustomerMergeDialog pair={[customer, other]} ondone={changed} onno={close} />
+  {:else if asks === 'merge'}
+    <CustomerChooseDialog
+      title={word('cus.merge.with')}
+      does={word('cus.merge.review')}
+      except={customer.id}
+      onchosen={(chosen) => (other = chosen)}
+      onno={close}
+    />
+  {/if}
+{:else if work.problem}
+  <Head title={word('cus.customer')} {back} />
+  <Refusal problem={work.problem} retry={load} />
+{:else}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+
+<style>
+  .record {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--gap);
+    align-items: start;
+  }
+  .links > :global(button) {
+    margin-inline-start: calc(-1 * var(--s2));
+  }
+  .twin {
+    display: block;
+    overflow-wrap: anywhere;
+  }
+  dl {
+    margin: 0;
+  }
+  dd {
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+  }
+  @media (min-width: 62em) {
+    .record {
+      grid-template: auto 1fr / minmax(0, 1fr) minmax(19rem, 30%);
+    }
+    .details {
+      grid-row: span 2;
+    }
+  }
+</style>

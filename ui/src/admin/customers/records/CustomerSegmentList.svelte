@@ -1,0 +1,124 @@
+<!-- Links to the duplicates and to the built-in and saved segments. Managers save and delete segments here. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { say } from '$lib/i18n/words.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { readSchemes } from '$admin/shared/subscriptions/read-memberships';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { may } from '$admin/shared/session/session.svelte';
+  import { LAPSING_DAYS, listAddress, queryOf, SEGMENTS } from '$admin/shared/customers/filters';
+  import { changeSettings, readSettings } from './marketing-settings';
+  import { word } from 'texts:admin-customers';
+
+  let { query }: { query: string } = $props();
+  const work = new Work();
+  let saved: [string, string | null][] = $state.raw([]);
+  let duplicates: Schemas['Duplicates'] | undefined = $state.raw();
+  let asks: 'save' | 'delete' | undefined = $state();
+  let name = $state('');
+  const current = $derived(saved.find(([, filter]) => queryOf(filter ?? '') === query)?.[0]);
+
+  void work.do(async () => {
+    saved = Object.entries((await readSettings()).segments);
+    duplicates = await given(client.GET('/api/v1/customer-duplicates'));
+  });
+  const set = (segment: string, filter: string | null) =>
+    work.do(async () => {
+      saved = Object.entries((await changeSettings({ segments: { [segment]: filter } })).segments);
+      [asks, name] = [undefined, ''];
+    });
+</script>
+
+{#snippet link(label: string, filter: string)}
+  <a href={listAddress(filter)} aria-current={queryOf(filter) === query ? 'true' : undefined}>{label}</a>
+{/snippet}
+{#snippet refusal()}{#if work.problem}<Refusal problem={work.problem} />{/if}{/snippet}
+
+<nav aria-label={word('cus.segments')}>
+  {#each SEGMENTS as [key, filter] (key)}{@render link(word(`cus.segment.${key}`), filter)}{/each}
+  {#await readSchemes().catch(() => []) then schemes}
+    {#if schemes.length}{@render link(
+        word('cus.segment.lapsing', { days: LAPSING_DAYS }),
+        `lapsing_days=${LAPSING_DAYS}`,
+      )}{/if}
+  {/await}
+  {#each saved as [label, filter] (label)}{@render link(label, filter ?? '')}{/each}
+  <a href="/admin/customers/duplicates">
+    {word('cus.duplicates')}
+    {#if duplicates?.pairs.length}<span class="tag warn">
+        {duplicates.pairs.length}{duplicates.more ? '+' : ''}
+      </span>{/if}
+  </a>
+  {#if may('manage') && (current || query)}
+    <button class="button" type="button" onclick={() => (asks = current ? 'delete' : 'save')}>
+      {word(current ? 'cus.segments.delete' : 'cus.segments.save')}
+    </button>
+  {/if}
+  {#if !asks}{@render refusal()}{/if}
+</nav>
+{#if asks === 'save'}
+  <Confirm
+    title={word('cus.segments.save')}
+    does={say('save')}
+    busy={work.busy}
+    onyes={() => set(name.trim(), query)}
+    onno={() => (asks = undefined)}
+  >
+    <label class="field"><span>{say('form.name')}</span><input required maxlength="64" bind:value={name} /></label>
+    <p class="dim">
+      {word(saved.some(([label]) => label === name.trim()) ? 'cus.segments.replace' : 'cus.segments.more')}
+    </p>
+    {@render refusal()}
+  </Confirm>
+{:else if asks && current}
+  <Confirm
+    title={current}
+    does={word('cus.segments.delete')}
+    busy={work.busy}
+    onyes={() => set(current, null)}
+    onno={() => (asks = undefined)}
+  >
+    <p>{word('cus.segments.delete.more')}</p>
+    {@render refusal()}
+  </Confirm>
+{/if}
+
+<style>
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1);
+  }
+  a {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s2);
+    min-block-size: var(--control);
+    padding-inline: var(--s2);
+    border-radius: var(--r-control);
+    color: inherit;
+    text-decoration: none;
+    overflow-wrap: anywhere;
+  }
+  a:hover,
+  a[aria-current] {
+    background: var(--accent-soft);
+    color: var(--accent-ink);
+  }
+  @media (min-width: 73.76em) {
+    nav {
+      flex-direction: column;
+    }
+  }
+  @media (max-width: 40em) {
+    nav {
+      flex-wrap: nowrap;
+      overflow-x: auto;
+    }
+    nav > * {
+      flex: none;
+    }
+  }
+</style>

@@ -1,0 +1,87 @@
+<!-- The people with whom a customer may share addresses. -->
+<script lang="ts">
+  import { client, given } from '$lib/api/client';
+  import { Work } from '$lib/components/work.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { Query } from '$admin/kit/query.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import CustomerChooseDialog from '$admin/shared/customers/CustomerChooseDialog.svelte';
+  import { customerName, customersAt, type Details, pathOf, type Profile } from '$admin/shared/customers/customer';
+  import CustomerEditDialog from '$admin/shared/customers/CustomerEditDialog.svelte';
+  import { word } from 'texts:admin-customers';
+
+  let { customer, onchange }: { customer: Profile; onchange: () => Promise<void> } = $props();
+  const work = new Work();
+  const members = $derived(customer.household_members ?? []);
+  let asks: 'add' | 'join' | 'leave' | undefined = $state();
+  const sharers = new Query(
+    () => (asks === 'leave' ? customer.emails : undefined),
+    async (emails) => (await Promise.all(emails.map(customersAt))).flat(),
+  );
+  const sharesEmail = $derived(!!sharers.current?.some(({ id }) => id !== customer.id));
+
+  function close(): void {
+    asks = work.problem = undefined;
+  }
+  const changed = () => onchange().then(close);
+  async function moveTo(household: string | null): Promise<void> {
+    const body = { household } as Details;
+    await given(client.PATCH('/api/v1/customers/{customer}', { ...pathOf(customer.id), body }));
+    await changed();
+  }
+</script>
+
+<section class="slip" data-household>
+  <h2>{word('cus.household')}</h2>
+  {#if members.length}
+    <ul class="plain">
+      {#each members as { id, name } (id)}
+        <li><a href="/admin/customer/{id}">{name || word('cus.customer')}</a></li>
+      {/each}
+    </ul>
+  {/if}
+  <div class="row">
+    <button class="button quiet" type="button" onclick={() => (asks = 'add')}>{word('cus.household.add')}…</button>
+    <button class="button quiet" type="button" onclick={() => (asks = members.length ? 'leave' : 'join')}>
+      {word(members.length ? 'cus.household.leave' : 'cus.household.join')}…
+    </button>
+  </div>
+</section>
+{#if asks === 'add'}
+  <CustomerEditDialog livesWith={customer} onsaved={changed} onno={close} />
+{:else if asks === 'join'}
+  <CustomerChooseDialog
+    title={word('cus.household.join.title', { name: customerName(customer) })}
+    does={word('cus.household.join')}
+    hint={word('cus.household.more')}
+    except={customer.id}
+    onchosen={({ id }) => moveTo(id)}
+    onno={close}
+  />
+{:else if asks === 'leave'}
+  <Confirm
+    title={word('cus.household.leave.title', { name: customerName(customer) })}
+    does={word('cus.household.leave')}
+    ready={!sharesEmail}
+    busy={work.busy}
+    onyes={() => work.do(() => moveTo(null))}
+    onno={close}
+  >
+    <p>{word('cus.household.leave.more')}</p>
+    {#if sharesEmail || work.problem?.reason === 'email-of-other-customer'}
+      <p class="note warn" role="alert">{word('cus.household.leave.shared')}</p>
+    {:else if work.problem}<Refusal problem={work.problem} />{/if}
+  </Confirm>
+{/if}
+
+<style>
+  .row {
+    gap: 0;
+    margin-inline: calc(-1 * var(--s2));
+  }
+  a {
+    display: inline-block;
+    padding-block: var(--s1);
+    overflow-wrap: anywhere;
+  }
+</style>

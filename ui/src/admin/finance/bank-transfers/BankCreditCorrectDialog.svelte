@@ -1,0 +1,109 @@
+<!-- Reverses a credit or undoes a decision about it. It shows what will change before anything is sent. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { Once } from '$lib/api/idempotency';
+  import { money } from '$lib/i18n/format';
+  import Exact from '$lib/components/Exact.svelte';
+  import Filled from '$lib/components/Filled.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { calendarDay } from '$admin/kit/money/format';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { word as correctionWord } from 'texts:admin-corrections';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { signedAmount } from './credit-lists';
+  import { word } from 'texts:admin-bank';
+
+  type Credit = Schemas['BankCredit'];
+  type Props = {
+    credit: Credit;
+    correction: Schemas['BankCreditCorrection'];
+    isTakenBack: boolean;
+    ondone: (credit: Credit) => void;
+    onrefused: () => void;
+    onno: () => void;
+  };
+  let { credit, correction, isTakenBack, ondone, onrefused, onno }: Props = $props();
+  const [work, once] = [new Work(), new Once()];
+  const { action, amount, effects } = $derived(correction);
+  const wording = $derived(credit.payout ? 'payout' : action);
+  let reason = $state('');
+
+  async function submit(): Promise<void> {
+    const [params, body] = [{ path: { credit: credit.id } }, { action, reason: reason.trim() }];
+    await work.do(async () => {
+      ondone(
+        await once.send((headers) =>
+          given(client.POST('/api/v1/bank-credits/{credit}/corrections', { params, headers, body })),
+        ),
+      );
+    });
+    if (work.problem) onrefused();
+  }
+</script>
+
+<Confirm
+  title={word(`bank.correct.${wording}.title`)}
+  does={word(`bank.correct.${wording}.do`)}
+  busy={work.busy}
+  ready={!!reason.trim()}
+  onyes={submit}
+  {onno}
+>
+  <p class="dim">
+    <Exact text={[money(signedAmount(credit)), calendarDay(credit.booked), credit.payer].filter(Boolean).join(' · ')} />
+  </p>
+  {#if isTakenBack && wording === 'unassign'}
+    <p>{word('bank.correct.unassign.taken_back')}</p>
+  {:else}
+    <p><Filled text={word(`bank.correct.${wording}.more`)} amount={money(amount)} /></p>
+  {/if}
+  <label class="field">
+    <span>{correctionWord('correct.reason')}</span>
+    <input required maxlength="200" autocomplete="off" bind:value={reason} />
+  </label>
+  {#if effects.length}
+    <strong>{correctionWord('correct.effect')}</strong>
+    <dl data-effect>
+      {#each effects as { order, booking_reference: reference, buyer, unpaid } (order)}
+        <div>
+          <dt>{buyer ? word('bank.order.of', { name: buyer }) : reference}</dt>
+          <dd class="strong">
+            <Filled
+              text={correctionWord(unpaid.amount ? 'correct.to_pay' : 'correct.settled')}
+              amount={money(unpaid)}
+            />
+          </dd>
+        </div>
+      {/each}
+    </dl>
+    {#if effects.some(({ issued, unpaid }) => issued && unpaid.amount)}
+      <p>{word('bank.correct.issued')}</p>
+      <p>{word('bank.correct.reminded')}</p>
+    {/if}
+  {/if}
+  <p class="small dim">{amount.amount ? correctionWord('correct.kept') : word('bank.correct.logged')}</p>
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>
+
+<style>
+  p,
+  dl,
+  dd {
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+  dl {
+    border: 1px solid var(--hair);
+    border-radius: var(--r-control);
+  }
+  dl > div {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--s3);
+    padding: var(--s2) var(--s3);
+  }
+  dl > div + div {
+    border-block-start: 1px solid var(--hair);
+  }
+</style>

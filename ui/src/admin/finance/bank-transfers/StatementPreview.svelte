@@ -1,0 +1,194 @@
+<!-- Shows what importing one bank statement would do, lets staff correct its columns, and then imports it. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { type Problem, toldStaff } from '$lib/api/problem';
+  import Filled from '$lib/components/Filled.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { Latest } from '$admin/kit/latest';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import StatementColumnFields from './StatementColumnFields.svelte';
+  import { isComplete, type Role } from './columns';
+  import StatementImportSummary from './StatementImportSummary.svelte';
+  import { totals } from './credit-lists';
+  import StatementPreviewTable from './StatementPreviewTable.svelte';
+  import { importStatement, MEGABYTES_MAX, previewStatement } from './statements';
+  import { word } from 'texts:admin-bank';
+
+  type Props = {
+    file: File;
+    /** The currency of the bank account. */
+    currency: string;
+    /** How many files come after this one. */
+    waiting: number;
+    isImporting: boolean;
+    /** Called after every attempt to import, since one that fails may have added some credits. */
+    onchange: () => void;
+    /** Without a result, staff cancelled. */
+    onfinish: (result?: Schemas['BankImport']) => void;
+  };
+  let { file, currency, waiting, isImporting = $bindable(), onchange, onfinish }: Props = $props();
+  const work = new Work();
+  const isTooLarge = $derived(file.size > MEGABYTES_MAX * 2 ** 20);
+  let preview: Schemas['BankPreview'] | undefined = $state.raw();
+  let problem: Problem | undefined = $state.raw();
+  /** The mapping that staff are editing. An import uses only a saved one, so it has to wait until they are done. */
+  let draft: Role[] | undefined = $state.raw();
+  /** The share of the file that has been sent, while a request is under way. */
+  let progress: number | undefined = $state();
+  let heading: HTMLElement | undefined = $state();
+  const latest = new Latest();
+  const isBusy = $derived(work.busy || isImporting || progress !== undefined);
+  const isCurrent = $derived(!problem && (!draft || isComplete(draft)));
+  const summary = $derived(isCurrent ? preview?.summary : undefined);
+  const added = $derived(summary ? summary.credits - summary.known : 0);
+  const foreign = $derived(preview?.lines.filter(({ amount }) => amount.currency !== currency) ?? []);
+  /** Such a mapping is wrong, and saving it would spoil the bank's later files too. */
+  const readsNothing = $derived(!!summary?.unreadable_count && !(summary.credits + summary.debits + summary.pending));
+
+  const edit = () => (draft = preview?.columns?.columns.map(({ role }) => role));
+
+  async function load(roles?: Role[]): Promise<void> {
+    [draft, problem, progress] = [roles, undefined, undefined];
+    if (roles && !isComplete(roles)) return latest.cancel();
+    progress = 0;
+    await latest.run({
+      read: (signal) => previewStatement(file, roles, (share) => signal.aborted || (progress = share)),
+      onvalue: (result) => {
+        [preview, progress] = [result, undefined];
+        if (!roles && !result.summary) edit();
+      },
+      onproblem: (refusal) => ([problem, progress] = [refusal, undefined]),
+    });
+  }
+
+  async function stopEditing(): Promise<void> {
+    heading?.focus();
+    await load();
+  }
+
+  /** An empty list removes the saved mapping. */
+  const save = (fingerprint: string, roles: Role[]) =>
+    work.do(async () => {
+      await given(client.PUT('/api/v1/bank-statement-columns', { body: { fingerprint, roles } }));
+      await stopEditing();
+    });
+
+  async function submit(): Promise<void> {
+    if (isBusy) return;
+    let result: Schemas['BankImport'] | undefined;
+    [isImporting, progress] = [true, 0];
+    await work.do(async () => (result = await importStatement(file, (share) => (progress = share))));
+    [isImporting, progress] = [false, undefined];
+    onchange();
+    if (result) onfinish(result);
+  }
+
+  onMount(() => {
+    heading?.focus();
+    if (!isTooLarge) void load();
+  });
+</script>
+
+<div class="in stack preview" data-preview aria-busy={isBusy}>
+  <div>
+    <h3 tabindex="-1" bind:this={heading}><Filled text={word('bank.preview')} name={file.name} /></h3>
+    <p class="dim">
+      {#if !work.problem}{word('bank.preview.more')}{/if}
+      {#if waiting}{word('bank.preview.waiting', { n: waiting })}{/if}
+    </p>
+  </div>
+  {#if isTooLarge}
+    <div class="note bad" role="alert"><p>{word('bank.import.large', { n: MEGABYTES_MAX })}</p></div>
+  {:else if problem?.status === 422}
+    <div class="note bad" role="alert">
+      <p><strong>{word('bank.import.refused')}</strong><br />{toldStaff(problem)}</p>
+    </div>
+  {:else if problem}
+    <Refusal {problem} retry={() => load(draft)} />
+  {/if}
+  {#if draft && preview?.columns}
+    {@const { fingerprint } = preview.columns}
+    <StatementColumnFields
+      columns={preview.columns}
+      roles={draft}
+      canSave={!!summary && !readsNothing && !isBusy}
+      onchange={load}
+      onsave={(roles: Role[]) => save(fingerprint, roles)}
+      ondiscard={stopEditing}
+    />
+  {/if}
+  {#if isCurrent && preview?.refusal}
+    <div class="note bad" role="alert">
+      <p><strong>{word('bank.columns.refused')}</strong><br />{preview.refusal}</p>
+    </div>
+  {/if}
+  {#if draft && readsNothing}
+    <div class="note bad" role="alert"><p>{word('bank.columns.refused')}</p></div>
+  {/if}
+  {#if preview && summary}
+    <div class="stack summary" role="status"><StatementImportSummary {summary} isPreview /></div>
+    {#if foreign.length}
+      <div class="note warn" data-currency>
+        <p><Filled text={word('bank.preview.currency')} amount={totals(foreign)} {currency} /></p>
+      </div>
+    {/if}
+  {/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+  <p class="row">
+    {#if summary && !draft}
+      <!-- Not `disabled`: the focus would be lost while the file is sent. -->
+      <button class="button main" type="button" aria-disabled={isBusy} onclick={submit}>
+        {added ? word('bank.preview.import.new', { n: added }) : word('bank.preview.import')}
+      </button>
+      {#if preview?.columns}
+        <button class="button" type="button" disabled={isBusy} onclick={edit}>{word('bank.columns.edit')}</button>
+      {/if}
+    {/if}
+    <button
+      class="button"
+      type="button"
+      disabled={isImporting}
+      onclick={() => {
+        onfinish();
+      }}
+    >
+      {word('bank.preview.cancel')}
+    </button>
+    {#if progress !== undefined}
+      {#if progress < 1}
+        <progress aria-labelledby="bank-progress" value={progress}></progress>
+      {:else}
+        <progress aria-labelledby="bank-progress"></progress>
+      {/if}
+      <span id="bank-progress" class="dim">
+        <Filled text={word(progress < 1 ? 'bank.import.sending' : 'bank.import.matching')} name={file.name} />
+      </span>
+    {:else if draft}
+      <span class="dim">{word('bank.columns.first')}</span>
+    {:else if preview?.columns?.saved}
+      <span class="dim">{word('bank.columns.saved')}</span>
+    {/if}
+  </p>
+  {#if summary && preview?.lines.length}<StatementPreviewTable lines={preview.lines} total={summary.credits} />{/if}
+</div>
+
+<style>
+  .preview {
+    border-block-start: 1px solid var(--hair);
+    overflow-wrap: anywhere;
+  }
+  .summary {
+    gap: var(--s2);
+  }
+  h3,
+  p {
+    margin: 0;
+  }
+  h3:focus {
+    outline: none;
+  }
+  progress {
+    accent-color: var(--accent);
+  }
+</style>

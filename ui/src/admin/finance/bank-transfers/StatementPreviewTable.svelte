@@ -1,0 +1,77 @@
+<!-- The credits of a statement, each with what importing it would do. Those that need attention come first. -->
+<script lang="ts">
+  import type { Schemas } from '$lib/api/client';
+  import { money } from '$lib/i18n/format';
+  import Exact from '$lib/components/Exact.svelte';
+  import Filled from '$lib/components/Filled.svelte';
+  import { calendarDay } from '$admin/kit/money/format';
+  import BankCreditDoubtText from './BankCreditDoubtText.svelte';
+  import { signedAmount, totals } from './credit-lists';
+  import BankCreditMatchReason from './BankCreditMatchReason.svelte';
+  import { TONES } from './state-colours';
+  import { word } from 'texts:admin-bank';
+
+  /** `total` counts the file's credits, of which a preview lists only so many. */
+  let { lines, total }: { lines: Schemas['BankPreviewLine'][]; total: number } = $props();
+  const SHOWN_AT_FIRST = 20;
+  let showsAll = $state(false);
+  const shown = $derived(showsAll ? lines : lines.slice(0, SHOWN_AT_FIRST));
+</script>
+
+<div class="card table-scroll" tabindex="-1">
+  <table class="list-table cards">
+    <thead>
+      <tr>
+        <th scope="col">{word('bank.preview.line')}</th>
+        <th scope="col">{word('bank.booked')}</th>
+        <th scope="col" class="n">{word('bank.amount')}</th>
+        <th scope="col">{word('bank.payer')}</th>
+        <th scope="col">{word('bank.preview.outcome')}</th>
+      </tr>
+    </thead>
+    <tbody>
+      {#each shown as line, n (n)}
+        {@const doubt = line.outcome === 'unmatched' || line.outcome === 'uncertain' ? line.doubt : undefined}
+        <tr data-outcome={line.outcome}>
+          <td class="dim nowrap" data-name={word('bank.preview.line')}>{line.line}</td>
+          <td class="nowrap"><Exact text={calendarDay(line.booked)} /></td>
+          <td class="n strong"><Exact text={money(signedAmount(line))} /></td>
+          <th scope="row" class="whole">
+            <Exact text={line.payer} /><span class="small dim text"><Exact text={line.text} /></span>
+          </th>
+          <td class="whole">
+            <span class="tag {TONES[line.outcome] ?? ''}">
+              {word(doubt ? `bank.doubt.${doubt}` : `bank.will.${line.outcome}`)}
+            </span>
+            {line.orders
+              .map(({ booking_reference: reference, buyer }) =>
+                buyer ? word('bank.order.of', { name: buyer }) : reference,
+              )
+              .join(', ')}
+            {#if doubt}<span class="small dim text"><BankCreditDoubtText {line} /></span>{/if}
+            {#each line.suggestions ?? [] as suggestion (suggestion.order)}<BankCreditMatchReason {suggestion} />{/each}
+          </td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  <footer class="row">
+    {#if lines.length === total}<strong>
+        <Filled text={word('bank.preview.total')} amount={totals(lines)} />
+      </strong>{/if}
+    {#if shown.length < total}<span class="dim">{word('bank.preview.shown', { shown: shown.length, total })}</span>{/if}
+    {#if shown.length < lines.length}
+      <button class="button" type="button" onclick={() => (showsAll = true)}>{word('bank.preview.rest')}</button>
+    {/if}
+  </footer>
+</div>
+
+<style>
+  .nowrap {
+    white-space: nowrap;
+  }
+  .text {
+    display: block;
+    font-weight: 400;
+  }
+</style>

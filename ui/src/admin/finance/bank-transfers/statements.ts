@@ -1,0 +1,49 @@
+//! Sends a bank statement. Not through the client, which cannot report progress and gives up on a large file after a
+//! few seconds.
+import { client, drawn, type Schemas } from '$lib/api/client';
+import { read, Refused } from '$lib/api/problem';
+import { credentials } from '$admin/shared/session/session.svelte';
+import type { Role } from './columns';
+
+export const MEGABYTES_MAX = 10;
+
+/** Is told which share of the file has been sent, from 0 to 1. */
+type OnProgress = (share: number) => void;
+
+async function upload(path: string, file: Blob, onprogress: OnProgress): Promise<XMLHttpRequest> {
+  const request = new XMLHttpRequest();
+  request.open('POST', path);
+  request.responseType = 'json';
+  const headers = { ...credentials(), 'content-type': 'application/octet-stream', 'idempotency-key': drawn() };
+  for (const [name, value] of Object.entries(headers)) request.setRequestHeader(name, value);
+  request.upload.onprogress = ({ loaded, total }) => {
+    onprogress(total ? loaded / total : 1);
+  };
+  await new Promise((ended) => {
+    request.onloadend = ended;
+    request.send(file);
+  });
+  if (!request.status) throw new Refused({ code: navigator.onLine ? 'unreachable' : 'offline', status: 0 });
+  if (request.status >= 300) throw await read(request.response, request.status);
+  return request;
+}
+
+/** Says what importing would do. `roles` is a column mapping to try instead of the saved or recognised one. */
+export async function previewStatement(
+  file: Blob,
+  roles: readonly Role[] | undefined,
+  onprogress: OnProgress,
+): Promise<Schemas['BankPreview']> {
+  const query = roles ? `?roles=${roles.join(',')}` : '';
+  const request = await upload(`/api/v1/bank-statement-previews${query}`, file, onprogress);
+  return request.response as Schemas['BankPreview'];
+}
+
+export async function importStatement(file: Blob, onprogress: OnProgress): Promise<Schemas['BankImport']> {
+  const request = await upload('/api/v1/bank-statements', file, onprogress);
+  // A follower answers a write before it has applied it. This read waits until it has, so that the lists include the
+  // new credits.
+  const headers = { 'x-min-log-index': request.getResponseHeader('x-log-index') ?? '0' };
+  await client.GET('/api/v1/bank-account', { headers }).catch(() => undefined);
+  return request.response as Schemas['BankImport'];
+}

@@ -1,0 +1,153 @@
+<!-- One month: its figures in each currency, the checks before closing it, and its download. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given } from '$lib/api/client';
+  import { language } from '$lib/i18n/words.svelte';
+  import { save } from '$lib/components/download';
+  import { Work } from '$lib/components/work.svelte';
+  import ArchiveGapNotice from '$admin/shared/archive/ArchiveGapNotice.svelte';
+  import { dateTime } from '$admin/kit/time/days';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import WaitingNotice from '$admin/kit/WaitingNotice.svelte';
+  import { tell } from 'texts:admin';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { credentials } from '$admin/shared/session/session.svelte';
+  import MonthBalanceTable from './MonthBalanceTable.svelte';
+  import MonthCheckList from './MonthCheckList.svelte';
+  import MonthCloseDialog from './MonthCloseDialog.svelte';
+  import MonthKeyFigures from './MonthKeyFigures.svelte';
+  import { addMonths, type Month } from './months';
+  import { monthName } from './month-names';
+  import ProviderBalanceCard from './ProviderBalanceCard.svelte';
+  import MonthSalesTables from './MonthSalesTables.svelte';
+  import MonthTakingsTable from './MonthTakingsTable.svelte';
+  import { word } from 'texts:admin-month';
+
+  let { name, onempty }: { name: string; onempty: () => void } = $props();
+  const work = new Work();
+  let month: Month | undefined = $state.raw();
+  let isClosing = $state(false);
+  let hasDatevNumbers = $state(true);
+  const isReady = $derived(month?.checks.every((check) => check.status !== 'failed'));
+
+  const load = () =>
+    work.do(async () => {
+      const [found, { datev }] = await Promise.all([
+        given(client.GET('/api/v1/months/{month}', { params: { path: { month: name } } })),
+        given(client.GET('/api/v1/accounting-settings')),
+      ]);
+      [month, hasDatevNumbers] = [found, !!datev.adviser && !!datev.client];
+      if (!found.sections.length) onempty();
+    });
+  onMount(load);
+
+  const download = () =>
+    work.do(() => {
+      const file = `month-end-${name}${month?.closed_at ? '' : '-draft'}.zip`;
+      return save(`/api/v1/months/${name}/download?language=${language()}`, credentials(), file);
+    });
+
+  function finishClosing(): void {
+    if (!isClosing) return;
+    isClosing = false;
+    void load();
+  }
+</script>
+
+{#snippet status()}
+  {#if month}<span class="tag" class:ok={month.closed_at}>
+      {word(month.closed_at ? 'month.closed' : 'month.open')}
+    </span>{/if}
+{/snippet}
+
+<Head title={monthName(name)} window="{word('month')}: {monthName(name)}" sub={status}>
+  <a class="button quiet" href="/admin/month/{addMonths(name, -1)}" aria-label={word('month.previous')}>‹</a>
+  <a class="button quiet" href="/admin/month/{addMonths(name, 1)}" aria-label={word('month.next')}>›</a>
+  <a class="button quiet" href="/admin/month/settings">{word('month.settings')}</a>
+  {#if month}
+    <button
+      class="button"
+      class:main={month.closed_at}
+      type="button"
+      disabled={work.busy}
+      aria-describedby={hasDatevNumbers ? undefined : 'month-no-datev'}
+      onclick={download}
+    >
+      {word(month.closed_at ? 'month.download' : 'month.download.draft')}
+    </button>
+    {#if !month.closed_at}
+      <button class="button main" type="button" disabled={work.busy || !isReady} onclick={() => (isClosing = true)}>
+        {word('month.close')}
+      </button>
+    {/if}
+  {/if}
+</Head>
+<ArchiveGapNotice />
+{#if work.problem}<Refusal problem={work.problem} retry={month ? undefined : load} />{/if}
+{#if month}
+  <div class="stack">
+    {#if !hasDatevNumbers}
+      <p id="month-no-datev" class="small">
+        {word('month.datev.missing')} <a href="/admin/month/settings">{word('month.datev.enter')}</a>
+      </p>
+    {/if}
+    {#if month.closed_at}
+      <p class="note" role="status">
+        {word('month.closed.note', { when: dateTime(month.closed_at, month.time_zone), who: month.closed_by || '–' })}
+      </p>
+    {/if}
+    {#each month.sections as section (section.currency)}<MonthKeyFigures {section} />{/each}
+    <div class="columns">
+      <div class="stack figures-column">
+        {#each month.sections as section (section.currency)}
+          {@const suffix = month.sections.length > 1 ? ` (${section.currency})` : ''}
+          <MonthTakingsTable {month} {section} {suffix} />
+          <MonthBalanceTable {month} {section} {suffix} />
+          <MonthSalesTables {month} {section} {suffix} />
+        {:else}
+          <div class="card empty"><h2>{word('month.empty')}</h2></div>
+        {/each}
+      </div>
+      <div class="stack checks-column">
+        <MonthCheckList {month} />
+        {#each month.sections as section (section.currency)}
+          <ProviderBalanceCard {month} {section} suffix={month.sections.length > 1 ? ` (${section.currency})` : ''} />
+        {/each}
+      </div>
+    </div>
+    <p class="small dim">
+      {word('month.contents', { zone: month.time_zone })}
+    </p>
+  </div>
+  {#if isClosing}<MonthCloseDialog {month} ondone={finishClosing} />{/if}
+{:else if !work.problem}
+  <WaitingNotice text={tell('figures.waiting')} />
+  <div class="skeleton" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>
+{/if}
+
+<style>
+  .columns {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: start;
+    gap: var(--gap);
+  }
+  .figures-column {
+    flex: 2 1 42rem;
+    min-inline-size: 0;
+  }
+  .checks-column {
+    flex: 1 1 21rem;
+    min-inline-size: 0;
+  }
+  #month-no-datev {
+    text-align: end;
+  }
+  p {
+    max-inline-size: none;
+    margin: 0;
+  }
+</style>

@@ -1,0 +1,77 @@
+<!-- A menu for each value of a column, in which staff say what it means or leave its lines out. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { word as customers } from 'texts:admin-customers';
+  import { word } from 'texts:admin-lists';
+  import { word as moving } from '$admin/imports/tickets/words';
+  import type { Choice } from './list-kind';
+  import { FILLED, KEEP, LEAVE_OUT, type Value } from './values';
+
+  type Props = {
+    /** The column's name. */
+    name: string;
+    /** Whether the column only decides who is imported. */
+    isFilter?: boolean;
+    choices: Choice[];
+    values: Value[];
+    onanswer: (values: Value[], answer: string) => void;
+    hint?: Snippet<[Value]>;
+  };
+  let { name, isFilter, choices, values, onanswer, hint }: Props = $props();
+  const open = $derived(values.filter(({ answer }) => answer === undefined));
+  const SHOWN_MAX = 500;
+  const grouped = $derived(values.find(({ texts }) => texts)?.texts);
+  const filled = $derived(values.filter(({ text }) => text).length > 1 ? 'lists.filled.other' : 'lists.filled');
+  const labelOf = ({ text }: Value) => (text === FILLED ? word(filled) : text || word('lists.empty'));
+</script>
+
+<fieldset class="stack" data-values={name}>
+  <legend><h3>{word(isFilter ? 'lists.status' : 'lists.values', { column: name })}</h3></legend>
+  <div class="fields">
+    {#each values as value (value.key)}
+      <label class="field">
+        <span>{labelOf(value)} <span class="dim">{moving('moving.lines.count', { n: value.lines })}</span></span>
+        <select bind:value={() => value.answer ?? '#open', (answer) => onanswer([value], answer)}>
+          {#if value.answer === undefined}
+            <option value="#open" disabled>{customers('cus.import.column.choose')}</option>
+          {/if}
+          {#if isFilter}<option value={KEEP}>{moving('moving.lines.import')}</option>{/if}
+          {#each choices as { id, name } (id)}<option value={id}>{name}</option>{/each}
+          <option value={LEAVE_OUT}>{word('lists.leave_out')}</option>
+        </select>
+        {@render hint?.(value)}
+      </label>
+    {/each}
+  </div>
+  {#if grouped}
+    <details>
+      <summary>{word('lists.filled.show')}</summary>
+      <p class="small">{grouped.slice(0, SHOWN_MAX).join(' · ')}{grouped.length > SHOWN_MAX ? ' …' : ''}</p>
+    </details>
+  {/if}
+  {#if open.length > 1}
+    <p>
+      <button class="button" type="button" onclick={() => onanswer(open, isFilter ? KEEP : LEAVE_OUT)}>
+        {word(isFilter ? 'lists.rest.import' : 'lists.rest.leave_out')}
+      </button>
+    </p>
+  {/if}
+</fieldset>
+
+<style>
+  fieldset {
+    min-inline-size: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  legend {
+    margin-block-end: var(--s2);
+  }
+  .fields {
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 15rem), 1fr));
+  }
+  p {
+    margin: 0;
+  }
+</style>

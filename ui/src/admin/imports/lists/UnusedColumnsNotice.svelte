@@ -1,0 +1,33 @@
+<!-- Names the columns and sheets that have data and are not imported. -->
+<script lang="ts">
+  import { list } from '$lib/i18n/format';
+  import { word } from 'texts:admin-customers';
+  import { word as lists } from 'texts:admin-lists';
+  import type { AnyColumn } from '$admin/imports/customers/columns';
+  import { nameOf } from './ImportColumnFields.svelte';
+
+  let { columns, sheets, hasConsents }: { columns: AnyColumn[]; sheets: string[]; hasConsents?: boolean } = $props();
+  const unused = $derived(columns.filter(({ meaning }) => !meaning));
+  const doubtful = $derived(unused.filter(({ isUnsure, forbids }) => isUnsure || forbids));
+</script>
+
+{#if unused.length}
+  <section data-unused>
+    <h3>{word('cus.import.unused')}</h3>
+    <p>{unused.map(nameOf).join(' · ')}</p>
+  </section>
+{/if}
+{#if doubtful.length}
+  <p class="note warn">{word('cus.import.unused.marketing', { names: list(doubtful.map(nameOf)) })}</p>
+{/if}
+{#if sheets.length}{@const names = list(sheets)}
+  <p class="note" data-sheets>
+    {hasConsents ? word('cus.import.unused.sheets', { names }) : lists('lists.sheets', { names })}
+  </p>{/if}
+
+<style>
+  p {
+    margin-block: var(--s1) 0;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,205 @@
+<!-- Imports sold tickets: the file, which performance is which, what has to be created, and the server's check. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { word as lists } from 'texts:admin-lists';
+  import Exact from '$lib/components/Exact.svelte';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import { IMPORTED_SHOWTIMES_MAX, IMPORTED_TICKETS_MAX } from '$admin/kit/limits';
+  import ImportFileSteps from '$admin/imports/lists/ImportFileSteps.svelte';
+  import ImportSampleTable from '$admin/imports/lists/ImportSampleTable.svelte';
+  import { TEMPLATES } from '$admin/imports/lists/template';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { works } from '$admin/shared/session/session.svelte';
+  import TicketImportCheck from './TicketImportCheck.svelte';
+  import { isTicket } from '$admin/shared/spreadsheets/columns';
+  import { moving, type Told } from './ticket-import.svelte';
+  import NewDates from './NewDates.svelte';
+  import TicketImportReview from './TicketImportReview.svelte';
+  import { storedTicket } from './sample-line';
+  import ImportedTicketSendPanel from './ImportedTicketSendPanel.svelte';
+  import ShowList from './ShowList.svelte';
+  import { counted, word } from './words';
+
+  let { id: _ }: { id: string } = $props();
+  const it = moving();
+  const { work, journal, setup } = $derived(it);
+  let saving = $state(false);
+
+  onMount(() => {
+    if (!work.busy && it.tables) void work.do(() => it.resume());
+    // If the session has ended, the import goes on after signing in again.
+    return () => works() && it.leave();
+  });
+
+  function save(): Promise<void> {
+    saving = true;
+    return it.save().finally(() => (saving = false));
+  }
+  function next(): void {
+    // The button stays in view while scrolling, but progress and errors appear at the top.
+    scrollTo(0, 0);
+    void work.do(() => (it.wanted.length ? it.create() : save()));
+  }
+  function keepLeftOver(): void {
+    journal.keep();
+    void work.do(() => it.resume());
+  }
+  const told = $derived(it.trial.answer);
+  let previous: Told | undefined;
+  /** The last check stays until the next arrives, so that answering in it keeps the focus and the scroll position. */
+  const shown = $derived.by(() => (previous = told ?? (it.trial.asking ? previous : undefined)));
+  const abandon = () => work.do(() => it.abandon());
+  /** An earlier import was interrupted, or could not clear up. */
+  const leftOver = $derived(journal.made.length > 0 && !it.created && !work.busy);
+  const limit = $derived.by(() => {
+    if (it.tooManyShows) return word('moving.limit.dates', { max: IMPORTED_SHOWTIMES_MAX });
+    const max = IMPORTED_TICKETS_MAX;
+    return it.tickets > max ? word('moving.limit.tickets', { n: it.tickets, max }) : '';
+  });
+  /** Why the main button cannot be used yet. */
+  const why = $derived.by(() => {
+    if (leftOver) return word('moving.gap.left');
+    if (limit) return word('moving.gap.limit');
+    if (it.questions) return word('moving.gap.questions', { n: it.questions });
+    if (it.open.length) return word('moving.dates.open', { n: it.open.length });
+    const [gap] = setup.proposal.gaps;
+    if (it.wanted.length) return gap ? word(`moving.gap.${gap}`) : '';
+    if (it.trial.asking) return word('moving.checking');
+    if (told?.wrong && !it.leaveOut) return word('moving.wrong', { n: told.wrong });
+    if (told?.list_priced && !it.unpriced) return word('moving.gap.unpriced');
+    return !it.tickets || told?.tickets === 0 ? word('moving.nothing') : '';
+  });
+  const action = $derived.by(() => {
+    const n = setup.proposal.dates.length;
+    if (n) return word(it.tickets ? 'moving.create.check' : 'moving.create', { n });
+    if (it.wanted.length) return word('moving.continue');
+    return told?.tickets ? word('moving.do', { n: told.tickets }) : word('moving.do.none');
+  });
+  const doing = $derived.by(() => {
+    if (journal.progress) return word(`moving.${journal.progress.doing}`, journal.progress);
+    if (saving) return word('moving.importing');
+    return work.busy && !it.tables ? word('moving.reading') : '';
+  });
+</script>
+
+{#snippet button(label: string, onclick: () => unknown)}
+  <button class="button" type="button" disabled={work.busy} {onclick}>{label}</button>
+{/snippet}
+
+<svelte:window onbeforeunload={(event) => (journal.progress || it.created) && event.preventDefault()} />
+<Head title={lists('lists.tickets.import')} back={{ href: '/admin/move-in', name: lists('lists.move_in') }}>
+  {#if it.tables && !it.done}
+    {#if why}<span class="small dim" id="why" role="status">{why}</span>{/if}
+    <button
+      class="button main"
+      type="button"
+      aria-describedby={why ? 'why' : undefined}
+      disabled={work.busy || !!why || !(it.wanted.length || told)}
+      onclick={next}
+    >
+      {action}
+    </button>
+  {/if}
+</Head>
+{#if work.problem}<Refusal problem={work.problem} />{/if}
+{#if it.trial.problem}<Refusal problem={it.trial.problem} retry={() => it.ask()} />{/if}
+{#if doing}
+  <div class="note" data-doing>
+    <p class="row">
+      <span id="doing" role="status">{doing}</span>
+      {#if journal.progress}
+        <progress max={journal.progress.of} value={journal.progress.done} aria-labelledby="doing"></progress>
+      {:else}<progress aria-labelledby="doing"></progress>{/if}
+      {#if journal.progress?.doing === 'creating'}
+        <button class="button" type="button" onclick={() => journal.stop()}>{word('moving.abandon')}</button>
+      {/if}
+    </p>
+  </div>
+{:else if leftOver}
+  <div class="note warn" role="alert" data-left>
+    <p>
+      {word('moving.left', { things: counted(journal.made) })}
+      <Exact text={[...new Set(journal.made.map(({ name }) => name))].join(' · ')} />
+    </p>
+    <p class="row">
+      {@render button(word('moving.left.remove'), abandon)}
+      {@render button(word('moving.left.keep'), keepLeftOver)}
+    </p>
+  </div>
+{:else if it.created}
+  <div class="note" role="status" data-created>
+    {#if journal.made.length}
+      <p><strong>{word('moving.created', { things: counted(journal.made) })}</strong> {word('moving.created.more')}</p>
+    {/if}
+    <p class="row">
+      {@render button(word('moving.abandon'), abandon)}
+      {#if journal.made.length && told && (!told.tickets || told.wrong)}
+        {@render button(word('moving.created.keep'), () => it.finish(0))}
+      {/if}
+    </p>
+  </div>
+{:else if journal.stayed}
+  <div class="note" role="status" data-removed>
+    <p>{journal.stayed.length ? word('moving.stayed', { things: counted(journal.stayed) }) : word('moving.removed')}</p>
+  </div>
+{/if}
+
+{#if !it.tables}<p class="lead">{word('moving.lead')} {word('moving.quiet')}</p>{/if}
+<div class="stack">
+  {#if it.done}
+    {@const { tickets, made } = it.done}
+    <div class="card empty" data-done={tickets}>
+      <h2>
+        {tickets ? word('moving.done', { n: tickets }) : word(made.length ? 'moving.done.dates' : 'moving.nothing')}
+      </h2>
+      {#if tickets}<p>{word('moving.done.more')}</p>{/if}
+      {#if made.length}<p>{word('moving.created', { things: counted(made) })} {word('moving.done.drafts')}</p>{/if}
+      {#each made.filter(({ partial }) => partial) as { id, name } (id)}
+        <p><a href="/admin/plan/{id}">{word('moving.done.plan', { name })}</a></p>
+      {/each}
+      {#each it.otherSheets as { index, name } (index)}
+        <p>
+          {word('moving.sheet.left', { name })}
+          {@render button(word('moving.sheet.continue', { name }), () => work.do(() => it.continueWith(index)))}
+        </p>
+      {/each}
+      <p class="row">
+        {#if made.length}<a class="button" href="/admin/programme">{word('moving.dates.add')}</a>{/if}
+        {#if tickets}<a class="button" href="/admin/orders">{word('moving.orders')}</a>{/if}
+      </p>
+    </div>
+  {:else if limit}<p class="note bad" role="alert" data-limit>{limit}</p>{/if}
+  <ImportFileSteps
+    list={it}
+    {work}
+    template={TEMPLATES.tickets}
+    hint={word('moving.file.more')}
+    columns={it.doubted}
+    asksFirst={it.asksFirst}
+    isSettled={!!(it.created || it.done)}
+  >
+    <TicketImportReview {it} />
+    <ImportSampleTable
+      lines={it.lines}
+      rows={it.included.flatMap(({ entries }) => entries.filter(isTicket))}
+      stored={(entry) => storedTicket(entry, it.shows)}
+    />
+  </ImportFileSteps>
+  {#if it.tables && !it.done}
+    <div class="stack" inert={work.busy}>
+      {#if !it.created && it.shows.length}<ShowList {it} />{/if}
+      {#if !it.created && it.wanted.length}<NewDates {setup} />{/if}
+      {#if shown}<TicketImportCheck {it} {shown} />{/if}
+    </div>
+  {:else}<ImportedTicketSendPanel />{/if}
+</div>
+
+<style>
+  progress {
+    flex: 1;
+    accent-color: var(--accent);
+  }
+  .empty .row {
+    justify-content: center;
+  }
+</style>

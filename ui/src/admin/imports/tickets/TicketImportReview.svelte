@@ -1,0 +1,110 @@
+<!-- Everything in the file that is not imported as it stands, and the questions that staff have to answer first. -->
+<script lang="ts">
+  import UnusedColumnsNotice from '$admin/imports/lists/UnusedColumnsNotice.svelte';
+  import LineNumberList from './LineNumberList.svelte';
+  import type { Moving } from './ticket-import.svelte';
+  import TicketImportQuestion from './TicketImportQuestion.svelte';
+  import TicketStatusFields from './TicketStatusFields.svelte';
+  import { linesText, word } from './words';
+
+  let { it }: { it: Moving } = $props();
+  const SKIPPED_MAX = 10;
+  const EXAMPLE_CHARS = 60;
+
+  const { review, answers } = $derived(it);
+  const quantityHeading = $derived(it.columns.find(({ meaning }) => meaning === 'quantity')?.heading ?? '');
+  const sheets = $derived(
+    it.otherSheets.map(({ name, hidden }) => (hidden ? `${name} (${word('moving.sheet.hidden')})` : name)),
+  );
+  const short = (text: string) => (text.length > EXAMPLE_CHARS ? `${text.slice(0, EXAMPLE_CHARS)}…` : text);
+</script>
+
+<h3>{word('moving.review')}</h3>
+<TicketStatusFields {it} />
+{#if review.isCut}<p class="bad">{word('moving.cut')}</p>{/if}
+{#if review.swallowed.length}<div>
+    <p class="bad">{word('moving.swallowed')}</p>
+    <LineNumberList lines={review.swallowed} />
+  </div>{/if}
+
+{#each review.marks as { mark, lines } (mark)}
+  <TicketImportQuestion
+    name={mark}
+    question={word(`moving.${mark}.ask`, { n: lines.length })}
+    {lines}
+    options={[
+      [true, word('moving.lines.import')],
+      [false, word('moving.lines.leave')],
+    ]}
+    value={answers[mark]}
+    onanswer={(wanted) => it.answer({ [mark]: wanted })}
+  />
+{/each}
+
+{#if review.asksQuantity}
+  <TicketImportQuestion
+    name="quantity"
+    question={word('moving.quantity.ask', { name: quantityHeading })}
+    options={[
+      ['line', word('moving.quantity.line')],
+      ['order', word('moving.quantity.order')],
+    ]}
+    value={answers.quantityFor}
+    onanswer={(quantityFor) => it.answer({ quantityFor, priceFor: undefined })}
+  />
+{/if}
+{#if review.showsPrice}
+  <TicketImportQuestion
+    name="price"
+    question={word('moving.price.ask', { name: review.priceHeading || word('moving.column.price') })}
+    options={[
+      ['ticket', word('moving.price.ticket')],
+      ['line', word('moving.price.line')],
+      ['order', word('moving.price.order')],
+    ]}
+    value={review.priceFor}
+    onanswer={(priceFor) => it.answer({ priceFor })}
+  />
+{/if}
+
+{#if review.owing.length}
+  <div class="note warn" data-owing>
+    <p>{word('moving.owing')}</p>
+    <LineNumberList lines={review.owing} />
+  </div>
+{/if}
+{#if review.assumesOne}<p>{word('moving.quantity.none')}</p>{/if}
+{#if review.sharedCodes.length}<div>
+    <p>{word('moving.why.one_code')}</p>
+    <LineNumberList lines={review.sharedCodes} />
+  </div>{/if}
+{#if review.hiddenColumns.length}
+  <p data-hidden-columns>{word('moving.hidden.columns', { names: review.hiddenColumns.join(', ') })}</p>
+{/if}
+
+{#if review.skipped.length}
+  <div data-skipped>
+    <p><strong>{word('moving.skipped', { n: review.skipped.length })}</strong></p>
+    <ul>
+      {#each review.skipped.slice(0, SKIPPED_MAX) as { line, cells } (line)}
+        <li>{linesText([line])} <span class="dim">{short(cells.filter(Boolean).join(', '))}</span></li>
+      {/each}
+      {#if review.skipped.length > SKIPPED_MAX}
+        <li><LineNumberList lines={review.skipped.slice(SKIPPED_MAX).map(({ line }) => line)} /></li>
+      {/if}
+    </ul>
+  </div>
+{/if}
+
+<UnusedColumnsNotice columns={it.doubted.filter(({ asks }) => !asks)} {sheets} />
+{#if it.tickets && !it.meanings.includes('code')}<p class="note warn">{word('moving.no.code')}</p>{/if}
+
+<style>
+  p {
+    margin-block: 0;
+  }
+  ul {
+    margin-block: var(--s1) 0;
+    padding-inline-start: var(--s5);
+  }
+</style>

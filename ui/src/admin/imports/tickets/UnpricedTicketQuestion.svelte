@@ -1,0 +1,34 @@
+<!-- Tickets for which the file has no price. They get the list price only if staff say so. -->
+<script lang="ts">
+  import type { Moving, Told } from './ticket-import.svelte';
+  import TicketImportQuestion from './TicketImportQuestion.svelte';
+  import { word } from './words';
+
+  let { it, told }: { it: Moving; told: Told } = $props();
+
+  const hasColumn = $derived(it.meanings.includes('price'));
+  const lines = $derived(
+    told.list_priced ? told.list_priced_lines : it.review.sold.filter(({ price }) => !price).map(({ line }) => line),
+  );
+
+  function answer(unpriced: 'list' | 'free'): void {
+    const changesPrices = unpriced === 'free' || it.unpriced === 'free';
+    it.unpriced = unpriced;
+    if (changesPrices) it.ask();
+  }
+</script>
+
+{#if told.list_priced || it.unpriced === 'free'}
+  <TicketImportQuestion
+    name="unpriced"
+    question={told.list_priced ? word('moving.unpriced.ask', { n: told.list_priced }) : word('moving.unpriced.were')}
+    detail={hasColumn ? undefined : word('moving.unpriced.column')}
+    lines={hasColumn ? lines : undefined}
+    options={[
+      ['list', word('moving.unpriced.list')],
+      ['free', word('moving.unpriced.free')],
+    ]}
+    value={it.unpriced}
+    onanswer={answer}
+  />
+{/if}

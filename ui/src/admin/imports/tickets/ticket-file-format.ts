@@ -1,0 +1,76 @@
+// How the shared reader reads a file of sold tickets, and which meanings its columns can have.
+import { store, stored } from '$lib/api/storage';
+import { type Column as ListColumn, give, type Menu } from '$admin/imports/lists/columns';
+import { type Format, PEOPLE, Unreadable } from '$admin/imports/lists/read-tables';
+import { NotASheet, sheetsOf } from '$admin/shared/spreadsheets/sheets';
+import { headerOf, isNamed, type Line, type Remembered, squeezed, tableOf } from '$admin/shared/spreadsheets/table';
+import { type Column, COLUMNS, columnsIn, MEANT, rivalsIn } from '$admin/shared/spreadsheets/columns';
+import { REPEATABLE } from '$admin/shared/spreadsheets/headings';
+import { tableOfPretix } from './pretix';
+import { word } from './words';
+
+const CHOSEN = 'usher.moving-columns';
+const KEPT_MAX = 500;
+const COLUMNS_MAX = 500;
+
+const namesIn = (lines: Line[], header: number) => lines.find(({ line }) => line === header)?.cells ?? [];
+
+export const TICKETS: Format = {
+  accept: `${PEOPLE.accept},.json`,
+  sheetsOf: (bytes) => sheetsOf(bytes, { withHidden: true }),
+  linesOf(text) {
+    const isJson = /^\s*[{[]\s*["{[]|\{\s*"event"\s*:/.test(text.slice(0, 500));
+    const lines = isJson ? tableOfPretix(text) : tableOf(text, MEANT);
+    if (!lines) throw new Unreadable(word('moving.file.json'));
+    if (lines.length < 2 && !isNamed(lines, MEANT)) throw new NotASheet('other');
+    return lines;
+  },
+  countHeadings(text) {
+    const lines = tableOf(text, MEANT);
+    return namesIn(lines, headerOf(lines, MEANT)).filter((name) => MEANT.has(squeezed(name))).length;
+  },
+  headingLine: (lines) => headerOf(lines, MEANT),
+};
+
+export const ticketMenu = (): Menu => ({
+  fields: Object.fromEntries(
+    COLUMNS.map((one) => [
+      one,
+      { label: () => word(`moving.column.${one}`), repeats: REPEATABLE.some((other) => other === one) },
+    ]),
+  ),
+  isOwnOnly: true,
+});
+
+/** The columns that have a heading or data. Those with an equal claim to a meaning are asked about. */
+export function ticketColumns(lines: Line[], header: number, remembered = stored<Remembered<Column>>(CHOSEN, {})) {
+  const names = namesIn(lines, header);
+  const rows = lines.filter(({ line }) => line > header);
+  const found = columnsIn(names, remembered, rows);
+  const width = lines.reduce((most, { cells }) => Math.max(most, Math.min(cells.length, COLUMNS_MAX)), 0);
+  const columns = Array.from({ length: width }, (_, at): ListColumn => {
+    const sample = rows.find(({ cells }) => cells[at])?.cells[at] ?? '';
+    return { at, heading: names[at] ?? '', sample, meaning: found[at] ?? '' };
+  });
+  for (const [meaning, places] of rivalsIn(names, remembered, rows)) {
+    const rivals = columns.filter(({ at }) => places.includes(at));
+    const filled = rivals.filter(({ sample }) => sample);
+    for (const rival of filled.length ? rivals : []) rival.meaning = '';
+    give(meaning, filled, filled.length === 1);
+  }
+  return columns.filter(({ heading, sample }) => heading || sample);
+}
+
+/** The next file with these headings is read in the same way. */
+export function rememberColumns(columns: ListColumn[]): void {
+  const chosen = columns.filter(({ heading }) => squeezed(heading)).map((one) => [squeezed(one.heading), one.meaning]);
+  const all = Object.entries({ ...stored<Remembered<Column>>(CHOSEN, {}), ...Object.fromEntries(chosen) });
+  store(CHOSEN, Object.fromEntries(all.slice(-KEPT_MAX)));
+}
+
+/** The meaning of each place in a line. */
+export function meaningsOf(columns: ListColumn[]): (Column | '')[] {
+  const meanings = Array<Column | ''>((columns.at(-1)?.at ?? -1) + 1).fill('');
+  for (const { at, meaning } of columns) meanings[at] = COLUMNS.find((one) => one === meaning) ?? '';
+  return meanings;
+}

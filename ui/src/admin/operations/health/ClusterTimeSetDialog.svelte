@@ -1,0 +1,46 @@
+<!-- Sets cluster time to that of the clocks, after showing what that would do. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '$lib/api/client';
+  import ActionDialog from '$admin/kit/ActionDialog.svelte';
+  import { Query } from '$admin/kit/query.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { when } from '$admin/operations/services/status-text';
+  import { word } from 'texts:admin-health';
+
+  type Effect = keyof Schemas['ClusterTimeEffects'];
+  let { onclose }: { onclose: () => void } = $props();
+  const clocks = Query.of(() => given(client.GET('/api/v1/cluster/time')));
+  const { value: preview, problem } = $derived(clocks);
+  const change = $derived(preview?.time.change_ms ?? 0);
+  const effects = $derived((Object.entries(preview?.effects ?? {}) as [Effect, number][]).filter(([, count]) => count));
+
+  async function set(headers: Record<string, string>): Promise<void> {
+    await given(client.PUT('/api/v1/cluster/time', { headers, body: { change_ms: change } }));
+    onclose();
+  }
+</script>
+
+<ActionDialog
+  title={word('system.time.ask')}
+  does={word('system.time.set')}
+  grave
+  ready={!!change}
+  run={set}
+  onno={onclose}
+>
+  {#if preview && change}
+    {@const now = preview.time.cluster_time}
+    <p>{word('system.time.change', { from: when(now), to: when(new Date(Date.parse(now) + change).toISOString()) })}</p>
+    {#if effects.length}
+      <ul>
+        {#each effects as [effect, count] (effect)}<li>{word(`system.time.${effect}`, { count })}</li>{/each}
+      </ul>
+    {:else}
+      <p>{word('system.time.no_effects')}</p>
+    {/if}
+    <p>{word('system.time.sure')}</p>
+  {:else if preview}
+    <p>{word(preview.time.condition === 'right' ? 'system.time.right.more' : 'system.time.undecided.more')}</p>
+  {/if}
+  {#if problem}<Refusal {problem} retry={clocks.reload} />{/if}
+</ActionDialog>

@@ -1,0 +1,53 @@
+<!-- Confirms and makes a change to one node. -->
+<script module lang="ts">
+  export type NodeAction = 'lead' | 'drain' | 'resume' | 'promote' | 'remove' | 'add';
+  /** `node` is an id, or the address of a node to add. */
+  export type Proposal = { action: NodeAction; node: string; name: string };
+</script>
+
+<script lang="ts">
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { Work } from '$lib/components/work.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { word } from 'texts:admin-health';
+
+  type Props = Proposal & { nodes: Schemas['NodeHealth'][]; reload: () => Promise<void>; onclose: () => void };
+  let { action, node, name, nodes, reload, onclose }: Props = $props();
+  const work = new Work();
+
+  const voters = $derived(nodes.filter(({ role }) => role !== 'learner'));
+  const others = $derived(voters.filter(({ id }) => id !== node));
+  /** Whether the others would have no majority if this node were stopped. A drained node still votes. */
+  const isNeeded = $derived(
+    others.filter(({ state }) => state === 'up' || state === 'drained').length * 2 <= voters.length,
+  );
+  const isLeader = $derived(nodes.some(({ id, role }) => id === node && role === 'leader'));
+
+  function send(): Promise<unknown> {
+    const params = { path: { node } };
+    if (action === 'add') return given(client.POST('/api/v1/cluster/nodes', { body: { address: node } }));
+    if (action === 'lead') return given(client.POST('/api/v1/cluster/leader', { body: { node } }));
+    if (action === 'promote') return given(client.POST('/api/v1/cluster/nodes/{node}/promote', { params }));
+    if (action === 'remove') return given(client.DELETE('/api/v1/cluster/nodes/{node}', { params }));
+    const body = { draining: action === 'drain' };
+    return given(client.PUT('/api/v1/cluster/nodes/{node}/draining', { params, body }));
+  }
+  const onyes = () => work.do(() => send().then(reload).then(onclose));
+</script>
+
+<Confirm
+  title={word(`sure.${action}`, { node: name })}
+  does={word(`node.${action}`)}
+  busy={work.busy}
+  {onyes}
+  onno={onclose}
+>
+  {#if action === 'drain' && isNeeded}
+    <p class="note warn">{word('system.nodes.needed')}</p>
+  {:else}
+    <p>{word(`sure.${action}.more`, { node: name, n: Math.floor(others.length / 2) + 1 })}</p>
+  {/if}
+  {#if action === 'remove' && isLeader}<p class="strong">{word('sure.remove.leader')}</p>{/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>

@@ -1,0 +1,114 @@
+<!-- The continuous backup: its condition, its settings and its recovery key. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { store, stored } from '$lib/api/storage';
+  import { Work } from '$lib/components/work.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { KEY_UNCONFIRMED } from './backup';
+  import BackupStatusDetails from './BackupStatusDetails.svelte';
+  import BackupForm from './BackupForm.svelte';
+  import RecoveryKeyForm from './RecoveryKeyForm.svelte';
+  import { backupStanding } from './status-text';
+  import ServiceStatusBadge from './ServiceStatusBadge.svelte';
+  import { word } from 'texts:admin-services';
+
+  let { status, reload }: { status: Schemas['BackupStatus']; reload: () => Promise<void> } = $props();
+  const [work, removing] = [new Work(), new Work()];
+  let heading: HTMLElement | undefined = $state();
+  let view: 'status' | 'form' | Schemas['BackupSetUp'] = $state.raw('status');
+  let isUnconfirmed = $state(stored<boolean>(KEY_UNCONFIRMED, false));
+  let isAsking = $state(false);
+  let hasPassed = $state(false);
+
+  async function show(next: typeof view): Promise<void> {
+    [view, hasPassed, work.problem] = [next, false, undefined];
+    // The button that was pressed is gone.
+    await tick();
+    heading?.focus();
+  }
+  function setUnconfirmed(value: boolean): void {
+    isUnconfirmed = value;
+    store(KEY_UNCONFIRMED, value);
+  }
+  async function onsaved(saved: Schemas['BackupSetUp']): Promise<void> {
+    setUnconfirmed(true);
+    await show(saved);
+    await reload();
+  }
+  function onstored(): void {
+    setUnconfirmed(false);
+    void show('status');
+  }
+  // Saving the same target again changes nothing, returns the key, and is in the audit log.
+  const showKey = (target: Schemas['BackupTarget']) =>
+    work.do(async () => show(await given(client.PUT('/api/v1/cluster/backup/settings', { body: { target } }))));
+  const test = (target: Schemas['BackupTarget']) =>
+    work.do(async () => {
+      hasPassed = false;
+      await given(client.POST('/api/v1/cluster/backup/test', { body: { target } }));
+      hasPassed = true;
+    });
+  const turnOff = () =>
+    removing.do(async () => {
+      await given(client.DELETE('/api/v1/cluster/backup/settings'));
+      isAsking = false;
+      await reload();
+      await show('status');
+    });
+</script>
+
+<section class="card" id="backup" aria-labelledby="backup-title">
+  <header>
+    <h2 id="backup-title" tabindex="-1" bind:this={heading}>{word('services.backup')}</h2>
+    <ServiceStatusBadge standing={backupStanding(status)} />
+  </header>
+  <div class="in stack">
+    {#if view === 'form'}
+      <BackupForm {status} {onsaved} oncancel={() => show('status')} />
+    {:else if view !== 'status'}
+      <RecoveryKeyForm saved={view} {onstored} />
+    {:else}
+      {@const { target } = status}
+      {#if target && isUnconfirmed}<p class="note warn">{word('services.key.unconfirmed')}</p>{/if}
+      <BackupStatusDetails {status} />
+      {#if work.problem}<Refusal problem={work.problem} />{/if}
+      <p class="row">
+        {#if target}
+          <button class="button" type="button" disabled={work.busy} onclick={() => test(target)}>
+            {word('services.backup.test')}
+          </button>
+          <button class="button" type="button" disabled={work.busy} onclick={() => showKey(target)}>
+            {word('services.key.show')}
+          </button>
+          <button class="button" type="button" onclick={() => show('form')}>{word('services.change')}</button>
+          <button class="button stop" type="button" onclick={() => (isAsking = true)}>
+            {word('services.turn_off')}
+          </button>
+        {:else}
+          <button class="button main" type="button" onclick={() => show('form')}>
+            {word('services.backup.set_up')}
+          </button>
+        {/if}
+        <span role="status">
+          {#if work.busy}{word('services.trying')}{:else if hasPassed}{word('services.backup.passed')}{/if}
+        </span>
+      </p>
+    {/if}
+  </div>
+</section>
+{#if isAsking}
+  <Confirm
+    title={word('services.backup.off')}
+    does={word('services.turn_off')}
+    grave
+    busy={removing.busy}
+    onyes={turnOff}
+    onno={() => (isAsking = false)}
+  >
+    <p>{word('services.backup.off.more')}</p>
+    <label class="check"><input type="checkbox" required />{word('services.backup.off.sure')}</label>
+    {#if removing.problem}<Refusal problem={removing.problem} />{/if}
+  </Confirm>
+{/if}

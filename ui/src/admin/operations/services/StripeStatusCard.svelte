@@ -1,0 +1,82 @@
+<!-- Whether this organisation takes card payments through its own Stripe account, which its owners connect. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { Work } from '$lib/components/work.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { role } from '$admin/shared/session/session.svelte';
+  import type { Standing } from './status-text';
+  import ServiceStatusBadge from './ServiceStatusBadge.svelte';
+  import { word } from 'texts:admin-services';
+
+  const CONFIG = '[payments]\nown_accounts = true';
+  const [loading, checking] = [new Work(), new Work()];
+  let settings: Schemas['StripeSettings'] | undefined = $state.raw();
+  let hasPassed = $state(false);
+  const mode = $derived(settings?.available ? settings.mode : undefined);
+  const account = $derived(settings?.accounts.find((one) => one.current && one.mode === mode));
+  const standing: Standing = $derived(
+    mode
+      ? { text: word(`services.stripe.${mode}`), tone: mode === 'live' ? 'ok' : 'warn' }
+      : { text: word('services.off'), tone: '' },
+  );
+
+  const load = () => loading.do(async () => (settings = await given(client.GET('/api/v1/stripe'))));
+  onMount(() => {
+    if (role() === 'owner') void load();
+  });
+  const check = () =>
+    checking.do(async () => {
+      hasPassed = false;
+      settings = await given(client.POST('/api/v1/stripe/check'));
+      hasPassed = true;
+    });
+</script>
+
+<section class="card" id="stripe" aria-labelledby="stripe-title">
+  <header>
+    <h2 id="stripe-title">{word('services.stripe')}</h2>
+    {#if settings}<ServiceStatusBadge {standing} />{/if}
+  </header>
+  <div class="in stack">
+    {#if role() !== 'owner'}<p>{word('services.stripe.owners')}</p>{/if}
+    {#if loading.problem}<Refusal problem={loading.problem} retry={load} />{/if}
+    {#if settings}
+      {#if !settings.available}
+        <p>{word('services.stripe.unavailable')}</p>
+        <pre translate="no">{CONFIG}</pre>
+      {:else if !account}
+        <p>{word('services.stripe.none')}</p>
+      {:else}
+        <p>
+          {word(account.webhook_seen_at ? 'services.stripe.heard' : 'services.stripe.unheard', {
+            account: account.account,
+          })}
+        </p>
+      {/if}
+      {#if !mode && settings.fallback}<p>{word('services.stripe.fallback', { name: settings.fallback })}</p>{/if}
+      {#if checking.problem}<Refusal problem={checking.problem} />{/if}
+      {#if settings.available}
+        <p class="row">
+          {#if account}
+            <button class="button" type="button" disabled={checking.busy} onclick={check}>
+              {word('services.stripe.check')}
+            </button>
+          {/if}
+          <a class="button" href="/admin/payments">{word(account ? 'services.change' : 'services.stripe.set_up')}</a>
+          <span role="status">
+            {#if checking.busy}{word('services.trying')}{:else if hasPassed}{word('services.stripe.passed')}{/if}
+          </span>
+        </p>
+      {/if}
+    {/if}
+  </div>
+</section>
+
+<style>
+  pre {
+    padding: var(--s2) var(--s3);
+    border-radius: var(--r-control);
+    background: var(--soft);
+  }
+</style>

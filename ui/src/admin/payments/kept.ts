@@ -1,6 +1,0 @@
-import type { Schemas } from '../../api/client';
-import { refundableLines } from '../lines/refundable';
-
-/** The memberships and unused extras that a customer still has after a chargeback. */
-export const keptLines = (order: Schemas['Order']): Schemas['OrderLine'][] =>
-  refundableLines(order).filter((line) => line.membership ?? (line.extra && !line.collected_at));

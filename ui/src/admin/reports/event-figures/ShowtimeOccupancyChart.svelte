@@ -1,0 +1,117 @@
+<!-- How full each performance of an event is, and which are behind the others. -->
+<script lang="ts">
+  import type { Schemas } from '$lib/api/client';
+  import { percent } from '$lib/i18n/format';
+  import { language } from '$lib/i18n/words.svelte';
+  import Exact from '$lib/components/Exact.svelte';
+  import { count } from '$admin/kit/money/format';
+  import Twin from '$admin/reports/sales/Twin.svelte';
+  import { word as sales } from 'texts:admin-sales';
+  import StackedColumnChart from './StackedColumnChart.svelte';
+  import { tell } from 'texts:admin';
+  import { nightName } from './showtime-name';
+  import { word } from 'texts:admin-event-figures';
+
+  type Night = Schemas['ShowtimeOccupancy'];
+
+  let { occupancy, postponed }: { occupancy: Schemas['EventOccupancy']; postponed: string[] } = $props();
+  const NAMED = 3;
+  /** With a lower median than this, not even an empty night counts as behind. */
+  const BEHIND_FROM_PERMILLE = 100;
+  const COLUMNS = ['sold', 'of_which', 'reserved', 'blocked', 'kept', 'capacity', 'share', 'behind_by'] as const;
+  const title = $derived(word('run.nights'));
+  const { showtimes: nights, median_permille: median } = $derived(occupancy);
+  /** Rounded down like every other occupancy, so that only a full house reads 100%. */
+  const shareOf = (permille: number) => percent(Math.floor(permille / 10) / 100);
+  const part = (name: string, tone: 'dark' | 'full' | 'light' | 'gap', seats: (night: Night) => number) => ({
+    name,
+    tone,
+    value: (night: Night) => (seats(night) / Math.max(1, night.capacity - night.blocked - night.kept)) * 100,
+  });
+  const parts = $derived([
+    part(word('run.nights.subscribers'), 'dark', (night) => night.subscribers),
+    part(word('run.nights.single'), 'full', (night) => night.sold - night.subscribers),
+    part(word('run.nights.reserved'), 'light', (night) => night.reserved),
+    part(word('run.nights.gap'), 'gap', (night) => night.behind_by ?? 0),
+  ]);
+
+  const answer = $derived.by(() => {
+    if (typeof median !== 'number') return word('run.nights.few');
+    if (median < BEHIND_FROM_PERMILLE) return word('run.nights.low', { median: shareOf(median) });
+    const behind = nights.filter((night) => night.behind_by).sort((a, b) => a.permille - b.permille);
+    if (!behind.length) return word('run.nights.even', { median: shareOf(median) });
+    const named = behind
+      .slice(0, NAMED)
+      .map((night) => word('run.nights.short', { when: nightName(night), n: night.behind_by ?? 0 }));
+    if (behind.length > NAMED) named.push(word('run.nights.others', { n: behind.length - NAMED }));
+    return word('run.nights.behind', {
+      n: behind.length,
+      median: shareOf(median),
+      nights: new Intl.ListFormat(language()).format(named),
+    });
+  });
+  const seatsOf = ({ sold, subscribers, reserved, blocked, kept, capacity }: Night) => [
+    sold,
+    subscribers,
+    reserved,
+    blocked,
+    kept,
+    capacity,
+  ];
+  const markedName = (night: Night) =>
+    nightName(night) + (postponed.includes(night.showtime) ? ` (${tell('state.postponed')})` : '');
+  const reading = (night: Night) =>
+    word('run.nights.reading', {
+      when: markedName(night),
+      share: shareOf(night.permille),
+      sold: night.sold,
+      reserved: night.reserved,
+    });
+</script>
+
+<Twin {title} {answer} note={word('run.nights.note')}>
+  {#snippet chart()}
+    <StackedColumnChart
+      {title}
+      {nights}
+      {parts}
+      first={nights.findIndex((night) => night.selling)}
+      level={typeof median === 'number' ? { name: word('run.nights.median'), value: median / 10 } : undefined}
+      format={(value) => percent(value / 100)}
+      {reading}
+    />
+  {/snippet}
+  {#snippet table()}
+    <thead>
+      <tr>
+        <th scope="col">{sales('sales.date')}</th>
+        {#each COLUMNS as column (column)}
+          <th scope="col" class="n">{word(`run.nights.${column}`)}</th>
+        {/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each nights as night (night.showtime)}
+        <tr>
+          <th scope="row"><a href="/admin/house/{night.showtime}"><Exact text={markedName(night)} /></a></th>
+          {#each seatsOf(night) as seats, nth (nth)}
+            <td class="n">{count(seats)}</td>
+          {/each}
+          <td class="n">{shareOf(night.permille)}</td>
+          <td class="n">
+            {#if night.behind_by}<span class="tag warn">{count(night.behind_by)}</span>{:else}–{/if}
+          </td>
+        </tr>
+      {/each}
+    </tbody>
+  {/snippet}
+</Twin>
+
+<style>
+  tbody th {
+    white-space: nowrap;
+  }
+  thead .n {
+    white-space: normal;
+  }
+</style>

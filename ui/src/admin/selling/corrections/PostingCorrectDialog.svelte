@@ -1,0 +1,172 @@
+<!-- Corrects a payment, payout or cash movement. It shows what will change before anything is sent. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given } from '$lib/api/client';
+  import { Once } from '$lib/api/idempotency';
+  import Exact from '$lib/components/Exact.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import Amount from '$admin/kit/money/Amount.svelte';
+  import { amountIn, signedIn } from '$admin/kit/money/format';
+  import { methodName } from '$admin/kit/money/words';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { dateTime } from '$admin/kit/time/days';
+  import { Payment, recordsOnlyTransfers } from '$admin/shared/tenders/payment.svelte';
+  import type { Method } from '$admin/shared/tenders/tenders';
+  import Tenders from '$admin/shared/tenders/Tenders.svelte';
+  import { OwnTill } from '$admin/shared/tenders/till.svelte';
+  import { amountOf } from '$admin/kit/money/amounts';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { balanceChange, cashChange, mistakesOf, type Posting, type Tender } from './correction-effect';
+  import { word } from 'texts:admin-corrections';
+
+  /** `balance` is what the buyer owes on the posting's order; it is negative if a refund is to be paid out. */
+  type Props = { posting: Posting; balance?: number | undefined; ondone: () => void; onno: () => void };
+  let { posting, balance, ondone, onno }: Props = $props();
+  const { kind, currency, tenders: before, changeable_amount: changeable } = untrack(() => posting);
+  const [work, once, till] = [new Work(), new Once(), new OwnTill()];
+  const [format, signed] = [amountIn(currency), signedIn(currency)];
+  const mistakes = untrack(() => mistakesOf(posting, recordsOnlyTransfers()));
+  const ways: Method[] = ['cash', 'card', 'transfer'];
+  if (kind === 'sale' || kind === 'exchange') ways.push('invoice');
+  if (kind === 'sale' || kind === 'exchange' || kind === 'invoice_payment') ways.push('gift');
+
+  let mistake = $state(mistakes[0] ?? 'never');
+  let typed = $state('');
+  let reason = $state('');
+  const amount = $derived(mistake === 'amount' ? (amountOf(typed, currency) ?? 0) : (changeable ?? 0));
+  const payment = new Payment({ due: () => ({ amount, currency }), ways: () => ways, till, out: kind === 'payout' });
+  choose(untrack(() => mistake));
+
+  const most = $derived(posting.amount + Math.max(0, balance ?? 0));
+  const tooMuch = $derived(mistake === 'amount' && amount > most);
+  const after = $derived(mistake === 'never' ? [] : payment.tenders);
+  const isComplete = $derived(mistake === 'never' || (amount > 0 && !tooMuch && !payment.missing));
+  const describe = (tenders: readonly Tender[]) =>
+    tenders.map((tender) => `${methodName(tender.method)} ${format(tender.amount)}`).join(' + ') || format(0);
+  const describeBalance = (owed: number) =>
+    word(owed > 0 ? 'correct.to_pay' : owed < 0 ? 'correct.to_pay_out' : 'correct.settled', {
+      amount: format(Math.abs(owed)),
+    });
+  const replaced = $derived(mistake === 'method' ? before.filter(({ method }) => method !== 'gift') : before);
+  const owedMore = $derived(balanceChange(posting, mistake, after));
+  const cashMore = $derived(cashChange(posting, after));
+
+  /** Starts from the method that is most likely right: the same for a wrong amount, otherwise card or cash. */
+  function choose(chosen: typeof mistake): void {
+    const was = ways.find((way) => way === before[0]?.method) ?? 'cash';
+    mistake = chosen;
+    payment.reset();
+    payment.choose(chosen === 'amount' ? was : was === 'cash' ? 'card' : 'cash');
+  }
+
+  const correct = () =>
+    work.do(async () => {
+      const params = { path: { posting: posting.id } };
+      const body = { reason: reason.trim(), tenders: after };
+      await once.send((headers) =>
+        given(
+          mistake === 'method'
+            ? client.POST('/api/v1/postings/{posting}/method-changes', { params, headers, body })
+            : client.POST('/api/v1/postings/{posting}/reversal', {
+                params,
+                headers,
+                body: mistake === 'amount' ? body : { reason: body.reason },
+              }),
+        ),
+      );
+      ondone();
+    });
+</script>
+
+{#snippet change(name: string, from: string, to: string)}
+  <div>
+    <dt>{name}</dt>
+    <dd><span class="dim"><Exact text={from} /></span> → <strong><Exact text={to} /></strong></dd>
+  </div>
+{/snippet}
+
+<Confirm
+  title={word(
+    kind === 'cash_movement' ? 'correct.title.movement' : kind === 'payout' ? 'correct.title.payout' : 'correct.title',
+  )}
+  does={word(`correct.do.${mistake}`)}
+  amount={format(amount)}
+  busy={work.busy}
+  ready={isComplete && !!reason.trim()}
+  onyes={correct}
+  {onno}
+>
+  <p class="dim">{[describe(before), dateTime(posting.at), posting.by_name].filter(Boolean).join(' · ')}</p>
+  {#if mistakes.length > 1}
+    <strong id="correct-mistake">{word('correct.mistake')}</strong>
+    <span class="either" role="group" aria-labelledby="correct-mistake">
+      {#each mistakes as one (one)}
+        <button
+          type="button"
+          aria-pressed={mistake === one}
+          onclick={() => {
+            choose(one);
+          }}
+        >
+          {word(one === 'never' && kind === 'payout' ? 'correct.mistake.never.payout' : `correct.mistake.${one}`)}
+        </button>
+      {/each}
+    </span>
+  {/if}
+  {#if mistake === 'amount'}
+    <Amount
+      label={word('correct.amount')}
+      {currency}
+      wrong={tooMuch ? word('correct.amount.most', { amount: format(most) }) : ''}
+      bind:text={typed}
+    />
+  {/if}
+  {#if mistake !== 'never'}<Tenders {payment} change={false} />{/if}
+  <label class="field">
+    <span>{word('correct.reason')}</span>
+    <input required maxlength="200" autocomplete="off" bind:value={reason} />
+  </label>
+  {#if isComplete}
+    <strong>{word('correct.effect')}</strong>
+    <dl data-effect>
+      {@render change(word(`correct.kind.${kind}`), describe(replaced), describe(after))}
+      {#if balance !== undefined && owedMore}
+        {@render change(word('correct.balance'), describeBalance(balance), describeBalance(balance + owedMore))}
+      {/if}
+      {#if posting.till_open && cashMore}
+        <div>
+          <dt>{word('correct.cash')}</dt>
+          <dd><strong><Exact text={signed(cashMore)} /></strong></dd>
+        </div>
+      {/if}
+    </dl>
+    {#if kind === 'payout' && mistake === 'never' && before.some(({ method }) => method === 'gift')}<p>
+        {word('correct.gift')}
+      </p>{/if}
+    {#if posting.till && !posting.till_open}<p>{word('correct.closed')}</p>{/if}
+  {/if}
+  <p class="small dim">{word('correct.kept')}</p>
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>
+
+<style>
+  p,
+  dl,
+  dd {
+    margin: 0;
+  }
+  dl {
+    border: 1px solid var(--hair);
+    border-radius: var(--r-control);
+  }
+  dl > div {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--s3);
+    padding: var(--s2) var(--s3);
+  }
+  dl > div + div {
+    border-block-start: 1px solid var(--hair);
+  }
+</style>

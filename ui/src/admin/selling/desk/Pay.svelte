@@ -1,0 +1,199 @@
+<!-- The third column: the bill, the payment, and the button for the next step. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { meta } from '$lib/api/client';
+  import type { Problem } from '$lib/api/problem';
+  import { dayShort, languageName, time } from '$lib/i18n/format';
+  import { LANGUAGES, say } from '$lib/i18n/words.svelte';
+  import { hasDetails, recognised, renamed, setContact } from '$admin/shared/customers/caller';
+  import CallerRecord from '$admin/customers/records/CustomerRecordFields.svelte';
+  import Chosen from '$admin/shared/customers/ChosenCustomerCard.svelte';
+  import type { Customer } from '$admin/shared/customers/customer';
+  import NameField from '$admin/shared/customers/CustomerNameField.svelte';
+  import UseCredit from '$admin/customers/records/UseCreditButton.svelte';
+  import Former from '$admin/subscriptions/memberships/FormerMemberNotice.svelte';
+  import WhoIsMeant from '$admin/shared/customers/CustomerMatchPicker.svelte';
+  import { GROUP_PLACES_MAX } from '$admin/kit/limits';
+  import Choose from '$admin/selling/order-lines/OrderLineChooseDialog.svelte';
+  import { word as linesWord } from 'texts:admin-lines';
+  import type { Way } from '$admin/shared/tenders/tenders';
+  import Tenders from '$admin/shared/tenders/Tenders.svelte';
+  import { printer } from '$admin/shared/printing/printer.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import Substitutes from '$admin/subscriptions/packages/DeskSubstituteSeatNotice.svelte';
+  import { sumOf } from '$admin/shared/desk/basket';
+  import Bill from './Bill.svelte';
+  import { unaccompanied } from './companions';
+  import { setBuyer, setCustomer } from './customer';
+  import Held from './Held.svelte';
+  import { LinesOffer } from './lines-offer.svelte';
+  import { lifting } from '$admin/shared/desk/overrides';
+  import { ticketsIn } from '$admin/shared/desk/places';
+  import type { Sale } from './sale.svelte';
+  import Step from './Step.svelte';
+  import { countLeftOut } from './linked-reservations';
+  import Waiver from './WaiverFields.svelte';
+  import { word } from 'texts:admin-desk';
+
+  let { sale, step, onremoved, onreserve }: { sale: Sale; step: number; onremoved: () => void; onreserve: () => void } = $props();
+  const KEYS = { cash: 'C', register: 'C', card: 'K', gift: 'V', invoice: 'I', free: 'F' };
+  let tenders: ReturnType<typeof Tenders> | undefined = $state();
+  let name: ReturnType<typeof NameField> | undefined = $state();
+  let foot: HTMLElement | undefined = $state();
+  /** A longer bill would leave no room for the payment if it stayed on the screen. */
+  const BILL_SHARE_MAX = 0.45;
+  let billHeight = $state(0);
+  let windowHeight = $state(innerHeight);
+  let headHeight = $state(0);
+  $effect(() => {
+    const head = document.querySelector<HTMLElement>('main > .head');
+    const observer = new ResizeObserver(() => (headHeight = head?.offsetHeight ?? 0));
+    if (head) observer.observe(head);
+    return () => observer.disconnect();
+  });
+  let naming = $state(false);
+  let isAdding = $state(false);
+  // svelte-ignore state_referenced_locally
+  const linesOffer = new LinesOffer(sale);
+  /** In a members' presale, somebody has to join before any seats can be found for them. */
+  const mayJoinFirst = $derived(sale.isJoining || (sale.overrides.includes('before_sale') && !!sale.desk.showtime.presales?.some(({ scheme }) => scheme)));
+  const offer = $derived(sale.ready || mayJoinFirst ? linesOffer.current : undefined);
+  const { hold, payment, ready } = $derived(sale);
+  const tickets = $derived(sumOf(sale.items.map((item) => ticketsIn(item.hold))));
+  const kind = $derived(sale.items.every((item) => item.hold.package) ? '.season' : printer().afterSale ? '.print' : '');
+  const leftOut = $derived(countLeftOut(sale.items));
+  const loneCompanions = $derived(hold ? unaccompanied(sale.offers, hold) : 0);
+  const canFind = $derived(!sale.hasOtherCurrency && (sale.tickets > 0 || (!!sale.held && !sale.reservation)));
+  const isOverLimit = $derived(['too-many-for-buyer', 'too-many-places'].includes(sale.refused?.code ?? ''));
+
+  /** Says what the clerk can do, in place of the server's English. */
+  function adviceOn(problem: Problem): string | undefined {
+    const override = lifting(problem);
+    if (problem.reason === 'quota-exceeded') return word('desk.quota');
+    if (override && sale.overrides.includes(override) && (!ready || override === 'before_sale') && !sale.allowed.includes(override)) return word('desk.override.tick', { option: word(`desk.override.${override}`) });
+    if (override === 'group') return word('desk.limit', { max: problem.max ?? GROUP_PLACES_MAX });
+    return isOverLimit ? '' : undefined;
+  }
+
+  // The total of several dates arrives after the hold, and the field for cash only appears with it.
+  let focusedFor: typeof hold = $state.raw();
+  $effect(() => {
+    if (!hold) [naming, focusedFor] = [false, undefined];
+    else if (hold !== focusedFor) {
+      if (sale.total) focusedFor = hold;
+      void tick().then(() => {
+        // New prices can arrive while the clerk is typing who the customer is.
+        if (!document.activeElement?.matches('[role=combobox], [type=tel], [type=email]')) tenders?.focus();
+        // A member's prices arrive after they were picked, and the new total must not be scrolled out of sight.
+        if (hold === sale.repriced) scrollTo(0, 0);
+      });
+    }
+  });
+  $effect(() => {
+    if (sale.refused) foot?.scrollIntoView({ block: 'nearest' });
+  });
+  export const focus = () => tenders?.focus();
+  export const choose = (way: Way) => sale.busy || tenders?.choose(way);
+  export function addLines(): void {
+    if (!offer || sale.busy) return;
+    linesOffer.refresh();
+    isAdding = true;
+  }
+  function closeLines(): void {
+    [isAdding, focusedFor] = [false, undefined];
+    void focus();
+  }
+  // The dialog must not come back by itself with the next customer's seats.
+  $effect(() => {
+    if (!offer) isAdding = false;
+  });
+  function pick(customer: Customer): void {
+    setBuyer(sale, recognised(sale.buyer, customer));
+    scrollTo(0, 0);
+    void focus();
+  }
+  function sellToOther(): void {
+    sale.buyer.isOtherPerson = true;
+    void sale.sell();
+  }
+  export async function askName(): Promise<void> {
+    naming = true;
+    await tick();
+    name?.focus();
+  }
+</script>
+
+<svelte:window onresize={() => (windowHeight = innerHeight)} />
+<form class="stack" style:--head-height="{headHeight}px" style:--bill-height="{billHeight}px" onsubmit={(e) => { e.preventDefault(); void sale.sell(); }}>
+  <Step number={3} at={step} title={word('desk.pay')}>
+    <button class="button quiet" type="button" onclick={askName}>{word('desk.name')}<kbd aria-hidden="true">N</kbd></button>
+  </Step>
+  {#if meta('closed').length}<p class="note warn" role="status">{word(meta('closed')[0] === 'date' ? 'desk.date_mismatch' : 'desk.sales_closed')}</p>{/if}
+  {#if sale.reservation}<div class="note"><p><strong>{word('desk.reserved.for', { name: sale.reservation.name })}</strong>{#if sale.reservation.note}<br />{sale.reservation.note}{/if}<span role="status">{#if sale.saved && !sale.waiver}<br />{word('desk.reserve.saved')}{/if}</span></p></div>{/if}
+  {#if hold?.places.length}<p class="row held"><Held {hold} /></p>{/if}
+  {#each ready ? sale.items : [] as { hold: { id, package: held } } (id)}{#if held}<Substitutes {held} />{/if}{/each}
+  {#if loneCompanions}<div class="note warn" role="alert"><p><strong>{word('desk.companion', { n: loneCompanions })}</strong><br />{word('desk.companion.more')}</p></div>{/if}
+  {#if sale.expired}
+    {@const { title, showtime: { starts_at }, zone } = sale.expired}
+    <div class="note warn" role="alert"><p>{word('desk.expired', { title, when: `${dayShort(starts_at, zone)}, ${time(starts_at, zone)}` })}</p></div>
+  {/if}
+  {#if leftOut}<p class="note small" role="status">{word('desk.left_out', { n: leftOut })}</p>{/if}
+  <div class="bill" class:stays={billHeight < windowHeight * BILL_SHARE_MAX} bind:offsetHeight={billHeight}><Bill {sale} onremove={(item) => { sale.remove(item); onremoved(); }} /></div>
+  {#if offer}<button class="button wide" type="button" data-add-lines onclick={addLines}>{word(offer.schemes?.length ? (offer.performances.length ? 'desk.lines.all' : 'desk.lines.membership') : !offer.funds.length ? 'desk.lines.extras' : offer.performances.length ? 'desk.lines' : 'desk.lines.donation')}<kbd aria-hidden="true">X</kbd></button>{/if}
+  {#if sale.buyer.customer}
+    <Chosen id={sale.buyer.customer} onremove={() => setCustomer(sale)}>
+      {#snippet children(customer)}
+        {#if sale.member.schemes.length && !customer.memberships?.length}<Former customer={customer.id} />{/if}
+        <UseCredit {customer} {payment} onused={focus} />
+      {/snippet}
+    </Chosen>
+  {/if}
+  {#if sale.hasLostCredit && !payment.parts.some(({ method }) => method === 'gift')}<p class="note warn" role="alert">{word('desk.credit.lost')}</p>{/if}
+  {#if ready}<Tenders bind:this={tenders} {payment} keys={KEYS} isRestLarge={false} />{/if}
+  {#if ready && sale.obstacle}<p class="note warn" role="alert" data-obstacle>{linesWord(`sell.refused.${sale.obstacle}`)}</p>{/if}
+  {#if ready && payment.cash && sale.desk.till.current && !sale.desk.till.current.till}<p class="note warn small" data-no-till>{word('desk.no_till')}</p>{/if}
+  {#if ready}<Waiver {sale} {tickets} />{/if}
+  {#if ready && sale.isAllReserved && sale.waiver}<button class="button" type="button" onclick={onreserve}>{word('desk.reserve.save')}</button>{/if}
+  {#if naming || (sale.needsName && (ready || !sale.hasSubscription)) || sale.buyer.customer || hasDetails(sale.buyer)}
+    <NameField label={say('form.name')} required={sale.needsName} bind:this={name} bind:value={() => sale.buyer.name, (text) => setBuyer(sale, renamed(sale.buyer, text))} onfocus={() => (naming = true)} onpick={pick} />
+    <label class="field"><span>{say('form.phone')} <span class="dim">{say('optional')}</span></span><input type="tel" maxlength="64" autocomplete="off" bind:value={() => sale.buyer.phone, (text) => setContact(sale.buyer, 'phone', text)} onfocus={() => (naming = true)} /></label>
+    <label class="field"><span>{say('form.email')} <span class="dim">{say('optional')}</span></span><input type="email" maxlength="200" autocomplete="off" bind:value={() => sale.buyer.email, (text) => setContact(sale.buyer, 'email', text)} onfocus={() => (naming = true)} /></label>
+    <label class="field"><span>{word('desk.language')}</span><select bind:value={sale.buyer.language}>{#each new Set([...Object.keys(LANGUAGES), sale.buyer.language]) as code (code)}<option value={code}>{languageName(code)}</option>{/each}</select></label>
+    <CallerRecord caller={sale.buyer} onanswers={(answers) => (sale.buyer.answers = answers)} />
+  {/if}
+  {#if sale.lostNote}<p class="note warn" role="alert">{word('desk.note.lost', { note: sale.lostNote })}</p>{/if}
+  {#if sale.refused?.reason === 'name-differs'}<WhoIsMeant problem={sale.refused} caller={sale.buyer} onpick={pick} onother={sellToOther} />
+  {:else if sale.refused}<Refusal problem={sale.refused} advice={adviceOn(sale.refused)} />{/if}
+  <!-- Not `disabled`: the focus would be lost while the request is under way. -->
+  <div class="next">
+    {#if ready}
+      <button class="button main big wide" aria-disabled={sale.busy || !sale.total || !!payment.missing || !!sale.obstacle}>{word(`desk.${payment.way === 'free' ? 'give' : 'sell'}${kind}`, { n: tickets })}<kbd aria-hidden="true">↵</kbd></button>
+      {#if isOverLimit}<button class="button wide" type="button" disabled={sale.busy} onclick={() => sale.sell(true)}>{word('desk.beyond')}</button>{/if}
+    {:else}
+      <button class="button main big wide" form="tickets" aria-disabled={sale.busy || !canFind}>{word(sale.reservation ? 'desk.reserve.save' : sale.held ? 'desk.update' : sale.desk.house.count ? 'desk.find' : 'desk.continue')}<kbd aria-hidden="true">↵</kbd></button>
+      {#if !sale.tickets}<p class="dim small">{word(sale.reservation ? 'desk.reserve.empty' : 'desk.find.hint')}</p>{/if}
+    {/if}
+  </div>
+  <div class="after" bind:this={foot}></div>
+</form>
+{#if isAdding && offer}<Choose {offer} lines={sale.lines} ondone={(lines) => { sale.setLines(lines); closeLines(); }} onno={closeLines} />{/if}
+
+<style>
+  form > .note { margin: 0; }
+  .after { margin-block-start: calc(-1 * var(--s2)); scroll-margin-block-end: calc(var(--last-height) + var(--s3)); }
+  @media (height <= 50em) { form { gap: var(--s2); } }
+  /* Only where the seats are further down the page. */
+  @media (width > 50em) { .held { display: none; } }
+  .next { display: grid; gap: var(--s2); }
+  /* The button stays on the screen, above the bar with the last sale. */
+  @media (width > 50em) and (height > 30em) {
+    .next { position: sticky; inset-block-end: var(--last-height); margin-block: var(--s2) calc(-1 * var(--s2)); padding-block: var(--s2); background: var(--card); }
+    form :global(:is(input, button)) { scroll-margin-block-end: var(--last-height); }
+    form :global(:is([type='tel'], [type='email'], select, [data-questions], [data-questions] *)) { scroll-margin-block: 4rem calc(var(--last-height) + 5rem); }
+  }
+  /* The bill stays under the head while the rest of the column scrolls. */
+  @media (width > 50em) and (height > 45em) {
+    .bill.stays { position: sticky; inset-block-start: var(--head-height); z-index: 2; margin: calc(-1 * var(--s2)) calc(-1 * var(--s1)); padding: var(--s2) var(--s1); background: var(--card); }
+    form .stays ~ :global(*), form .stays ~ :global(* :is(input, button, select, a)) { scroll-margin-block-start: calc(var(--head-height) + var(--bill-height) + 2rem); }
+  }
+</style>

@@ -1,0 +1,43 @@
+<!-- Lets staff collect a chargeback, write it off or undo that, and explains one that repaid the customer twice. -->
+<script lang="ts">
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { money } from '$lib/i18n/format';
+  import Filled from '$lib/components/Filled.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { chargebackOwed } from '$admin/selling/orders/balance';
+  import { word as orderWord } from 'texts:admin-orders';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { may } from '$admin/shared/session/session.svelte';
+  import { word } from 'texts:admin-payments';
+
+  type Props = { order: Schemas['Order']; onchange: (order: Schemas['Order']) => void; onpay: () => void };
+  let { order, onchange, onpay }: Props = $props();
+  const PATH = '/api/v1/orders/{order}/write-off';
+  const work = new Work();
+  const { balance, unpaid } = $derived(order);
+
+  const toggle = () =>
+    work.do(async () => {
+      const request = { params: { path: { order: order.id } } };
+      onchange(await given(balance?.written_off ? client.DELETE(PATH, request) : client.PUT(PATH, request)));
+    });
+</script>
+
+{#if balance?.repaid_twice.amount}
+  <p data-repaid-twice><Filled text={word('dispute.twice')} amount={money(balance.repaid_twice)} /></p>
+{/if}
+{#if balance && chargebackOwed(order).amount}
+  <p class="row">
+    <span role="status">{word(balance.written_off ? 'dispute.written_off' : 'dispute.write_off.more')}</span>
+    <!-- A payment goes to an unpaid amount first, which has its own button. -->
+    {#if (may('sell') || may('bank')) && !unpaid?.amount}
+      <button class="button" type="button" onclick={onpay}>{orderWord('owed.record')}</button>
+    {/if}
+    {#if may('manage')}
+      <button class="button" type="button" aria-disabled={work.busy} onclick={() => work.busy || toggle()}>
+        {word(balance.written_off ? 'dispute.write_off.undo' : 'dispute.write_off')}
+      </button>
+    {/if}
+  </p>
+{/if}
+{#if work.problem}<Refusal problem={work.problem} />{/if}

@@ -1,0 +1,160 @@
+<!-- The frame of every exchange: what changes on the left, the difference on the right, and one button. -->
+<script lang="ts">
+  import { onMount, type Snippet, untrack } from 'svelte';
+  import type { Schemas } from '$lib/api/client';
+  import { money } from '$lib/i18n/format';
+  import Exact from '$lib/components/Exact.svelte';
+  import Filled from '$lib/components/Filled.svelte';
+  import { textOf } from '$admin/kit/money/amounts';
+  import { printer } from '$admin/shared/printing/printer.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { tell } from 'texts:admin';
+  import ExchangeSettlementFields from './ExchangeSettlementFields.svelte';
+  import { type Change, type Exchanged, Settlement } from './settlement.svelte';
+  import { word } from 'texts:admin-exchange';
+
+  type Props = {
+    order: Schemas['Order'];
+    title: string;
+    /** Undefined until there is something to exchange. */
+    change: Change | undefined;
+    fee?: number;
+    warning?: string;
+    isWide?: boolean;
+    children: Snippet;
+    ondone: (exchanged: Exchanged) => void;
+    onclose: () => void;
+  };
+  let { order, title, change, fee = 0, warning, isWide, children, ondone, onclose }: Props = $props();
+  let settlement = $state(
+    new Settlement(
+      untrack(() => order),
+      () => change,
+    ),
+  );
+  let dialog: HTMLDialogElement;
+  let prints = $state(printer().afterSale);
+  const { problem, isBusy, isCurrent, amount } = $derived(settlement);
+  const isOverLimit = $derived(['too-many-for-buyer', 'too-many-places'].includes(problem?.code ?? ''));
+
+  onMount(() => {
+    const isComplimentary = order.payments[0]?.kind === 'comp';
+    settlement.waivesDifference = isComplimentary;
+    if (fee && !isComplimentary) settlement.fee = textOf(fee, order.total.currency);
+    dialog.showModal();
+  });
+
+  async function confirm(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    const exchanged = await settlement.confirm();
+    if (exchanged) ondone({ order: exchanged, prints, change: settlement.payment?.change });
+  }
+</script>
+
+<dialog
+  class="sheet"
+  class:large={isWide}
+  bind:this={dialog}
+  aria-labelledby="exchange-title"
+  oncancel={(event) => isBusy && event.preventDefault()}
+  {onclose}
+>
+  <div class="top">
+    <h2 id="exchange-title">{title}</h2>
+    <span class="dim"><Exact text={[order.booking_reference, order.buyer.name].filter(Boolean).join(' · ')} /></span>
+  </div>
+  <div class="columns" inert={isBusy}>
+    {@render children()}
+    <form id="exchange" class="stack" onsubmit={confirm}>
+      <h3>{word('swap.difference')}</h3>
+      <ExchangeSettlementFields bind:settlement />
+      <label class="check"><input type="checkbox" bind:checked={prints} />{word('swap.print')}</label>
+    </form>
+  </div>
+  <div class="bottom">
+    {#if problem && change}
+      <div class="alert"><Refusal {problem} retry={isCurrent ? undefined : () => settlement.refresh()} /></div>
+    {/if}
+    {#if isOverLimit || settlement.isBeyondLimit}
+      <label class="check alert">
+        <input type="checkbox" bind:checked={settlement.isBeyondLimit} />{word('swap.beyond')}
+      </label>
+    {/if}
+    <p class={warning ? 'note warn' : 'small dim'} role="status">{warning || word('swap.safe')}</p>
+    <button class="button" type="button" disabled={isBusy} onclick={() => dialog.close()}>{tell('confirm.no')}</button>
+    <button class="button main" form="exchange" disabled={!settlement.isReady}>
+      <span>
+        <Filled
+          text={word(
+            !isCurrent || !amount || settlement.isOnInvoice
+              ? 'swap.do'
+              : amount > 0
+                ? 'swap.do.take'
+                : 'swap.do.return',
+          )}
+          amount={money({ ...order.total, amount: Math.abs(amount) })}
+        />
+      </span>
+    </button>
+  </div>
+</dialog>
+
+<style>
+  dialog[open] {
+    display: flex;
+    flex-direction: column;
+    inline-size: 50rem;
+    max-inline-size: calc(100vw - var(--s4));
+    padding: 0;
+  }
+  dialog.large {
+    inline-size: 76rem;
+    block-size: 50rem;
+  }
+  .top,
+  .bottom {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2) var(--s3);
+    padding: var(--s3) var(--s4);
+  }
+  .bottom {
+    justify-content: end;
+  }
+  .bottom p {
+    flex: 1 1 20rem;
+    max-inline-size: none;
+    margin: 0;
+  }
+  .alert {
+    flex-basis: 100%;
+  }
+  .columns {
+    flex: 1 1 auto;
+    min-block-size: 6rem;
+    border-block: 1px solid var(--hair);
+    overflow-y: auto;
+  }
+  .columns > :global(*) {
+    position: relative;
+    grid-auto-rows: max-content;
+    gap: var(--s3);
+    padding: var(--s4);
+  }
+  @media (min-width: 62em) {
+    .columns {
+      display: grid;
+      grid-template: minmax(0, 1fr) / minmax(0, 1fr) 20rem;
+    }
+    .large .columns {
+      grid-template-columns: 18rem minmax(0, 1fr) 20rem;
+    }
+    .columns > :global(*) {
+      overflow-y: auto;
+    }
+    .columns > :global(* + *) {
+      border-inline-start: 1px solid var(--hair);
+    }
+  }
+</style>

@@ -1,0 +1,101 @@
+<!-- Voids an unspent gift voucher: takes back its sale, pays out its balance, or refunds the order that bought it. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { Once } from '$lib/api/idempotency';
+  import { money } from '$lib/i18n/format';
+  import { giftLineOf } from '$domain/order-lines/lines';
+  import Filled from '$lib/components/Filled.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { go } from '$lib/navigation/router.svelte';
+  import { methodName } from '$admin/kit/money/words';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { refundsDue } from '$admin/shared/orders/owed';
+  import { Payment } from '$admin/shared/tenders/payment.svelte';
+  import Tenders from '$admin/shared/tenders/Tenders.svelte';
+  import { OwnTill } from '$admin/shared/tenders/till.svelte';
+  import TillNote from '$admin/shared/tenders/TillNote.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { word } from 'texts:admin-gifts';
+
+  type Props = {
+    gift: Schemas['GiftVoucher'];
+    voiding: Schemas['GiftVoucherVoiding'];
+    ondone: () => void;
+    onno: () => void;
+  };
+  let { gift, voiding, ondone, onno }: Props = $props();
+  const [work, once, till] = [new Work(), new Once(), new OwnTill()];
+  let reason = $state('');
+  let how = $state(untrack(() => (voiding.order ? 'order' : voiding.sale ? 'sale' : 'payout')));
+  const show = (amount: number) => money({ amount, currency: gift.currency });
+  const due = () => ({ amount: gift.balance, currency: gift.currency });
+  const payment = new Payment({ due, ways: () => ['cash', 'card', 'transfer'], till, out: true });
+  const paid = $derived(
+    voiding.sale?.map((tender) => `${methodName(tender.method)} ${show(tender.amount)}`).join(', '),
+  );
+
+  async function refund(order: string, headers: Record<string, string>): Promise<void> {
+    const params = { path: { order } };
+    const read = () => given(client.GET('/api/v1/orders/{order}', { params }));
+    const before = await read();
+    // Unless the voucher's line is named, the tickets that were bought with it would be refunded instead.
+    const line = giftLineOf(before);
+    const lines = line ? [{ line: line.line }] : [];
+    const body = { reason, tickets: [], lines, donate_to: null, keep_fees: false, to_gift_voucher: false };
+    await given(client.POST('/api/v1/orders/{order}/refunds', { params, headers, body }));
+    const owed = refundsDue(await read()).find(({ id }) => !before.refunds.some((earlier) => earlier.id === id));
+    if (owed) go(`/admin/order/${order}?payout=${owed.id}`);
+    else ondone();
+  }
+  async function request(headers: Record<string, string>): Promise<void> {
+    if (voiding.order) return refund(voiding.order, headers);
+    const body = { reason, ...(how === 'payout' ? { tenders: payment.tenders } : {}) };
+    await given(
+      client.POST('/api/v1/gift-vouchers/{gift}/void', { params: { path: { gift: gift.id } }, headers, body }),
+    );
+    ondone();
+  }
+  const send = () => work.do(() => once.send(request));
+</script>
+
+<Confirm
+  title={word('gifts.void.do')}
+  does={word('gifts.void.do')}
+  grave
+  busy={work.busy}
+  ready={!!reason.trim() && (how !== 'payout' || !payment.missing)}
+  onyes={send}
+  {onno}
+>
+  <p>
+    <Filled
+      text={word(voiding.order ? 'gifts.void.order' : 'gifts.void.effect')}
+      code={gift.code}
+      amount={show(gift.balance)}
+    />
+  </p>
+  <label class="field">
+    <span>{word('gifts.reason')}</span><input maxlength="200" autocomplete="off" bind:value={reason} />
+  </label>
+  {#if paid}
+    <label class="check">
+      <input type="radio" name="how" value="sale" bind:group={how} />
+      <span>
+        <strong>{word('gifts.void.sale')}</strong><br />
+        <span class="dim">
+          <Filled text={word('gifts.void.sale.more')} {paid} />
+          {voiding.sale_desk ? word('gifts.void.sale.till', { desk: voiding.sale_desk }) : ''}
+        </span>
+      </span>
+    </label>
+    <label class="check">
+      <input type="radio" name="how" value="payout" bind:group={how} /><strong>{word('gifts.void.payout')}</strong>
+    </label>
+  {/if}
+  {#if how === 'payout'}
+    <Tenders {payment} />
+    <p class="small"><TillNote {till} currency={gift.currency} /></p>
+  {/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>

@@ -1,0 +1,66 @@
+<!-- How an order was paid, how money went back, and the credit that came of it. -->
+<script lang="ts">
+  import type { Schemas } from '$lib/api/client';
+  import type { Money } from '$lib/i18n/format';
+  import Exact from '$lib/components/Exact.svelte';
+  import { amountIn } from '$admin/kit/money/format';
+  import { methodName } from '$admin/kit/money/words';
+  import { chargebackOwed, needsBreakdown, waysBack } from './balance';
+  import { word } from 'texts:admin-orders';
+
+  let { order }: { order: Schemas['Order'] } = $props();
+  const { balance, credit, credit_withheld: withheld } = $derived(order);
+  const writtenOff = $derived(balance?.written_off ? chargebackOwed(order) : undefined);
+</script>
+
+{#snippet line(name: string, amount: Money, href?: string)}
+  <div>
+    <dt>
+      {#if href}<a {href}>{name}</a>{:else}{name}{/if}
+    </dt>
+    <dd class="num"><Exact text={amountIn(amount.currency)(amount.amount)} /></dd>
+  </div>
+{/snippet}
+
+{#if balance && needsBreakdown(balance)}
+  <dl data-breakdown>
+    {#each balance.paid as { method, amount } (method)}
+      {@render line(word('order.balance.paid', { way: methodName(method) }), amount)}
+    {/each}
+    {#each waysBack(balance) as way (way)}
+      {@render line(word(`order.balance.${way}`), { ...balance[way], amount: -balance[way].amount })}
+    {/each}
+    {#if writtenOff?.amount}{@render line(word('order.balance.written_off'), writtenOff)}{/if}
+  </dl>
+  {#if balance.disputed.amount || withheld?.amount || credit?.length}
+    <dl>
+      {#if balance.disputed.amount}{@render line(word('order.balance.disputed'), balance.disputed)}{/if}
+      {#if withheld?.amount}{@render line(
+          word(order.gift ? 'order.balance.withheld.gift' : 'order.balance.withheld'),
+          withheld,
+        )}{/if}
+      {#each credit ?? [] as { id, balance: left } (id)}
+        {@render line(word('order.balance.credit'), left, `/admin/gifts/${id}`)}
+      {/each}
+    </dl>
+  {/if}
+{/if}
+
+<style>
+  dl {
+    display: grid;
+    gap: var(--s1);
+    margin: var(--s2) 0 0;
+    padding-block-start: var(--s2);
+    border-block-start: 1px solid var(--hair);
+  }
+  div {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s3);
+  }
+  dd {
+    margin: 0;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,51 @@
+<!-- Who has been given tickets for a performance, and why. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { every } from '$lib/api/every';
+  import { language } from '$lib/i18n/words.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import type { Shown } from '$admin/shared/showtimes/programme';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { word } from 'texts:admin-house';
+
+  let { shown }: { shown: Shown } = $props();
+  const work = new Work();
+  let guests: Schemas['Guest'][] | undefined = $state.raw();
+
+  async function load(): Promise<void> {
+    const path = { showtime: shown.showtime.id };
+    const all = await every((query) =>
+      given(client.GET('/api/v1/showtimes/{showtime}/guest-list', { params: { path, query } })),
+    );
+    guests = all.sort((a, b) => a.name.localeCompare(b.name, language()));
+  }
+  onMount(() => void work.do(load));
+</script>
+
+<h2 class="rule">{word('guests')}</h2>
+{#if work.problem}<Refusal problem={work.problem} retry={() => work.do(load)} />{/if}
+{#if guests?.length}
+  <ul class="plain">
+    {#each guests as { order, name, booking_reference, reason, places, came } (order)}
+      <li>
+        <a href="/admin/order/{order}">{name || booking_reference}</a>
+        <span class="small dim">
+          {[reason, word('guests.came', { came, n: places.length })].filter(Boolean).join(' · ')}
+        </span>
+      </li>
+    {/each}
+  </ul>
+{:else if guests}<p class="dim">{word('guests.none')}</p>{/if}
+
+<style>
+  h2 {
+    margin-block-start: var(--s5);
+  }
+  li {
+    display: grid;
+    padding-block: var(--s2);
+    border-block-end: 1px solid var(--hair);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,51 @@
+<!-- The receipts of an order or a gift voucher, each with a button to print it. Create it again when they change. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import Exact from '$lib/components/Exact.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { amountIn } from '$admin/kit/money/format';
+  import { dateTime } from '$admin/kit/time/days';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { receiptKind } from './receipt-title';
+  import { loadReceipts, printReceipt, type Receipt, type ReceiptSource } from './print-receipts';
+  import { word } from 'texts:admin-receipts';
+
+  let { source }: { source: ReceiptSource } = $props();
+  const work = new Work();
+  let receipts: Receipt[] = $state.raw([]);
+
+  const load = () => work.do(async () => (receipts = await loadReceipts(source)));
+  onMount(load);
+</script>
+
+{#if work.problem}<Refusal problem={work.problem} retry={load} />{/if}
+{#if receipts.length}
+  {#if 'order' in source}<h2 class="rule">{word('receipts')}</h2>{:else}<h3>{word('receipts')}</h3>{/if}
+  <ul class="plain" data-receipts>
+    {#each receipts as receipt (receipt.number)}
+      <li>
+        <span>
+          {word(`receipts.kind.${receiptKind(receipt)}`)}, <Exact
+            text={amountIn(receipt.currency)(receipt.total + receipt.rounding)}
+          /><br />
+          <span class="dim small">{dateTime(receipt.at)}</span>
+        </span>
+        <button class="button" type="button" onclick={() => printReceipt(receipt)}>{word('receipts.print')}</button>
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+  li {
+    display: flex;
+    justify-content: space-between;
+    align-items: center;
+    gap: var(--s3);
+    padding-block: var(--s2);
+    border-block-end: 1px solid var(--hair);
+  }
+  button {
+    flex: none;
+  }
+</style>

@@ -1,8 +1,0 @@
-<!-- How a service is doing. -->
-<script lang="ts">
-  import type { Standing } from './standing';
-
-  let { standing }: { standing: Standing } = $props();
-</script>
-
-<span class="tag {standing.tone}">{standing.text}</span>

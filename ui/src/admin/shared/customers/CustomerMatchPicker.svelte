@@ -1,0 +1,64 @@
+<!-- Asks whom a membership or subscription is for, when the typed address belongs to people of another name. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Problem } from '$lib/api/problem';
+  import { list } from '$lib/i18n/format';
+  import { Work } from '$lib/components/work.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import type { Caller } from './caller';
+  import { type Customer, readCustomer } from './customer';
+  import { word } from 'texts:admin-customers';
+
+  type Props = {
+    problem: Problem & { customers?: { id: string; name: string }[] };
+    caller: Caller;
+    /** It must not sell, because this customer's prices may differ. */
+    onpick: (customer: Customer) => void;
+    onother: () => void;
+  };
+  let { problem, caller, onpick, onother }: Props = $props();
+  const work = new Work();
+  const email = untrack(() => caller.email);
+  const owners = $derived(problem.customers ?? []);
+  // The question takes the focus, so that another Enter neither answers it nor asks again.
+  function focus(question: HTMLElement): void {
+    question.focus();
+    question.scrollIntoView({ block: 'nearest' });
+  }
+</script>
+
+{#if caller.email === email && !caller.customer}
+  <fieldset class="note warn" tabindex="-1" data-who use:focus>
+    <legend class="vh">{word('cus.who')}</legend>
+    <p role="alert">
+      <strong>{word('cus.who')}</strong><br />
+      {word('cus.who.owners', { email, names: list(owners.map(({ name }) => name)) })}
+    </p>
+    {#each owners as { id, name } (id)}
+      <button class="button wide" type="button" onclick={() => work.do(async () => onpick(await readCustomer(id)))}>
+        {word('cus.who.pick', { name })}
+      </button>
+    {/each}
+    {#if caller.name.trim()}
+      <button class="button wide" type="button" onclick={onother}>
+        {word('cus.who.other', { name: caller.name })}
+      </button>
+    {/if}
+    {#if work.problem}<Refusal problem={work.problem} />{/if}
+  </fieldset>
+{/if}
+
+<style>
+  fieldset {
+    display: grid;
+    gap: var(--s2);
+    min-inline-size: 0;
+    overflow-wrap: anywhere;
+  }
+  p {
+    margin: 0;
+  }
+  button {
+    white-space: normal;
+  }
+</style>

@@ -1,0 +1,16 @@
+<!-- Shown instead of a page that the viewer's role may not use. -->
+<script lang="ts">
+  import { viewer } from '$admin/shared/session/session.svelte';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import { homeOf } from '$admin/shared/navigation/menu';
+  import { hrefOf, type Place } from '$admin/shared/navigation/places';
+  import { tell } from 'texts:admin-frame';
+
+  let { place }: { place: Place } = $props();
+</script>
+
+<Head title={tell('denied')} />
+<div class="card empty" data-denied>
+  <p>{tell(place.for.every((who) => who === 'operator') ? 'denied.operator' : 'denied.more')}</p>
+  <a class="button main" href={hrefOf(homeOf(viewer()))}>{tell('denied.home')}</a>
+</div>

@@ -1,0 +1,22 @@
+<!-- Imports subscribers into any subscription that has performances left. -->
+<script lang="ts">
+  import { word as lists } from 'texts:admin-lists';
+  import { word } from 'texts:admin-renewal';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import Loaded from '$admin/kit/Loaded.svelte';
+  import { Query } from '$admin/kit/query.svelte';
+  import type { Link } from '$admin/imports/lists/list-kind';
+  import SubscriberImportWizard from '$admin/subscriptions/subscriber-import/SubscriberImportWizard.svelte';
+  import { readSubscriptions } from '$admin/shared/subscriptions/subscription';
+
+  let { back }: { id: string; back: Link } = $props();
+  const running = Query.of(async () => (await readSubscriptions()).filter(({ home }) => home));
+</script>
+
+<Head title={word('renew.import')} {back} />
+<Loaded of={running}>
+  {#snippet children(subscriptions)}
+    {#if subscriptions.length}<SubscriberImportWizard {subscriptions} next={back} />
+    {:else}<a class="button main" href="/admin/subscriptions/new">{lists('lists.subscribers.first')}</a>{/if}
+  {/snippet}
+</Loaded>

@@ -1,0 +1,41 @@
+<!-- The hidden ticket types of upcoming performances, to tick those that members can have. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { problemOf } from '$lib/api/problem';
+  import { playing } from '$admin/shared/showtimes/programme';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { word } from 'texts:admin-memberships';
+
+  let { chosen = $bindable() }: { chosen: string[] } = $props();
+  const atFirst = untrack(() => [...chosen]);
+
+  async function read(): Promise<Map<string, string>> {
+    const types = (await playing()).flatMap(({ showtime }) =>
+      showtime.price_tiers.flatMap((tier) => tier.ticket_types ?? []),
+    );
+    const found = types.filter(({ id, hidden }) => hidden || atFirst.includes(id));
+    return new Map([
+      ...atFirst.map((id) => [id, word('mem.types.unused')] as const),
+      ...found.map(({ id, name }) => [id, name] as const),
+    ]);
+  }
+</script>
+
+<div role="group" aria-labelledby="hidden-types">
+  <strong id="hidden-types">{word('mem.types')}</strong>
+  {#await read() then types}
+    {#each types as [id, name] (id)}
+      <label class="check"><input type="checkbox" value={id} bind:group={chosen} />{name}</label>
+    {/each}
+    <p class="small dim">{word(types.size ? 'mem.types.hint' : 'mem.types.none')}</p>
+  {:catch error}<Refusal problem={problemOf(error)} />{/await}
+</div>
+
+<style>
+  .check {
+    display: flex;
+  }
+  p {
+    margin-block: 0;
+  }
+</style>

@@ -1,0 +1,154 @@
+<!-- One membership: its period, its tickets, and what staff can do with it. -->
+<script lang="ts">
+  import { client, given } from '$lib/api/client';
+  import { hasMailServer } from '$lib/i18n/words.svelte';
+  import Exact from '$lib/components/Exact.svelte';
+  import Filled from '$lib/components/Filled.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { calendarDay } from '$admin/kit/money/format';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import CustomerChooseDialog from '$admin/shared/customers/CustomerChooseDialog.svelte';
+  import { printer, printOut } from '$admin/shared/printing/printer.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { may } from '$admin/shared/session/session.svelte';
+  import MembershipEndNotice from './MembershipEndNotice.svelte';
+  import PrintedMemberCard from './PrintedMemberCard.svelte';
+  import { changeMembership, type Membership, pathOf, readMembership } from '$admin/shared/subscriptions/read-memberships';
+  import MembershipTicketList from './MembershipTicketList.svelte';
+  import { word } from 'texts:admin-memberships';
+
+  /** On its order's page it links to the member, and elsewhere to the order. */
+  type Props = { membership: Membership; isOnOrder?: boolean; giftUrl?: string | null; onchange: () => unknown };
+  let { membership, isOnOrder = false, giftUrl, onchange }: Props = $props();
+  const work = new Work();
+  const { id, state: is, uses, number, valid_from: starts, valid_until: until, customer, order } = $derived(membership);
+  const isRunning = $derived(is === 'active' || is === 'upcoming');
+  let asks: 'day' | 'end' | 'member' | undefined = $state();
+  let day = $state('');
+  let isSent = $state(false);
+
+  const close = () => (asks = work.problem = undefined);
+  async function change(body: Parameters<typeof changeMembership>[1]): Promise<void> {
+    await changeMembership(id, body);
+    await onchange();
+    [asks, isSent] = [undefined, false];
+  }
+  async function send(): Promise<void> {
+    isSent = false;
+    await given(client.POST('/api/v1/memberships/{membership}/emails', pathOf(id)));
+    isSent = true;
+  }
+  async function print(): Promise<void> {
+    const layout = printer();
+    // A list of memberships comes without their QR codes.
+    await printOut(
+      PrintedCard,
+      { membership: await readMembership(id) },
+      { ...layout, paper: layout.paper === 'roll' ? 'roll' : 'a4' },
+    );
+  }
+</script>
+
+{#snippet action(text: Parameters<typeof word>[0], onclick: () => unknown)}
+  <button type="button" disabled={work.busy} {onclick}>{word(text)}</button>
+{/snippet}
+{#snippet refusal()}{#if work.problem}<Refusal problem={work.problem} />{/if}{/snippet}
+
+<div class="period" data-membership={is}>
+  <div class="row">
+    <strong>{membership.scheme_name}</strong>
+    <span class="tag" class:ok={is === 'active'} class:warn={is === 'pending'}>{word(`mem.state.${is}`)}</span>
+    {#if isRunning && membership.cancelled && until}
+      <span class="tag warn"><Filled text={word('mem.cancelled')} day={calendarDay(until)} /></span>
+    {/if}
+    {#if starts && until}<Exact text="{calendarDay(starts)} – {calendarDay(until)}" />{/if}
+    {#if number}<span class="dim">{word('mem.number')} <Exact text={number} /></span>{/if}
+    {#if isOnOrder}
+      {#if customer && may('sell')}<a href="/admin/customer/{customer}">{membership.name || word('mem.member')}</a>{/if}
+    {:else if order}<a href="/admin/order/{order}">{word('mem.order')}</a>
+    {:else}<span class="dim">
+        {word(membership.origin === 'import' ? 'mem.origin.import' : 'mem.origin.staff')}
+      </span>{/if}
+  </div>
+  {#if is === 'gift' && giftUrl}<p class="small">
+      {word('mem.gift.link')} <a href={giftUrl} target="_blank">{giftUrl}</a>
+    </p>{/if}
+  {#if uses.length}
+    <details>
+      <summary>{word('mem.uses', { n: uses.reduce((n, use) => n + use.tickets, 0) })}</summary>
+      <MembershipTicketList {uses} />
+    </details>
+  {/if}
+  {#if may('sell')}
+    <div class="acts">
+      {#if isRunning}
+        {@render action('mem.card.print', () => work.do(print))}
+        {#if hasMailServer()}{@render action('mem.card.send', () => work.do(send))}{/if}
+      {/if}
+      {#if isRunning || is === 'lapsed'}{@render action('mem.day', () => ([asks, day] = ['day', until ?? '']))}{/if}
+      {#if is === 'gift'}{@render action('mem.activate', () => (asks = 'member'))}
+      {:else if isRunning}{@render action('mem.end', () => (asks = 'end'))}
+      {:else if is === 'ended'}{@render action('mem.end.undo', () => work.do(() => change({ ended: false })))}{/if}
+      <span role="status">{isSent ? word('mem.card.sent') : ''}</span>
+    </div>
+  {/if}
+  {#if !asks}{@render refusal()}{/if}
+</div>
+{#if asks === 'day'}
+  <Confirm
+    title={word('mem.day')}
+    does={word('mem.day.do')}
+    busy={work.busy}
+    onyes={() => work.do(() => change({ valid_until: day }))}
+    onno={close}
+  >
+    <label class="field">
+      <span>{word('mem.last_day')}</span>
+      <input type="date" required min={starts} max="9999-12-31" bind:value={day} />
+      <span class="hint">{word('mem.day.hint', { day: calendarDay(until ?? '') })}</span>
+    </label>
+    {#if membership.renewed}<p>{word('mem.moves')}</p>{/if}
+    {@render refusal()}
+  </Confirm>
+{:else if asks === 'end'}
+  <Confirm
+    title={word('mem.end.sure', { name: membership.scheme_name })}
+    does={word('mem.end.do')}
+    grave
+    busy={work.busy}
+    onyes={() => work.do(() => change({ ended: true }))}
+    onno={close}
+  >
+    <p>{word('mem.end.more')}{order ? ` ${word('mem.end.paid')}` : ''}</p>
+    <MembershipEndNotice {id} />
+    {@render refusal()}
+  </Confirm>
+{:else if asks === 'member'}
+  <CustomerChooseDialog
+    title={word('mem.activate')}
+    does={word('mem.activate.do')}
+    hint={word('mem.activate.hint')}
+    onchosen={(one) => change({ customer: one.id })}
+    onno={close}
+  />
+{/if}
+
+<style>
+  .period {
+    display: grid;
+    gap: var(--s1);
+    padding-block: var(--s2);
+    border-block-start: 1px solid var(--hair);
+    overflow-wrap: anywhere;
+  }
+  p {
+    margin-block: 0;
+  }
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: start;
+    align-items: center;
+    gap: 0 var(--s3);
+  }
+</style>

@@ -1,0 +1,222 @@
+<!-- Creates or changes one scheme. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { client, given } from '$lib/api/client';
+  import { Once } from '$lib/api/idempotency';
+  import { Work } from '$lib/components/work.svelte';
+  import { go } from '$lib/navigation/router.svelte';
+  import Amount from '$admin/kit/money/Amount.svelte';
+  import { shared } from '$admin/kit/money/words';
+  import EventChecklist from '$admin/catalogue/extras/EventChecklist.svelte';
+  import { word as setup } from 'texts:admin-extras';
+  import { isUnratedScheme } from '$admin/catalogue/extras/missing-vat-rate';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import Field from '$admin/kit/Field.svelte';
+  import { MEMBERSHIP_MONTHS_MAX, PLACES_PER_ORDER_MAX } from '$admin/kit/limits';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { currencies, houseCurrency } from '$admin/shared/books/currencies';
+  import { Catalogue } from '$admin/catalogue/promo-codes/catalogue.svelte';
+  import { benefitsOf } from './benefit-text';
+  import HiddenTicketTypePicker from './HiddenTicketTypePicker.svelte';
+  import { DISCOUNTS, type Draft, draftOf, emptyDraft, type Fault, hasAllowance, readDraft } from './scheme';
+  import { word } from 'texts:admin-memberships';
+
+  let { id }: { id: string } = $props();
+  const isNew = $derived(id === 'new');
+  const params = $derived({ path: { scheme: id } });
+  const [work, once, catalogue] = [new Work(), new Once(), new Catalogue()];
+  let draft: Draft | undefined = $state();
+  let savedName = $state('');
+  let showsFaults = $state(false);
+  let form: HTMLFormElement | undefined = $state();
+  let version = '';
+  const faults = $derived(draft && showsFaults ? readDraft(draft).faults : []);
+  const wrong = (fault: Fault, text: string) => (faults.includes(fault) ? text : '');
+
+  async function read(): Promise<Draft> {
+    const currency = await houseCurrency();
+    if (isNew) return emptyDraft(currency);
+    const asked = client.GET('/api/v1/membership-schemes/{scheme}', { params });
+    const scheme = await given(asked);
+    [savedName, version] = [scheme.name, (await asked).response.headers.get('etag') ?? ''];
+    showsFaults = isUnratedScheme(scheme);
+    return draftOf(scheme, currency);
+  }
+  const load = () => work.do(async () => ([draft] = await Promise.all([read(), catalogue.load()])));
+  void load();
+
+  async function save(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (!draft || work.busy) return;
+    showsFaults = true;
+    await tick();
+    if (faults.length) return form?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+    const { body } = readDraft(draft);
+    await work.do(async () => {
+      if (isNew) await once.send((headers) => given(client.POST('/api/v1/membership-schemes', { headers, body })));
+      else
+        await given(
+          client.PATCH('/api/v1/membership-schemes/{scheme}', { params, headers: { 'if-match': version }, body }),
+        );
+      go('/admin/memberships');
+    });
+  }
+</script>
+
+<Head
+  title={isNew ? word('mem.new') : savedName || '…'}
+  back={{ href: '/admin/memberships', name: word('mem.memberships') }}
+>
+  <button class="button main" form="scheme" disabled={work.busy || !draft}>{shared('books.save')}</button>
+</Head>
+{#if work.problem?.code === 'precondition-failed'}
+  <div class="note warn row" role="alert">
+    <p>{word('mem.changed')}</p>
+    <button class="button push" type="button" onclick={load}>{setup('setup.changed.load')}</button>
+  </div>
+{:else if work.problem}<Refusal problem={work.problem} retry={draft ? undefined : load} />{/if}
+{#if draft}
+  {@const { currency, discount, excluded } = draft}
+  <form class="cols" id="scheme" novalidate bind:this={form} onsubmit={save}>
+    <div class="stack">
+      <div class="slip stack">
+        <div class="fields">
+          <Field
+            label={setup('setup.name')}
+            maxlength={200}
+            wrong={wrong('name', setup('setup.name.needed'))}
+            bind:value={draft.name}
+          />
+          <Field
+            label={word('mem.months')}
+            inputmode="numeric"
+            hint={word('mem.months.hint')}
+            wrong={wrong('months', word('mem.whole', { max: MEMBERSHIP_MONTHS_MAX }))}
+            bind:value={draft.months}
+          />
+        </div>
+        <Field
+          label={setup('setup.description')}
+          maxlength={500}
+          hint={word('mem.description.hint')}
+          bind:value={draft.description}
+        />
+      </div>
+      <section class="slip stack">
+        <h2>{word('mem.joining')}</h2>
+        <div>
+          <label class="check">
+            <input type="radio" name="sold" value={true} bind:group={draft.isSold} />{word('mem.sold')}
+          </label>
+          <label class="check">
+            <input type="radio" name="sold" value={false} bind:group={draft.isSold} />{word('mem.granted')}
+          </label>
+        </div>
+        <div class="fields">
+          {#if draft.isSold}
+            <Amount
+              label={setup('setup.extra.price')}
+              {currency}
+              hint={setup(isNew ? 'setup.extra.price.hint' : 'setup.extra.price.later')}
+              wrong={wrong('price', setup('setup.extra.price.needed'))}
+              bind:text={draft.price}
+            />
+            <Field
+              label={setup('setup.extra.vat')}
+              inputmode="decimal"
+              hint={word('mem.vat.hint')}
+              wrong={wrong('vat', setup('setup.extra.vat.wrong'))}
+              bind:value={draft.vat}
+            />
+          {/if}
+          {#if draft.isSold || discount === 'amount' || discount === 'fixed'}
+            <label class="field">
+              <span>{setup('setup.extra.currency')}</span>
+              <select bind:value={draft.currency}>
+                {#each currencies(currency) as { code, name } (code)}<option value={code}>
+                    {code} · {name}
+                  </option>{/each}
+              </select>
+              <span class="hint">{setup('setup.extra.currency.hint')}</span>
+            </label>
+          {/if}
+        </div>
+        {#if draft.isSold}
+          <div>
+            <label class="check"><input type="checkbox" bind:checked={draft.isOffered} />{word('mem.offered')}</label>
+            <p class="small dim">{word('mem.offered.hint')}</p>
+          </div>
+        {/if}
+      </section>
+      <section class="slip stack">
+        <h2>{word('mem.benefits')}</h2>
+        <div class="fields">
+          <label class="field">
+            <span>{word('mem.discount')}</span>
+            <select bind:value={draft.discount}>
+              {#each DISCOUNTS as kind (kind)}<option value={kind}>{word(`mem.discount.${kind}`)}</option>{/each}
+            </select>
+          </label>
+          {#if discount === 'percent'}
+            <Field
+              label={word('mem.value.percent')}
+              inputmode="decimal"
+              wrong={wrong('value', word('mem.value.percent.wrong'))}
+              bind:value={draft.value}
+            />
+          {:else if discount !== 'none'}
+            <Amount
+              label={word(`mem.value.${discount}`)}
+              {currency}
+              wrong={wrong('value', word('mem.value.wrong'))}
+              bind:text={draft.value}
+            />
+          {/if}
+        </div>
+        <HiddenTicketTypePicker bind:chosen={draft.types} />
+        {#if hasAllowance(draft)}
+          <Field
+            label={word('mem.tickets')}
+            inputmode="numeric"
+            hint={word('mem.tickets.hint')}
+            wrong={wrong('tickets', word('mem.whole', { max: PLACES_PER_ORDER_MAX }))}
+            bind:value={draft.tickets}
+          />
+        {/if}
+        <div>
+          <label class="check"><input type="checkbox" bind:checked={draft.waivesFees} />{word('mem.no_fees')}</label>
+          <label class="check">
+            <input type="checkbox" bind:checked={draft.hasCompanion} />{word('mem.companion')}
+          </label>
+          <p class="small dim">{word('mem.companion.hint')}</p>
+        </div>
+      </section>
+    </div>
+    <div class="stack">
+      <section class="slip stack">
+        <h2>{word('mem.summary')}</h2>
+        <p data-benefits>{benefitsOf(readDraft(draft).body)}</p>
+        <p class="small dim">{word(isNew ? 'mem.summary.new' : 'mem.summary.later')}</p>
+      </section>
+      {#if discount !== 'none'}
+        <EventChecklist
+          title={word('mem.excluded')}
+          status={excluded.length ? word('mem.gets.except', { n: excluded.length }) : word('mem.excluded.none')}
+          events={catalogue.events}
+          bind:chosen={draft.excluded}
+        />
+      {/if}
+    </div>
+  </form>
+{:else if !work.problem}<div class="skeleton" aria-hidden="true"><div></div></div>{/if}
+
+<style>
+  .slip,
+  .slip > h2:first-child,
+  p {
+    margin-block: 0;
+  }
+  .check {
+    display: flex;
+  }
+</style>

@@ -1,0 +1,59 @@
+<!-- The season tickets of a subscription, by name. -->
+<script lang="ts">
+  import Exact from '$lib/components/Exact.svelte';
+  import { byNumber } from '$domain/showtimes/rows';
+  import { has } from '$admin/kit/fold';
+  import DataTable from '$admin/kit/DataTable.svelte';
+  import { may } from '$admin/shared/session/session.svelte';
+  import { priceName, type SeasonTicket } from '$admin/shared/subscriptions/subscription';
+  import SeasonTicketStateBadge from './SeasonTicketStateBadge.svelte';
+  import { word } from 'texts:admin-subscriptions';
+
+  let { tickets }: { tickets: SeasonTicket[] } = $props();
+  const PAGE = 50;
+  let search = $state('');
+  const sorted = $derived(tickets.toSorted((a, b) => a.name.localeCompare(b.name) || byNumber(a.label, b.label)));
+  const found = $derived(sorted.filter((one) => has(`${one.name} ${one.label} ${one.booking_reference}`, search)));
+</script>
+
+{#if tickets.length}
+  <div class="filters" role="search">
+    <input
+      class="input"
+      type="search"
+      autocomplete="off"
+      aria-label={word('subs.find')}
+      placeholder={word('subs.find')}
+      bind:value={search}
+    />
+  </div>
+  <DataTable
+    columns={[word('subs.subscriber'), word('subs.seat'), word('subs.band'), word('subs.state'), word('subs.order')]}
+    rows={found}
+    empty={word('subs.find.none')}
+    pageSize={PAGE}
+  >
+    {#snippet row(one)}
+      <tr data-season-ticket={one.id}>
+        <th scope="row" class="whole">
+          {#if one.customer && may('sell')}<a href="/admin/customer/{one.customer}">
+              {one.name || '–'}
+            </a>{:else}{one.name || '–'}{/if}
+        </th>
+        <td class="whole"><Exact text={one.label} /></td>
+        <td>{priceName(one)}</td>
+        <td><SeasonTicketStateBadge state={one.state} /></td>
+        <td class="reference"><a href="/admin/order/{one.order}"><Exact text={one.booking_reference} /></a></td>
+      </tr>
+    {/snippet}
+  </DataTable>
+{:else}<div class="in dim">{word('subs.tickets.none')}</div>{/if}
+
+<style>
+  .filters input {
+    flex: 0 1 22rem;
+  }
+  .reference {
+    white-space: nowrap;
+  }
+</style>

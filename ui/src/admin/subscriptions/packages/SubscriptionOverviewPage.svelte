@@ -1,0 +1,246 @@
+<!-- One subscription: its figures, its subscribers on the plan or as a list, and opening or closing its sales. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given } from '$lib/api/client';
+  import { locale, money, sum } from '$lib/i18n/format';
+  import Exact from '$lib/components/Exact.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import { go, here } from '$lib/navigation/router.svelte';
+  import { includedDates } from '$domain/subscriptions/offer';
+  import ArchiveGapNotice from '$admin/shared/archive/ArchiveGapNotice.svelte';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { dateTime } from '$admin/kit/time/days';
+  import { offersOf, sumOf } from '$admin/shared/desk/basket';
+  import Head from '$admin/shared/navigation/Head.svelte';
+  import ListExportButton from '$admin/imports/lists/ListExportButton.svelte';
+  import PresaleSummary from '$admin/catalogue/presales/PresaleSummary.svelte';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { may } from '$admin/shared/session/session.svelte';
+  import { tell } from 'texts:admin';
+  import PackageShowtimeList from './PackageShowtimeList.svelte';
+  import { LiveSubscription } from './live-seats.svelte';
+  import SubscriptionSeatMap from './SubscriptionSeatMap.svelte';
+  import SubscriptionSaleBadge from './SubscriptionSaleBadge.svelte';
+  import SubscriberTable from './SubscriberTable.svelte';
+  import {
+    changeSubscription,
+    isSoldAtDesk,
+    pathOf,
+    priceName,
+    readSeasonTickets,
+    type SeasonTicket,
+    spanOf,
+    type Subscription,
+  } from '$admin/shared/subscriptions/subscription';
+  import SubscriptionTabs from './SubscriptionTabs.svelte';
+  import { word } from 'texts:admin-subscriptions';
+
+  let { id }: { id: string } = $props();
+  // The frame creates the page again for each subscription.
+  // svelte-ignore state_referenced_locally
+  const live = new LiveSubscription(id);
+  const [loading, work] = [new Work(), new Work()];
+  const back = may('manage') ? { href: '/admin/subscriptions', name: tell('nav.packages') } : undefined;
+  let tickets: SeasonTicket[] | undefined = $state.raw();
+  let asks: 'on_sale' | 'closed' | 'delete' | undefined = $state();
+
+  const { subscription, house } = $derived(live);
+  const hasPlan = $derived(!!house?.count);
+  const showsList = $derived(new URLSearchParams(here.query).get('view') === 'list');
+  const current = $derived(tickets?.filter(({ state }) => state !== 'ended') ?? []);
+  const active = $derived(current.filter(({ state }) => state === 'active'));
+  const free = $derived(house && live.version ? sumOf(offersOf(house).map((offer) => offer.free)) : undefined);
+  const paid = $derived(
+    (tickets ?? [])
+      .flatMap(({ state, evenings }) => (state === 'pending' ? [] : evenings))
+      .flatMap((evening) => (['refunded', 'resold', 'cancelled'].includes(evening.status) ? [] : evening.paid)),
+  );
+  const count = (n: number | undefined) => n?.toLocaleString(locale()) ?? '–';
+  const at = (when: string) => dateTime(when, subscription?.dates[0]?.zone ?? 'UTC');
+
+  const load = () => loading.do(async () => (tickets = await readSeasonTickets({ package: id })));
+  onMount(load);
+
+  async function confirm(): Promise<void> {
+    const state = asks;
+    await work.do(async () => {
+      if (state === 'delete') {
+        await given(client.DELETE('/api/v1/packages/{package}', pathOf(id)));
+        go('/admin/subscriptions', true);
+      } else live.subscription = await changeSubscription(id, { state });
+    });
+    asks = undefined;
+  }
+  const exchangesOf = ({ exchanges: rule, prices: [first] }: Subscription): string =>
+    !rule || !first
+      ? word('subs.exchanges.events')
+      : rule.fee
+        ? word('subs.exchanges.paid', {
+            max: rule.max ?? 0,
+            free: rule.free ?? 0,
+            fee: money({ ...first.price, amount: rule.fee }),
+          })
+        : word('subs.exchanges.up_to', { max: rule.max ?? 0 });
+</script>
+
+{#if subscription && tickets && (house || live.problem)}
+  {@const { name, dates, prices, problem, on_sale_from: from, on_sale_until: until } = subscription}
+  {@const isOnSale = subscription.state === 'on_sale'}
+  <Head title={name} {back} state={subscription.state}>
+    {#snippet sub()}<SubscriptionSaleBadge {subscription} /> <Exact text={spanOf(dates)} />{/snippet}
+    {#if may('manage')}
+      <a class="button" href="/admin/subscriptions/{id}">{word('subs.edit')}</a>
+      {#if active.length}<ListExportButton
+          path="/api/v1/packages/{id}/subscribers.csv"
+          label={word('subs.export')}
+          {work}
+        />{/if}
+      {#if active.length}<a class="button" href="/admin/subscription/{id}?view=next">{word('subs.carry_over')}</a>{/if}
+      <button
+        class="button"
+        class:main={!isOnSale}
+        type="button"
+        onclick={() => (asks = isOnSale ? 'closed' : 'on_sale')}
+      >
+        {word(isOnSale ? 'subs.do.closed' : 'subs.do.on_sale')}
+      </button>
+    {/if}
+    {#if may('sell') && isSoldAtDesk(subscription)}<a class="button main" href="/admin/desk/{id}">
+        {word('subs.sell')}
+      </a>{/if}
+  </Head>
+  <SubscriptionTabs {id} current="tickets" />
+  {#if work.problem}<Refusal problem={work.problem} />
+  {:else if problem || (subscription.state === 'on_sale' && subscription.sale === 'unavailable')}<div
+      class="note warn"
+      data-problem
+    >
+      <p><strong>{word('subs.problem')}</strong><br />{problem ?? word('subs.problem.other')}</p>
+    </div>{/if}
+  {#if live.problem && subscription.home}<Refusal problem={live.problem} retry={() => location.reload()} />{/if}
+  <dl class="figures">
+    <div>
+      <dt>{word('subs.tickets')}</dt>
+      <dd data-sold>{count(active.length)}</dd>
+      <dd>{word('subs.subscribers', { n: new Set(active.map(({ customer, order }) => customer ?? order)).size })}</dd>
+    </div>
+    <div>
+      <dt>{word('subs.available')}</dt>
+      <dd>{count(free)}</dd>
+      <dd>{word('subs.available.more', { n: includedDates(subscription).length })}</dd>
+    </div>
+    <div>
+      <dt>{word('subs.value')}</dt>
+      <dd><Exact text={prices[0] ? money(sum(paid, prices[0].price.currency)) : '–'} /></dd>
+      <dd>{word('subs.value.more')}</dd>
+    </div>
+    <div>
+      <dt>{word('subs.ticket.ended')}</dt>
+      <dd>{count(tickets.length - current.length)}</dd>
+      {#if current.length > active.length}<dd>{word('subs.pending', { n: current.length - active.length })}</dd>{/if}
+    </div>
+  </dl>
+  <ArchiveGapNotice />
+  <div class="split">
+    <section class="card">
+      <header>
+        <h2>{word('subs.tickets')}</h2>
+        {#if hasPlan}
+          <div class="either push">
+            <button type="button" aria-pressed={!showsList} onclick={() => go(here.path, true)}>
+              {word('subs.view.plan')}
+            </button>
+            <button type="button" aria-pressed={showsList} onclick={() => go(`${here.path}?view=list`, true)}>
+              {word('subs.view.list')}
+            </button>
+          </div>
+        {/if}
+      </header>
+      {#if house && hasPlan && !showsList}<SubscriptionSeatMap {live} {house} tickets={current} />{:else}<SubscriberTable {tickets} />{/if}
+    </section>
+    <div class="stack">
+      <section class="slip">
+        <h2>{word('subs.sales')}</h2>
+        <dl class="prices">
+          {#each prices as price (price)}
+            <dt>{priceName(price)}</dt>
+            <dd class="num"><Exact text={money(price.price)} /></dd>
+          {/each}
+        </dl>
+        <dl class="pairs">
+          {#if from}<dt>{word('subs.opens')}</dt>
+            <dd><Exact text={at(from)} /><PresaleSummary of={subscription} zone={dates[0]?.zone ?? 'UTC'} /></dd>{/if}
+          {#if until}<dt>{word('subs.ends')}</dt>
+            <dd><Exact text={at(until)} /></dd>{/if}
+          <dt>{word('subs.exchanges.title')}</dt>
+          <dd>{exchangesOf(subscription)}</dd>
+          <dt>{word('subs.resale.title')}</dt>
+          <dd>{word(subscription.resale ? 'subs.resale.on' : 'subs.resale.off')}</dd>
+        </dl>
+        <p class="small dim">{word(subscription.continuing ? 'subs.continuing.on' : 'subs.one_season')}</p>
+        <div class="row">
+          <a class="button" href="/subscriptions/{id}" target="_blank">{word('subs.public')}</a>
+          {#if may('manage') && !tickets.length}<button
+              class="button stop"
+              type="button"
+              onclick={() => (asks = 'delete')}
+            >
+              {word('subs.do.delete')}
+            </button>{/if}
+        </div>
+      </section>
+      <PackageShowtimeList {dates} />
+    </div>
+  </div>
+  {#if asks}
+    <Confirm
+      title={word(`subs.sure.${asks}`, { name })}
+      does={word(`subs.do.${asks}`)}
+      grave={asks === 'delete'}
+      busy={work.busy}
+      onyes={confirm}
+      onno={() => (asks = undefined)}
+    >
+      <p>
+        {asks === 'on_sale' && from && Date.parse(from) > Date.now()
+          ? word('subs.sure.later', { when: at(from) })
+          : word(`subs.sure.${asks}.more`)}
+      </p>
+    </Confirm>
+  {/if}
+{:else if loading.problem || (live.problem && !subscription)}
+  <Head title={tell('nav.packages')} />
+  <Refusal problem={loading.problem ?? live.problem!} retry={() => location.reload()} />
+{:else}<div class="skeleton" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>{/if}
+
+<style>
+  .prices {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: var(--s1) var(--s4);
+    margin: 0;
+  }
+  .prices dt {
+    color: var(--ink-2);
+    overflow-wrap: anywhere;
+  }
+  dd {
+    margin: 0;
+  }
+  .prices dd {
+    text-align: end;
+  }
+  .pairs {
+    margin-block: var(--s3);
+    padding-block-start: var(--s3);
+    border-block-start: 1px solid var(--hair);
+  }
+  @media (max-width: 73.75em) {
+    div.split {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

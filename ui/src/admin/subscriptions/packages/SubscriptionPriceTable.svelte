@@ -1,0 +1,121 @@
+<!-- A subscription's price for each band and ticket type, beside what single tickets would cost. -->
+<script lang="ts">
+  import { drawn, type Schemas } from '$lib/api/client';
+  import { money, percent } from '$lib/i18n/format';
+  import { say } from '$lib/i18n/words.svelte';
+  import Exact from '$lib/components/Exact.svelte';
+  import { amountOf } from '$admin/kit/money/amounts';
+  import { type Form, keyOf, type Row, singleSum } from './subscription-form';
+  import { priceName, type Subscription } from '$admin/shared/subscriptions/subscription';
+  import { word } from 'texts:admin-subscriptions';
+
+  type Props = {
+    form: Form;
+    rows: Row[];
+    dates: Schemas['Showtime'][];
+    currency: string;
+    preview: Subscription | undefined;
+  };
+  let { form = $bindable(), rows, dates, currency, preview }: Props = $props();
+  const show = (amount: number | undefined) => (amount === undefined ? '–' : money({ amount, currency }));
+  const hasPassed = $derived(preview?.dates.some(({ status }) => status !== 'included'));
+</script>
+
+<section class="card" id="subs-prices">
+  <header>
+    <h2>{word('subs.prices')}</h2>
+    <span class="dim">{word('subs.prices.hint')}</span>
+  </header>
+  {#if rows.length}
+    <div class="table-scroll">
+      <table class="list-table cards">
+        <thead>
+          <tr>
+            <th scope="col">{word('subs.band')}</th>
+            <th scope="col" class="n">{word('subs.price')} ({currency})</th>
+            {#if hasPassed}<th scope="col" class="n">{word('subs.price.now')}</th>{/if}
+            <th scope="col" class="n">{word('subs.single')}</th>
+            <th scope="col" class="n">{word('subs.saving')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {#each rows as row (row.key)}
+            {@const text = form.prices[row.key] ?? ''}
+            {@const name = priceName({
+              tier_name: row.band.name,
+              ticket_type_name: row.name || (row.isOwn ? '…' : ''),
+            })}
+            {@const known = preview?.prices.find(({ tier, ticket_type }) => keyOf(tier, ticket_type) === row.key)}
+            {@const single = known?.single_price.amount ?? singleSum(dates, row)}
+            {@const saving = known && known.single_price.amount - known.current_price.amount}
+            <tr data-price>
+              <th scope="row" class="whole">{name}</th>
+              <td class="n">
+                <input
+                  class="input"
+                  inputmode="decimal"
+                  autocomplete="off"
+                  aria-label="{word('subs.price')}: {name}"
+                  placeholder={word('subs.price.none')}
+                  aria-invalid={!!text.trim() && amountOf(text, currency) === undefined}
+                  bind:value={form.prices[row.key]}
+                />
+              </td>
+              {#if hasPassed}<td class="n" data-name={word('subs.price.now')}>
+                  <Exact text={show(known?.current_price.amount)} />
+                </td>{/if}
+              <td class="n" data-name={word('subs.single')}><Exact text={show(single)} /></td>
+              <td class="n" data-name={word('subs.saving')}>
+                {#if saving === undefined || !single}–
+                {:else if saving < 0}<span class="tag warn">{word('subs.dearer')}</span>
+                {:else}<Exact text="{show(saving)} ({percent(saving / single)})" />{/if}
+              </td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </div>
+    <footer class="stack">
+      <p class="small dim">{word('subs.saving.hint')}</p>
+      {#each form.ownTypes as type (type.id)}
+        <div class="above">
+          <label class="field">
+            <span>{word('subs.type.name')}</span><input
+              maxlength="64"
+              bind:value={type.name}
+              {@attach (field) => void (field.value || field.focus())}
+            />
+          </label>
+          <button
+            class="button quiet"
+            type="button"
+            aria-label="{say('remove')}: {type.name}"
+            onclick={() => (form.ownTypes = form.ownTypes.filter(({ id }) => id !== type.id))}
+          >
+            {say('remove')}
+          </button>
+        </div>
+      {/each}
+      <p class="row">
+        <button
+          class="button"
+          type="button"
+          onclick={() => form.ownTypes.push({ id: `own-${drawn().slice(0, 8)}`, name: '' })}
+        >
+          {word('subs.type.add')}
+        </button>
+        <span class="small dim">{word('subs.type.hint')}</span>
+      </p>
+    </footer>
+  {:else}<div class="in dim">{word('subs.prices.later')}</div>{/if}
+</section>
+
+<style>
+  td .input {
+    inline-size: 8.5rem;
+    text-align: end;
+  }
+  footer .above {
+    margin: 0;
+  }
+</style>

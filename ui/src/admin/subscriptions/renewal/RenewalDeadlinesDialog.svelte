@@ -1,0 +1,128 @@
+<!-- Opens a renewal, which invites the subscribers, or changes its deadlines, or confirms them after a restore. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given } from '$lib/api/client';
+  import { cluster } from '$lib/api/clock';
+  import { Work } from '$lib/components/work.svelte';
+  import { includedDates } from '$domain/subscriptions/offer';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { Query } from '$admin/kit/query.svelte';
+  import { logGapOf, readSearch } from '$admin/shared/lost-sales/sales';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { changeSubscription, type Subscription } from '$admin/shared/subscriptions/subscription';
+  import { momentOf, wallOf } from '$admin/kit/time/wall';
+  import { bodyOf, type Fault, faultOf, formOf, OFFER_DAYS } from './deadlines';
+  import { countOf } from './renewal-figures';
+  import { deadline, type Renewal, setDeadlines } from './renewal';
+  import { word } from 'texts:admin-renewal';
+
+  type Props = {
+    subscription: Subscription;
+    renewal: Renewal;
+    zone: string;
+    /** `singlesFrom` is set if staff want to go on to the sale of single tickets. It is the earliest sensible time. */
+    ondone: (singlesFrom?: string) => Promise<void>;
+    onno: () => void;
+  };
+  let { subscription, renewal, zone, ondone, onno }: Props = $props();
+  const work = new Work();
+  const saved = untrack(() => ({
+    ...renewal,
+    new_subscribers_from: subscription.on_sale_from ?? undefined,
+    first_starts_at: includedDates(subscription).find(({ starts_at }) => Date.parse(starts_at) > cluster.now())
+      ?.starts_at,
+  }));
+  const firstStart = untrack(() => (saved.first_starts_at ? deadline(saved.first_starts_at, zone) : ''));
+  const isOpening = saved.phase === 'preparing';
+  let form = $state(untrack(() => formOf(saved, cluster.now(), zone)));
+  let setsSingles = $state(isOpening);
+  const fault = $derived(faultOf(form, saved, cluster.now(), zone));
+  const isSooner = $derived(!!form.answerBy && form.answerBy < wallOf(saved.answer_by ?? '', zone));
+  const unseated = $derived(countOf(renewal, 'impossible').rights);
+  const emails = $derived(countOf(renewal, 'undecided').rights - renewal.letters);
+  const { currency } = $derived(renewal.renewed);
+  const account = new Query(
+    () => (isOpening && renewal.continuing) || undefined,
+    () => given(client.GET('/api/v1/bank-account')),
+  );
+  const lacksAccount = $derived(account.value && !(account.value.iban && account.value.currency === currency));
+  const search = new Query(() => saved.paused || undefined, readSearch);
+  const isDue = $derived(Date.parse(bodyOf(form, saved, zone).answer_by) <= cluster.now());
+
+  const save = () =>
+    work.do(async () => {
+      const on_sale_from = momentOf(form.newFrom, zone) || null;
+      if (isOpening) await changeSubscription(subscription.id, { state: 'on_sale', on_sale_from });
+      await setDeadlines(subscription.id, bodyOf(form, saved, zone));
+      if (!isOpening && form.newFrom !== wallOf(saved.new_subscribers_from ?? '', zone))
+        await changeSubscription(subscription.id, { on_sale_from });
+      await ondone(setsSingles ? form.newFrom : undefined);
+    });
+</script>
+
+{#snippet moment(field: Fault['field'], hint: string)}
+  <label class="field">
+    <span>{word(`renew.form.${field}`)}</span>
+    <input
+      type="datetime-local"
+      max="9999-12-31T23:59"
+      required={isOpening || field !== 'newFrom'}
+      aria-invalid={fault?.field === field}
+      bind:value={form[field]}
+    />
+    {#if fault?.field === field}
+      <span class="wrong">{word(`renew.fault.${fault.why}`, { when: firstStart })}</span>
+    {:else}
+      <span class="hint">{hint}</span>
+    {/if}
+  </label>
+{/snippet}
+
+<Confirm
+  title={word(isOpening ? 'renew.open' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines')}
+  does={word(isOpening ? 'renew.open.do' : saved.paused ? 'renew.on_hold.confirm' : 'renew.deadlines.do')}
+  ready={!fault}
+  busy={work.busy}
+  onyes={save}
+  {onno}
+>
+  {#if saved.paused}
+    {@const isUnsure = !!search.value && !!logGapOf(search.value)}
+    {#if search.value?.open}<p class="note warn">{word('renew.on_hold.sales', { n: search.value.open })}</p>{/if}
+    <p class="note" class:warn={isUnsure}>
+      {#if isUnsure}<strong>{word('renew.on_hold.unsure')}</strong>{/if}
+      {word('renew.on_hold.later')}
+    </p>
+  {/if}
+  {@render moment('answerBy', word(renewal.continuing ? 'renew.form.continuing' : 'renew.form.lapses'))}
+  {#if saved.paused && isDue && !fault}<p class="note warn">{word('renew.on_hold.due')}</p>{/if}
+  {#if isSooner}<p class="note warn">{word('renew.form.sooner')}</p>{/if}
+  <label class="check"><input type="checkbox" bind:checked={form.hasSwaps} />{word('renew.form.hasSwaps')}</label>
+  {#if form.hasSwaps}{@render moment('swapsUntil', word('renew.form.swapsUntil.hint'))}{/if}
+  {@render moment('newFrom', word('renew.form.newFrom.hint'))}
+  <label class="field">
+    <span>{word('renew.form.offerDays')}</span>
+    <input type="number" required min={OFFER_DAYS.min} max={OFFER_DAYS.max} bind:value={form.offerDays} />
+    <span class="hint">{word('renew.form.offerDays.hint')}</span>
+  </label>
+  <label class="check"><input type="checkbox" bind:checked={setsSingles} />{word('renew.form.singles')}</label>
+  {#if lacksAccount}
+    <p class="note warn">
+      {word('renew.open.no_account', { currency })}
+      <a href="/admin/bank/settings">{word('renew.open.account')}</a>
+    </p>
+  {/if}
+  {#if isOpening}
+    <div class="note warn" data-invitations>
+      <p>
+        <strong>{word('renew.open.emails', { n: emails })}</strong>
+        {#if renewal.letters}{word('renew.open.letters', { n: renewal.letters })}{/if}
+        {#if unseated}{word('renew.open.impossible', {
+            n: unseated,
+          })}{/if}
+      </p>
+      <p>{word('renew.open.final')}</p>
+    </div>
+  {/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>

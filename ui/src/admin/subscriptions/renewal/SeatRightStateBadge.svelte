@@ -1,0 +1,19 @@
+<!-- Where a subscriber's renewal stands, as a tag. -->
+<script lang="ts">
+  import { stateOf } from './seat-right-text';
+  import type { Right } from './renewal';
+
+  let { right }: { right: Right } = $props();
+  const { state, overdue } = $derived(right);
+</script>
+
+<span
+  class="tag"
+  class:ok={state === 'kept'}
+  class:on={state === 'moving'}
+  class:warn={state === 'open' || state === 'ordered'}
+  class:bad={overdue || state === 'impossible'}
+  data-state={state}
+>
+  {stateOf(right)}
+</span>

@@ -1,0 +1,118 @@
+<!-- Takes down the seats that a subscriber would rather have, their favourite first. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import type { House } from '$domain/seat-map/house';
+  import Confirm from '$admin/kit/Confirm.svelte';
+  import { seatsIn } from '$admin/shared/desk/places';
+  import { WISHES_MAX } from '$admin/kit/limits';
+  import Refusal from '$admin/kit/Refusal.svelte';
+  import { tell } from 'texts:admin';
+  import SubscriptionSeatPicker from './SubscriptionSeatPicker.svelte';
+  import { answer, type Right, seatsOf, type Wish } from './renewal';
+  import { word } from 'texts:admin-renewal';
+
+  let { right, house, ondone, onno }: { right: Right; house: House; ondone: () => Promise<void>; onno: () => void } =
+    $props();
+  type Named = Wish & { label: string };
+  const work = new Work();
+  let wishes: Named[] = $state.raw(untrack(() => right.wishes ?? []));
+  let isExact = $state(false);
+  let [tier, section] = $state(['', '']);
+  let places: string[] = $state([]);
+
+  const sections = $derived(house.sections.filter(({ seats }) => seats.length));
+  const next = $derived.by((): Named | undefined => {
+    if (wishes.length >= WISHES_MAX) return undefined;
+    if (isExact) {
+      const labels = places.map((id) => house.labels[house.ids.indexOf(id)] ?? '');
+      return places.length === right.seats.length ? { places, label: seatsIn(labels).join(' · ') } : undefined;
+    }
+    const names = [house.tiers.find(({ id }) => id === tier)?.name, sections.find(({ id }) => id === section)?.name];
+    const label = names.filter(Boolean).join(' · ');
+    return label ? { tier: tier || undefined, section: section || undefined, label } : undefined;
+  });
+  /** A choice that is filled in counts even if staff have not added it to the list. */
+  const all = $derived(next ? [...wishes, next] : wishes);
+
+  function add(): void {
+    [wishes, tier, section, places] = [all, '', '', []];
+  }
+  const save = () =>
+    work.do(async () => {
+      await answer(
+        right.id,
+        'move',
+        all.map(({ places, tier, section }) => (places?.length ? { places } : { tier, section })),
+      );
+      await ondone();
+    });
+</script>
+
+<Confirm
+  title={word('renew.wishes.title', { name: right.name })}
+  titleId="wishes-title"
+  does={word('renew.wishes.do', { n: all.length })}
+  ready={all.length > 0}
+  busy={work.busy}
+  onyes={save}
+  {onno}
+>
+  <p>{word('renew.now', { seats: seatsOf(right) })} {word('renew.wishes.lead')}</p>
+  {#if wishes.length}
+    <ol class="plain todo card">
+      {#each wishes as wish, at (wish)}
+        <li>
+          <span id="wish-{at}"><strong>{at + 1}.</strong> {wish.label}</span>
+          <button
+            class="button quiet push"
+            type="button"
+            aria-describedby="wish-{at}"
+            onclick={() => (wishes = wishes.filter((other) => other !== wish))}
+          >
+            {tell('waitlist.remove')}
+          </button>
+        </li>
+      {/each}
+    </ol>
+  {/if}
+  {#if wishes.length < WISHES_MAX}
+    <h3>{word('renew.wishes.nth', { nth: wishes.length + 1 })}</h3>
+    <div class="either">
+      <button type="button" aria-pressed={!isExact} onclick={() => (isExact = false)}>
+        {word('renew.wishes.part')}
+      </button>
+      <button type="button" aria-pressed={isExact} onclick={() => (isExact = true)}>
+        {word('renew.wishes.exact')}
+      </button>
+    </div>
+    {#if isExact}<SubscriptionSeatPicker subscription={right.package} count={right.seats.length} bind:chosen={places} />
+    {:else}
+      <div class="fields">
+        <label class="field">
+          <span>{word('renew.band')}</span>
+          <select bind:value={tier}>
+            <option value="">{word('renew.any')}</option>
+            {#each house.tiers as { id, name } (id)}<option value={id}>{name}</option>{/each}
+          </select>
+        </label>
+        <label class="field">
+          <span>{word('renew.section')}</span>
+          <select bind:value={section}>
+            <option value="">{word('renew.any')}</option>
+            {#each sections as { id, name } (id)}<option value={id}>{name}</option>{/each}
+          </select>
+        </label>
+      </div>
+    {/if}
+    {#if wishes.length < WISHES_MAX - 1}<button
+        class="button"
+        type="button"
+        aria-disabled={!next}
+        onclick={() => next && add()}
+      >
+        {word('renew.wishes.add')}
+      </button>{/if}
+  {/if}
+  {#if work.problem}<Refusal problem={work.problem} />{/if}
+</Confirm>

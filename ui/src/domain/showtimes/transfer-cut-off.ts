@@ -1,0 +1,16 @@
+// A house that takes only bank transfers cannot be paid online in the last `days` before a date.
+import type { Schemas } from '$lib/api/client';
+import { say } from '$lib/i18n/words.svelte';
+import { buyable, costsMoney, isSoldOut, stateOf } from './sale';
+
+type Showtime = Schemas['Showtime'];
+const DAY_MS = 86_400_000;
+
+export const isTooNear = ({ starts_at }: Showtime, now: number, days: number): boolean =>
+  days > 0 && Date.parse(starts_at) < now + days * DAY_MS;
+
+export const isBoxOfficeOnly = (showtime: Showtime, now: number, days: number): boolean =>
+  isTooNear(showtime, now, days) && costsMoney(showtime) && buyable(showtime, now) && !isSoldOut(showtime);
+
+export const stateOnline = (showtime: Showtime, now: number, days: number): ReturnType<typeof stateOf> =>
+  isBoxOfficeOnly(showtime, now, days) ? { word: say('state.box_office'), kind: 'warn' } : stateOf(showtime, now);

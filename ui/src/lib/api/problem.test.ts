@@ -1,0 +1,39 @@
+//! What was refused is told in the visitor's words.
+import { expect, test } from 'vitest';
+import { addWords, loadWords } from '$lib/i18n/words.svelte';
+import { type Problem, read, told, toldInParts, toldStaff } from './problem';
+
+test('a name and an address that are refused are told as such, wherever they were typed', async () => {
+  await loadWords('de');
+  const refused = (pointer: string) => told({ code: 'rule-violated', status: 422, detail: 'in English', pointer });
+  expect([refused('/buyer/email'), refused('/email'), refused('/name'), refused('/accent')]).toEqual([
+    'Bitte geben Sie eine gültige E-Mail-Adresse ein, etwa name@example.org.',
+    'Bitte geben Sie eine gültige E-Mail-Adresse ein, etwa name@example.org.',
+    'Bitte keine Webadresse im Namen.',
+    'in English',
+  ]);
+});
+
+const violation = { code: 'rule-violated', status: 422, detail: 'in English' };
+const received = async (more: Partial<Problem>) => (await read({ ...violation, ...more }, 422)).problem;
+
+test('a reason is told with its values as soon as the refusal arrives', async () => {
+  await loadWords('de');
+  const problem = await received({ reason: 'too-long', values: { member: 'note', max: 2_000 } });
+  expect(toldInParts(problem)).toEqual(['Eine Eingabe ist zu lang', 'Bitte verwenden Sie höchstens 2.000 Zeichen.']);
+  await loadWords('en');
+  expect(told(problem)).toBe('One of the entries is too long. Please use at most 2,000 characters.');
+});
+
+test('the server’s sentence stands in for a value or a reason that is missing', async () => {
+  expect(told(await received({ reason: 'too-long' }))).toBe('in English');
+  expect(told(await received({ reason: 'of-a-later-version' }))).toBe('in English');
+});
+
+test('staff and single pages can have their own words for a reason', async () => {
+  await loadWords('en');
+  const problem = await received({ reason: 'own-return' });
+  expect([told(problem), toldStaff(problem)]).toEqual([expect.stringMatching(/^You /), expect.stringMatching(/^This customer /)]);
+  await addWords('exchange');
+  expect(toldInParts({ ...problem, code: 'change.own-return' })[1]).toContain('Take it back');
+});

@@ -1,4 +1,0 @@
-import type { Schemas } from '../api/client';
-import { tell } from 'texts:lines';
-
-export const headingOf = ({ items }: Schemas['Order']): string => tell(items.length ? 'lines.also' : 'lines.only');

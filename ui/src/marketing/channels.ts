@@ -1,4 +1,0 @@
-// The ways in which a customer may allow marketing.
-import type { Schemas } from '../api/client';
-
-export const CHANNELS = ['email', 'post', 'phone', 'sms'] as const satisfies Schemas['MarketingChannel'][];

@@ -1,0 +1,64 @@
+<!-- What became of a payment, in a browser that cannot open its order: the provider sends buyers back in whichever
+     browser its own page was open. What the provider adds to the URL proves nothing, so the cluster is asked. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import SignInLinkForm from '$domain/account/SignInLinkForm.svelte';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { follow } from '$lib/api/follow';
+  import { type Problem, problemOf } from '$lib/api/problem';
+  import { say } from '$lib/i18n/words.svelte';
+  import ProblemBox from '$lib/components/ProblemBox.svelte';
+  import Title from '$lib/components/Title.svelte';
+  import { tell } from 'texts:outcome';
+
+  let { token, buying }: { token: string; buying: 'tickets' | 'gift' | 'lines' } = $props();
+  const [ASK_FIRST_MS, ASK_LAST_MS] = [700, 8_000];
+  const OUTCOMES: Record<string, 'pending' | 'paid' | 'failed' | 'refunded'> = {
+    pending: 'pending',
+    paid: 'paid',
+    partly_refunded: 'paid',
+    refunded: 'refunded',
+    failed: 'failed',
+    cancelled: 'failed',
+  };
+  let status: Schemas['PaymentStatus'] | undefined = $state.raw();
+  let problem: Problem | undefined = $state.raw();
+  const isUnknown = $derived(!token || problem?.status === 404);
+  const outcome = $derived(isUnknown ? 'unknown' : status && OUTCOMES[status.state]);
+
+  async function load(): Promise<void> {
+    if (!token) return;
+    try {
+      status = await given(client.GET('/api/v1/payment-status', { params: { query: { token } } }));
+      problem = undefined;
+    } catch (error) {
+      problem = problemOf(error);
+    }
+  }
+  onMount(() => {
+    void load();
+    return follow(load, () => !outcome || outcome === 'pending', ASK_FIRST_MS, ASK_LAST_MS);
+  });
+</script>
+
+{#if outcome}
+  <Title text={tell(`outcome.${outcome}`)} />
+  <div class="stack">
+    <div aria-live="polite">
+      <h1 data-outcome={outcome}>{tell(`outcome.${outcome}`)}</h1>
+      <p class="say">
+        {#if outcome !== 'paid'}{tell(`outcome.${outcome}.more`)}
+        {:else if status?.email}{tell(`outcome.paid.${buying}`, { email: status.email })}{/if}
+      </p>
+    </div>
+    {#if buying === 'tickets' && (outcome === 'paid' || outcome === 'unknown')}
+      <SignInLinkForm lead={tell('outcome.link')} next="/find" isMain />
+    {/if}
+    <p><a class="button quiet" href="/">{say('back.programme')}</a></p>
+  </div>
+{:else if problem}
+  <h1>{tell('outcome.unreachable')}</h1>
+  <ProblemBox {problem} retry={load} />
+{:else}
+  <div class="skeleton" aria-hidden="true"><div></div></div>
+{/if}

@@ -1,0 +1,90 @@
+// Fills the basket again from an order that ended before it was paid.
+import { withCampaign } from '$lib/api/campaign';
+import { client, given, type Schemas } from '$lib/api/client';
+import { holdToken, ofHold, ofOrder, rememberedBuyer } from '$lib/api/kept';
+import { store, visit } from '$lib/api/storage';
+import { type Answers, keyOf, ofOrder as askedIn } from '$domain/orders/questions';
+import { keepCodes } from '$shop/payments/codes';
+import { readShow } from '$shop/showtimes/show';
+import { type BasketContents, describe, Line } from './contents.svelte';
+import { FORM } from './buyer-details.svelte';
+import { holdsOf, wantedOf } from './from-order';
+import { questionsOf } from './questions';
+import { PROMO } from './quote.svelte';
+import { dropItem, type Hold, itemFor } from './store.svelte';
+import type { WantedLines } from './wanted-lines.svelte';
+
+type Order = Schemas['Order'];
+
+async function releasedLine(hold: Hold): Promise<Line> {
+  const subscription = hold.package?.id;
+  const [show, seasonOf] = await Promise.all([
+    readShow(hold.showtime),
+    subscription ? import('$shop/subscriptions/basket-parts').then(({ loadHeld }) => loadHeld(subscription)) : undefined,
+  ]);
+  const item = { ...describe(show, seasonOf?.(hold)), hold: hold.id, token: '', renewal: ofHold(hold.id)?.renewal };
+  return new Line(item, hold, show, seasonOf);
+}
+
+/** The order has its answers by the ticket's number, and the form has them by the seat. */
+function answersOf(order: Order, lines: Line[]): Answers {
+  const { answers } = askedIn(order);
+  const fields = questionsOf(lines).flatMap((event) => event.fields);
+  return Object.fromEntries(
+    fields.map(({ key, event, question, ticket }) => [key, answers[keyOf(event, question.id, ticket)] ?? '']),
+  );
+}
+
+function keepForm(order: Order, lines: Line[]): void {
+  const { name = '', email = '', phone } = order.buyer;
+  const choices = {
+    remember: !!rememberedBuyer(),
+    texts: !!order.text_messages_to,
+    transfer: order.payments.some(({ method }) => method === 'transfer'),
+  };
+  store(FORM, [{ name, email, phone: phone ?? '' }, answersOf(order, lines), choices], visit);
+  keepCodes(order.payments.flatMap(({ kind, reference }) => (kind === 'gift' && reference) || []));
+}
+
+/**
+ * An order does not say whether its code was entered with the seats or at the checkout, nor whether a subscription
+ * needed its membership. So each is left off the hold unless the seats are refused without it.
+ */
+async function holdAgain(contents: BasketContents, line: Line, all: Hold[]): Promise<void> {
+  const { hold } = line;
+  const hasOtherCode = all.some((other) => other.voucher && other.voucher !== hold.voucher);
+  const voucher = hasOtherCode ? hold.voucher : null;
+  const joining = hold.package && all.some((other) => !other.package) ? null : hold.joining;
+  if ((hold.voucher && !voucher) || (hold.joining && !joining)) {
+    line.hold = { ...hold, voucher: voucher ?? null, joining: joining ?? null };
+    if (await contents.holdAgain(line)) {
+      if (hold.voucher && !voucher) store(PROMO, hold.voucher, visit);
+      return;
+    }
+    line.hold = hold;
+  }
+  await contents.holdAgain(line);
+}
+
+/** Returns what no hold carries. Seats that have gone stay as a lapsed line, which says so and offers similar ones. */
+export async function refill(contents: BasketContents, id: string): Promise<WantedLines | undefined> {
+  const headers = holdToken(ofOrder(id)?.token ?? '');
+  const order = await given(client.GET('/api/v1/orders/{order}', { params: { path: { order: id } }, headers }));
+  const hasEnded = order.state === 'cancelled' || order.state === 'failed';
+  const all = hasEnded ? await Promise.all(holdsOf(order).map(releasedLine)) : [];
+  // A reload must not bring back what the buyer has removed since.
+  history.replaceState(history.state, '', withCampaign('/basket'));
+  const lines = all.filter(({ item }) => !itemFor(item.showtime));
+  if (!lines.length) return undefined;
+  keepForm(order, all);
+  visit.set(PROMO);
+  // Each attempt changes its line's hold, so the others are compared as they were ordered.
+  const ordered = all.map(({ hold }) => hold);
+  for (const line of lines) {
+    // A line whose item names an order would lead back to that order.
+    dropItem(line.item);
+    await holdAgain(contents, line, ordered);
+  }
+  contents.lines = [...contents.lines, ...lines];
+  return wantedOf(order);
+}

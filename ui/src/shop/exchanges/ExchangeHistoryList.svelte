@@ -1,0 +1,39 @@
+<!-- The exchanges of an order, each with what was paid or returned for it. -->
+<script lang="ts">
+  import type { Schemas } from '$lib/api/client';
+  import { day, dayAndTime, money } from '$lib/i18n/format';
+  import Exact from '$lib/components/Exact.svelte';
+  import Filled from '$lib/components/Filled.svelte';
+  import { describe, unsigned } from './places';
+  import { tell } from './exchange-text';
+
+  let { order, zone }: { order: Schemas['Order']; zone: string } = $props();
+
+  function summary(ids: string[]): string {
+    const performances = new Map(order.items.map((item) => [item.showtime, item]));
+    const lines = [...performances.values()].flatMap(({ showtime, title, starts_at, zone }) => {
+      const tickets = order.tickets.filter((ticket) => ticket.showtime === showtime && ids.includes(ticket.id));
+      return tickets.length ? `${title}, ${dayAndTime(starts_at, zone)} · ${describe(tickets)}` : [];
+    });
+    return lines.join('; ');
+  }
+</script>
+
+<h2 class="rule">{tell('change.history')}</h2>
+<ul class="plain stack small" data-exchanges>
+  {#each order.exchanges ?? [] as { id, at, tickets, new_tickets, difference } (id)}
+    {@const [before, after] = [summary(tickets), summary(new_tickets)]}
+    <li>
+      <strong>{day(at, zone)}</strong><br />
+      {#if before !== after}<span class="dim">{tell('change.was')} <Exact text={before} /></span><br />{/if}
+      {tell(before === after ? 'change.retyped' : 'change.now')}
+      <Exact text={after} />
+      {#if difference.amount}
+        <br /><Filled
+          text={tell(difference.amount > 0 ? 'change.paid' : 'change.returned')}
+          sum={money(unsigned(difference))}
+        />
+      {/if}
+    </li>
+  {/each}
+</ul>

@@ -1,0 +1,39 @@
+// What the order page loads if its tickets were or can be exchanged or resold, or if their buyer has a choice.
+import { client, given, type Schemas } from '$lib/api/client';
+import { isOnResale } from '$domain/orders/items';
+import { hasJustFailed, justIssued } from './outcome';
+import { explained, tell } from './exchange-text';
+
+export { default as Choice } from './CalledOffChoiceForm.svelte';
+export { default as History } from './ExchangeHistoryList.svelte';
+export { stepLink } from './step-links';
+export { default as Payment } from './ExchangePaymentNotice.svelte';
+export { default as ResaleForm } from './ResaleForm.svelte';
+export { default as Returned } from './ResaleTicketList.svelte';
+export { explained, justIssued, tell };
+
+/** What the buyer may do with each valid ticket, by its id. */
+export async function readOptions(
+  order: string,
+  headers: Record<string, string>,
+): Promise<Record<string, Schemas['TicketOptions']>> {
+  const { tickets } = await given(
+    client.GET('/api/v1/orders/{order}/options', { params: { path: { order } }, headers }),
+  );
+  return Object.fromEntries(tickets.map((ticket) => [ticket.id, ticket]));
+}
+
+/** The page's heading and the sentence below it, where "You're booked!" would mislead. */
+export function headline(order: Schemas['Order'], hasChoice: boolean): { title: string; more?: string } | undefined {
+  if (order.exchange_payment?.state === 'pending') return { title: tell('change.pending') };
+  const n = justIssued(order).length;
+  if (hasChoice && n) return { title: tell('choice.changed', { n }), more: tell('choice.changed.more') };
+  if (hasChoice) return { title: tell('choice.title') };
+  if (order.tickets.every(({ state }) => state !== 'valid'))
+    return order.tickets.some(isOnResale) ? { title: tell('resale.title') } : undefined;
+  if (hasJustFailed(order)) return { title: tell('change.failed') };
+  const isSeason = order.tickets.some(({ id, season_ticket }) => season_ticket && justIssued(order).includes(id));
+  return n
+    ? { title: tell('change.done'), more: tell(isSeason ? 'change.done.season' : 'change.done.more') }
+    : undefined;
+}

@@ -1,0 +1,71 @@
+<!-- A withdrawal or cancellation that has arrived: what has come of it, and a record to print or save. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import { client, given, type Schemas } from '$lib/api/client';
+  import { holdToken } from '$lib/api/kept';
+  import { houseName, sellerLine } from '$lib/components/brand.svelte';
+  import Exact from '$lib/components/Exact.svelte';
+  import ProblemBox from '$lib/components/ProblemBox.svelte';
+  import { Work } from '$lib/components/work.svelte';
+  import WithdrawalDeclaration from '$domain/legal/WithdrawalDeclaration.svelte';
+  import WithdrawalEffectText from '$domain/legal/WithdrawalEffectText.svelte';
+  import { tell } from 'texts:withdraw';
+
+  type Notice = Schemas['Termination'];
+  let { notice, token, onchange }: { notice: Notice; token: string; onchange: (notice: Notice) => void } = $props();
+  const work = new Work();
+  const isDone = $derived(notice.state === 'carried_out');
+  let outcome: HTMLElement | undefined = $state();
+  onMount(() => outcome?.focus({ preventScroll: true }));
+
+  async function confirm(): Promise<void> {
+    if (work.busy) return;
+    const request = { params: { path: { termination: notice.id } }, headers: token ? holdToken(token) : {} };
+    const body = { state: 'carried_out' } as const;
+    await work.do(async () =>
+      onchange(await given(client.PATCH('/api/v1/terminations/{termination}', { ...request, body }))),
+    );
+    if (!work.problem) outcome?.focus();
+  }
+</script>
+
+<div class="note" class:good={isDone} tabindex="-1" bind:this={outcome} data-notice={notice.state}>
+  <h2>{tell(`withdraw.${isDone ? 'done' : 'sent'}.${notice.kind}`)}</h2>
+  {#if isDone}
+    <p><WithdrawalEffectText {notice} /></p>
+    <p>{tell('withdraw.mail', { email: notice.email })}</p>
+  {:else if notice.state === 'closed'}
+    <p>{tell('withdraw.closed')}</p>
+  {:else if notice.effect}
+    <p>{tell('withdraw.confirm')}</p>
+    <p><WithdrawalEffectText {notice} /> {tell('withdraw.final')}</p>
+    <button class="button main no-print" type="button" onclick={confirm}>{tell(`withdraw.send.${notice.kind}`)}</button>
+  {:else}
+    <p>
+      {#if notice.obstacle}{tell(`withdraw.obstacle.${notice.obstacle}`)} {tell('withdraw.decides')}
+      {:else}{tell('withdraw.next')}{/if}
+    </p>
+    <p>{tell('withdraw.mail', { email: notice.email })}</p>
+  {/if}
+</div>
+{#if work.problem}<ProblemBox problem={work.problem} />{/if}
+<div class="panel">
+  <p><Exact text={sellerLine() || houseName()} /></p>
+  <WithdrawalDeclaration {notice} />
+  <div class="row no-print">
+    <button class="button" type="button" onclick={() => print()}>{tell('withdraw.print')}</button>
+    {#if notice.order}<a href="/o/{notice.order}{token && `#${token}`}">{tell('withdraw.order')}</a>{/if}
+  </div>
+</div>
+
+<style>
+  .note {
+    outline: none;
+  }
+  @media print {
+    .note,
+    .panel {
+      background: none;
+    }
+  }
+</style>

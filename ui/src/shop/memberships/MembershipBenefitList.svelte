@@ -1,0 +1,46 @@
+<!-- What a scheme gives its members. -->
+<script lang="ts">
+  import { money, percent } from '$lib/i18n/format';
+  import { inLanguage } from '$lib/components/brand.svelte';
+  import type { Scheme } from '$domain/memberships/membership-api';
+  import { tell } from '$domain/memberships/membership-text';
+
+  let { scheme }: { scheme: Scheme } = $props();
+
+  function discountLine({ discount, tickets_per_performance: n = 2 }: Scheme): string {
+    if (!discount) return '';
+    if (discount.fixed_price) return tell('benefit.fixed', { n, amount: money(discount.fixed_price, true) });
+    const amount = discount.amount ? money(discount.amount, true) : percent((discount.basis_points ?? 0) / 1e4, 2);
+    return tell('benefit.discount', { n, amount });
+  }
+  const lines = $derived(
+    [
+      discountLine(scheme),
+      scheme.discount && scheme.excluded_events?.length && tell('benefit.exclusions'),
+      scheme.ticket_types?.length && tell('benefit.types'),
+      scheme.waives_fees && tell('benefit.fees'),
+      scheme.free_companion && tell('benefit.companion'),
+    ].filter(Boolean),
+  );
+</script>
+
+{#if scheme.description}<p>{inLanguage(scheme.description)}</p>{/if}
+{#if lines.length}
+  <ul>
+    {#each lines as line (line)}<li>{line}</li>{/each}
+  </ul>
+{/if}
+
+<style>
+  p,
+  ul {
+    margin-block: var(--s2);
+    overflow-wrap: anywhere;
+  }
+  p {
+    white-space: pre-line;
+  }
+  ul {
+    padding-inline-start: 1.2em;
+  }
+</style>

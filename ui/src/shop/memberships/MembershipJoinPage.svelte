@@ -1,0 +1,52 @@
+<!-- Buying, renewing or giving a membership without tickets. -->
+<script lang="ts">
+  import { basketItems } from '$shop/basket/store.svelte';
+  import { say } from '$lib/i18n/words.svelte';
+  import TicketlessPurchaseLayout from '$shop/order-lines/buying/TicketlessPurchaseLayout.svelte';
+  import AlreadyJoinedNotice from './AlreadyJoinedNotice.svelte';
+  import { type Member, type PricedScheme, readMember, readSchemes } from '$domain/memberships/membership-api';
+  import { hasJoined } from '$domain/memberships/joined.svelte';
+  import { currentMemberships } from '$domain/memberships/presale-rules';
+  import { tell } from '$domain/memberships/membership-text';
+  import { ofHouse } from '$lib/components/brand.svelte';
+  import { here } from '$lib/navigation/router.svelte';
+  import MembershipJoinForm from './MembershipJoinForm.svelte';
+
+  let { id: _ }: { id: string } = $props();
+  const query = new URLSearchParams(here.query);
+  let schemes: PricedScheme[] = $state.raw([]);
+  let member: Member | undefined = $state.raw();
+  let wantsAnother = $state(query.has('gift'));
+  const isMember = $derived(currentMemberships(member).length > 0);
+  const isJoined = $derived(!isMember && schemes.some(({ id }) => hasJoined(id)));
+  const title = $derived(isJoined || member?.memberships.length ? say('nav.join') : tell('join.title'));
+
+  async function read(organization: string | undefined): Promise<boolean> {
+    [schemes, member] = await Promise.all([
+      organization ? readSchemes(organization) : [],
+      readMember(organization, query.get('customer') ?? undefined).catch(() => undefined),
+    ]);
+    return schemes.length > 0;
+  }
+</script>
+
+<TicketlessPurchaseLayout offering="sells_memberships" {title} none={tell('join.none')} {read}>
+  {#snippet lead(organization)}
+    {#if isJoined && organization && !wantsAnother}<AlreadyJoinedNotice {organization} />
+    {:else}<p>{tell(isJoined ? 'joined' : 'join.already')} <a href="/member{ofHouse()}">{tell('join.card')}</a></p>{/if}
+  {/snippet}
+  {#snippet children(organization)}
+    {#if isJoined && !wantsAnother}
+      <p>
+        <button class="button quiet small" type="button" onclick={() => (wantsAnother = true)}>
+          {tell('joined.another')}
+        </button>
+      </p>
+    {:else}
+      {#if !isJoined && !isMember && basketItems().some((item) => item.organization === organization)}
+        <p class="note">{tell('join.basket')} <a href="/basket">{tell('join.basket.go')}</a></p>
+      {/if}
+      <MembershipJoinForm {organization} {schemes} {member} />
+    {/if}
+  {/snippet}
+</TicketlessPurchaseLayout>

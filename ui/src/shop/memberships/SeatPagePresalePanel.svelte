@@ -1,0 +1,121 @@
+<!-- On the seat page: who can book when and how to get in, and afterwards what the visitor's membership gives. -->
+<script lang="ts">
+  import { now } from '$lib/api/now.svelte';
+  import { dayAndTime, money } from '$lib/i18n/format';
+  import { applyPromoCode } from '$shop/seat-picker/requests';
+  import type { Selection } from '$shop/seat-picker/selection.svelte';
+  import { inLanguage } from '$lib/components/brand.svelte';
+  import Filled from '$lib/components/Filled.svelte';
+  import { presaleOfCode } from '$domain/memberships/membership-api';
+  import { hasJoinedFor } from '$domain/memberships/joined.svelte';
+  import { hasBegun, presalesOf } from '$domain/memberships/presale-rules';
+  import type { SeatAccess } from './seat-page-parts';
+  import PresaleTimetable from './PresaleTimetable.svelte';
+  import PresaleAccessOptions from './PresaleAccessOptions.svelte';
+  import { tell } from '$domain/memberships/membership-text';
+
+  let { selection, access }: { selection: Selection; access: SeatAccess } = $props();
+  const { showtime, hold, season } = $derived(selection);
+  const zone = $derived(showtime.zone ?? 'UTC');
+  const presales = $derived(showtime.state === 'on_sale' ? presalesOf(showtime, now()) : []);
+  const isWaiting = $derived(presales.length > 0 && !selection.isEarly);
+  const joining = $derived(access.schemes.find(({ id }) => id === access.chosen.joining));
+  const isJoined = $derived(hasJoinedFor(presales, access.schemes));
+  let dialog: HTMLDialogElement | undefined = $state();
+
+  function showChanges(): void {
+    if (!season) selection.house.offer(access.tiers);
+    selection.typesChanged();
+    dialog?.close();
+    if (selection.isEarly && !selection.lines.length) selection.atPlan = false;
+  }
+
+  async function join(scheme: string): Promise<void> {
+    access.choose({ joining: scheme });
+    await access.loadBenefits();
+    showChanges();
+  }
+
+  async function useCode(code: string): Promise<boolean> {
+    // A subscription's code is only checked with its hold.
+    const codeFrom = season ? presales.find(({ voucher }) => voucher)?.from : await presaleOfCode(showtime.id, code);
+    if (!codeFrom) return false;
+    [selection.voucher, selection.refusal] = [code, undefined];
+    if (!season) await applyPromoCode(selection);
+    access.choose({ code, codeFrom });
+    showChanges();
+    return true;
+  }
+</script>
+
+{#if isWaiting}
+  <div class="note warn" data-presale>
+    <h2>
+      {#if access.from}<Filled text={tell('presale.yours')} when={dayAndTime(access.from, zone)} />
+      {:else}{tell(hasBegun(presales[0]?.from, now()) ? 'presale.open' : 'presale.title')}{/if}
+    </h2>
+    <PresaleTimetable sale={showtime} {zone} />
+    {#if access.from !== presales[0]?.from}
+      {#if isJoined}<p>{tell('joined')}</p>{/if}
+      <button class="button main small" type="button" onclick={() => dialog?.showModal()}>
+        {tell(isJoined ? 'link.send' : 'presale.ways')}
+      </button>
+    {/if}
+  </div>
+{:else if joining}
+  <p class="own" data-joining>
+    <Filled text={tell('presale.joining', { name: inLanguage(joining.name) })} price={money(joining.price, true)} />
+    {#if presales.length && !hold}
+      <button class="button quiet small" type="button" onclick={() => join('')}>{tell('presale.joining.undo')}</button>
+    {/if}
+  </p>
+{:else if season && presales.length && access.chosen.code}
+  <p class="own">
+    {tell('presale.in')}
+    <button class="button quiet small" type="button" onclick={() => dialog?.showModal()}>
+      {tell('presale.code.change')}
+    </button>
+  </p>
+{/if}
+{#if !isWaiting}
+  {#each access.memberships as one (one.scheme)}
+    {@const values = { name: inLanguage(one.name), n: one.tickets_left }}
+    {#if one.discount || one.ticket_types.length}
+      <p class="own" data-allowance>
+        {#if one.tickets_left}{tell('presale.left', values)}
+        {:else}
+          {#await access.findOtherMember() then other}
+            {other ? tell('presale.left.other', { ...values, other }) : tell('presale.left.none', values)}
+          {/await}
+        {/if}
+      </p>
+    {/if}
+    {#if one.free_companion}<p class="own">{tell('presale.companion', values)}</p>{/if}
+  {/each}
+{/if}
+{#if presales.length}
+  <dialog class="sheet" bind:this={dialog} aria-labelledby="presale-title">
+    <div class="stack">
+      <div class="row head">
+        <h2 id="presale-title">{tell('presale.title')}</h2>
+        <button class="button quiet small" type="button" onclick={() => dialog?.close()}>
+          {tell('presale.close')}
+        </button>
+      </div>
+      <PresaleAccessOptions sale={showtime} schemes={access.schemes} onjoin={join} oncode={useCode} />
+    </div>
+  </dialog>
+{/if}
+
+<style>
+  .own {
+    margin-block: 0 var(--s1);
+    font-size: var(--t-xs);
+  }
+  .note button {
+    margin-block-start: var(--s2);
+  }
+  .head {
+    justify-content: space-between;
+  }
+</style>

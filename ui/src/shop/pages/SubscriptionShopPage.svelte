@@ -1,0 +1,56 @@
+<!-- The subscriptions on sale, or with `id` one of them. -->
+<script lang="ts">
+  import { here } from '$lib/navigation/router.svelte';
+  import { problemOf } from '$lib/api/problem';
+  import { say } from '$lib/i18n/words.svelte';
+  import { home, ofHouse, wear } from '$lib/components/brand.svelte';
+  import ProblemBox from '$lib/components/ProblemBox.svelte';
+  import Title from '$lib/components/Title.svelte';
+  import { readOffer, readOffers } from '$domain/subscriptions/offer';
+  import SubscriptionOfferList from '$shop/subscriptions/SubscriptionOfferList.svelte';
+  import SubscriptionOfferPage from '$shop/subscriptions/SubscriptionOfferPage.svelte';
+  import { tell } from 'texts:subscriptions';
+
+  let { id }: { id: string } = $props();
+  let attempts = $state(0);
+  const organization = $derived(new URLSearchParams(here.query).get('organization'));
+  const loading = $derived.by(async () => {
+    void attempts;
+    if (!id) return readOffers(organization ? { organization } : {});
+    const offer = await readOffer(id);
+    void wear(offer.organization);
+    return offer;
+  });
+</script>
+
+{#await loading}
+  <div class="skeleton wrap" aria-hidden="true">
+    <div></div>
+    <div></div>
+  </div>
+{:then found}
+  {#if Array.isArray(found)}
+    <Title text={say('nav.subscriptions')} />
+    <h1>{say('nav.subscriptions')}</h1>
+    <p class="say">{tell(found.length ? 'season.lead' : 'season.none')}</p>
+    {#if found.length}<SubscriptionOfferList offers={found} heading="h2" />
+    {:else}<p><a class="button main" href={home()}>{say('back.programme')}</a></p>{/if}
+    <p class="rule">{tell('season.already')} <a href="/renew{ofHouse()}">{tell('season.renew.code')}</a></p>
+  {:else}
+    <Title text={found.name} />
+    <SubscriptionOfferPage offer={found} />
+  {/if}
+{:catch error}
+  {@const problem = problemOf(error)}
+  <div class:wrap={id}>
+    <h1 class="rule">{say(problem.status === 404 ? 'notfound.title' : 'problem.title')}</h1>
+    <ProblemBox {problem} retry={() => (attempts += 1)} />
+    <p><a href={home()}>{say('back.programme')}</a></p>
+  </div>
+{/await}
+
+<style>
+  .say {
+    margin-block-end: var(--s6);
+  }
+</style>

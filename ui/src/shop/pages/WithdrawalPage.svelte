@@ -1,0 +1,95 @@
+<!-- The one form for withdrawing from a contract or, with `?cancel`, cancelling it; and a notice that has been sent. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { client, given, meta, type Schemas } from '$lib/api/client';
+  import { holdToken, ofOrder, tokenIn } from '$lib/api/kept';
+  import { say } from '$lib/i18n/words.svelte';
+  import WithdrawalForm from '$shop/legal/WithdrawalForm.svelte';
+  import WithdrawalReceipt from '$shop/legal/WithdrawalReceipt.svelte';
+  import { brand, ofHouse, sellerLine, wear } from '$lib/components/brand.svelte';
+  import Title from '$lib/components/Title.svelte';
+  import { go, here } from '$lib/navigation/router.svelte';
+  import { tell } from 'texts:withdraw';
+
+  type Notice = Schemas['Termination'];
+  type Found = { notice?: Notice; order?: Schemas['Order']; problem?: 'withdraw.no_notice' | 'withdraw.no_order' };
+
+  let { id: _ }: { id: string } = $props();
+  const query = $derived(new URLSearchParams(here.query));
+  const token = $derived(tokenIn(here.hash) ?? ofOrder(query.get('order') ?? '')?.token ?? '');
+  const headers = $derived(token ? holdToken(token) : {});
+  const contact = $derived([sellerLine() || brand()?.name, brand()?.email].filter(Boolean).join(', '));
+  let found: Found | undefined = $state.raw();
+  const kind = $derived(found?.notice?.kind ?? (query.has('cancel') ? 'cancellation' : 'withdrawal'));
+  const title = $derived(say(kind === 'withdrawal' ? 'nav.withdraw' : 'nav.cancel'));
+  const organization = $derived((found?.notice ?? found?.order)?.organization ?? query.get('of') ?? meta('house')[0]);
+  /** A sender who has proved nothing cannot read their notice again. */
+  let sent: Notice | undefined;
+
+  /** Whatever goes wrong here, the form is still offered. */
+  async function read(termination: string | null, order: string | null): Promise<Found> {
+    try {
+      if (termination === sent?.id) return { notice: sent };
+      if (termination) {
+        const params = { path: { termination } };
+        return { notice: await given(client.GET('/api/v1/terminations/{termination}', { params, headers })) };
+      }
+      if (!order) return {};
+      return { order: await given(client.GET('/api/v1/orders/{order}', { params: { path: { order } }, headers })) };
+    } catch {
+      return { problem: termination ? 'withdraw.no_notice' : 'withdraw.no_order' };
+    }
+  }
+
+  $effect(() => {
+    let isCurrent = true;
+    found = undefined;
+    void read(query.get('notice'), query.get('order')).then((value) => {
+      if (!isCurrent) return;
+      found = value;
+      // The footer's links may be followed from this very page, which then keeps its scroll position.
+      scrollTo(0, 0);
+    });
+    return () => (isCurrent = false);
+  });
+  $effect(() => {
+    const house = organization;
+    if (found) untrack(() => void wear(house));
+  });
+
+  function show(notice: Notice): void {
+    sent = notice;
+    const more = notice.kind === 'cancellation' ? '&cancel' : '';
+    go(`/withdraw?notice=${notice.id}&of=${notice.organization}${more}${token && `#${token}`}`, true);
+  }
+</script>
+
+<Title text={title} />
+<div class="page">
+  <h1>{title}</h1>
+  {#if found?.notice}
+    <WithdrawalReceipt notice={found.notice} {token} onchange={(notice) => (found = { notice: (sent = notice) })} />
+  {:else if found}
+    <p class="say">{tell(`withdraw.lead.${kind}`)}</p>
+    {#if found.problem}<p class="note warn" role="alert">{tell(found.problem)}</p>{/if}
+    <WithdrawalForm {kind} {organization} order={found.order} {headers} onsent={show} />
+    {#if kind === 'withdrawal'}
+      <h2 class="rule">{tell('withdraw.right')}</h2>
+      <p>{tell('withdraw.right.period')}</p>
+      <p>{tell('withdraw.right.letter')} <a href="/legal{ofHouse()}">{contact || say('nav.legal')}</a></p>
+      <p>{tell('withdraw.right.effect')}</p>
+      <p>{tell('withdraw.right.not')}</p>
+    {:else}
+      <p>{tell('withdraw.instead')} <a href="/withdraw{ofHouse()}">{say('nav.withdraw')}</a></p>
+    {/if}
+  {:else}
+    <div class="skeleton" aria-hidden="true"><div></div></div>
+  {/if}
+</div>
+
+<style>
+  .page {
+    max-inline-size: 38rem;
+    overflow-wrap: anywhere;
+  }
+</style>

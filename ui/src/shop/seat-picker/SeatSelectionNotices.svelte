@@ -1,0 +1,177 @@
+<!-- What stands in the way of buying, what the buyer already has, and what somebody else was faster to take. -->
+<script lang="ts">
+  import { minutes } from '$lib/api/clock';
+  import { isOffer } from '$lib/api/kept';
+  import { now } from '$lib/api/now.svelte';
+  import { sells } from '$lib/api/sells.svelte';
+  import { ticketCount } from '$shop/basket/store.svelte';
+  import { problemOf } from '$lib/api/problem';
+  import { day, time } from '$lib/i18n/format';
+  import { say } from '$lib/i18n/words.svelte';
+  import Exact from '$lib/components/Exact.svelte';
+  import Filled from '$lib/components/Filled.svelte';
+  import ProblemBox from '$lib/components/ProblemBox.svelte';
+  import WaitlistLink from '$shop/waitlist/WaitlistLink.svelte';
+  import { placesOf } from '$domain/seat-map/party';
+  import type { PaymentMethod } from '$domain/showtimes/payment-method.svelte';
+  import { inWords } from '$domain/showtimes/rows';
+  import ShowtimeUnpayableNotice from './ShowtimeUnpayableNotice.svelte';
+  import { findBest } from './find-places';
+  import NoWheelchairSpaceNotice from './NoWheelchairSpaceNotice.svelte';
+  import type { Selection } from './selection.svelte';
+  import { tell } from 'texts:seats';
+
+  type Props = {
+    selection: Selection;
+    payment: PaymentMethod;
+    selling: boolean;
+    soldOut: boolean;
+    onadd: () => void;
+  };
+  let { selection, payment, selling, soldOut, onadd }: Props = $props();
+  const { showtime, hold, unpaid, lost, refusal, most, season, access } = $derived(selection);
+  const zone = $derived(showtime.zone ?? 'UTC');
+  const opens = $derived(
+    showtime.state === 'on_sale' && Date.parse(showtime.on_sale_from ?? '') > now() && showtime.on_sale_from,
+  );
+  const closed = $derived.by(() => {
+    const { state } = showtime;
+    if (state === 'cancelled' || state === 'postponed') return `state.${state}` as const;
+    if (payment.isClosed) return 'paused';
+    return state === 'draft' ? 'notselling' : 'state.over';
+  });
+
+  /** How many people a time of entry still has room for, if that is too few for the party. */
+  const tooLittleRoom = $derived.by(() => {
+    const { house, live, size } = selection;
+    if (!showtime.timed_entry || !selection.knowsAvailability || selection.busy || selection.isInBasket)
+      return undefined;
+    const seats = house.states.filter((_, seat) => house.isFree(seat)).length;
+    const room = house.areas.reduce((sum, area) => sum + live.availableIn(area), seats);
+    return room < size && !unpaid.length ? room : undefined;
+  });
+
+  /** Takes the neighbouring seats that leave no single seat empty. */
+  function takeSuggestion(): void {
+    const seats = (refusal?.suggestion ?? []).map(({ id }) => ({ seat: selection.house.ids.indexOf(id) }));
+    selection.choose([...seats, ...placesOf(selection.lines).filter(({ seat }) => seat === undefined)]);
+    onadd();
+  }
+  /** On a short screen the page scrolls, and an alert may appear outside it. */
+  const reveal = (alert: HTMLElement) => alert.scrollIntoView({ block: 'nearest' });
+</script>
+
+{#if !sells()}
+  <div class="note bad" role="status" data-sells="no">
+    <h2>{say('problem.no-majority')}</h2>
+    <p>{say('look.not.buy')}</p>
+  </div>
+{:else if opens && showtime.presales?.length && access && !selection.isEarly}
+  <!-- The presale has a notice of its own. -->
+{:else if !selling}
+  <div class="note warn">
+    <h2>
+      {#if opens}<Filled text={say('state.soon')} when="{day(opens, zone)}, {time(opens, zone)}" />
+      {:else}{say(closed)}{/if}
+    </h2>
+    {#if selection.house.count}<p>{tell('look.only')}</p>{/if}
+  </div>
+{:else if tooLittleRoom !== undefined}
+  {#await import('./NextSlotNotice.svelte') then { default: NextTime }}
+    <NextTime {selection} room={tooLittleRoom} />
+  {:catch error}
+    <ProblemBox problem={problemOf(error)} retry={() => location.reload()} />
+  {/await}
+{:else if soldOut && !unpaid.length}
+  <div class="note warn" data-sold-out>
+    <h2>{say('state.soldout')}</h2>
+    <WaitlistLink {showtime} others={!season} />
+  </div>
+{:else}
+  <ShowtimeUnpayableNotice {showtime} {payment} />
+{/if}
+{#if access}<access.Notice {selection} {access} />{/if}
+{#each unpaid as ordered (ordered.id)}
+  <div class="note good own">
+    {tell('pick.unpaid', { n: ticketCount(ordered) })}
+    <a href="/o/{ordered.order}">{tell('pick.order')}</a>
+  </div>
+{/each}
+{#if hold}
+  <div class="note good own">
+    <span>
+      <Filled
+        text={tell('pick.held', { n: ticketCount(hold) })}
+        time={minutes(Math.max(0, Date.parse(hold.expires_at) - now()))}
+      />
+    </span>
+    {#if !selection.isInBasket || !selling}<a href="/basket">{tell('pick.basket')}</a>{/if}
+  </div>
+{/if}
+{#if season}<season.Substitutes {selection} sale={season} />{/if}
+{#if lost.length && !(season && refusal?.showtime)}
+  <div class="note warn" role="alert" use:reveal>
+    <h2>{say('lost.title', { n: lost.length })}</h2>
+    <p><Exact text={inWords(lost.map(({ label }) => label)).join('; ')} /></p>
+    {#if !soldOut}
+      <button class="button small" type="button" onclick={() => findBest(selection, [...lost, ...selection.lines])}>
+        {tell('lost.similar', { n: selection.size })}
+      </button>
+    {/if}
+  </div>
+{/if}
+{#if refusal && !(refusal.code === 'not-enough-places' && tooLittleRoom !== undefined)}
+  <div use:reveal>
+    {#if refusal.code === 'orphan-seat'}
+      <div class="note warn" role="alert">
+        <h2>{say('problem.orphan-seat')}</h2>
+        {#if refusal.suggestion?.length}
+          <p>
+            {say('orphan.instead')}
+            <Exact text={inWords(refusal.suggestion.map(({ label }) => label)).join('; ')} />
+          </p>
+          <button class="button small" type="button" onclick={takeSuggestion}>{say('orphan.repair')}</button>
+        {:else}<p>{say('orphan.more')}</p>{/if}
+      </div>
+    {:else if refusal.code === 'no-wheelchair'}
+      <NoWheelchairSpaceNotice {selection} canDropNeed><WaitlistLink {showtime} /></NoWheelchairSpaceNotice>
+    {:else if refusal.code === 'too-many-places' && hold && isOffer(hold.id) && selection.size > ticketCount(hold)}
+      <div class="note warn" role="alert"><h2>{tell('pick.offer.limit')}</h2></div>
+    {:else if refusal.code === 'too-many-places'}
+      {@const n = refusal.max ?? most}
+      <div class="note warn" role="alert">
+        <h2>{n < most && selection.types.length > 1 ? tell('pick.type.limit', { n }) : say('max.reached', { n })}</h2>
+      </div>
+    {:else if refusal.reason === 'too-many-for-voucher'}
+      <div class="note warn" role="alert"><h2>{tell('voucher.limit')}</h2></div>
+    {:else if refusal.code === 'not-on-sale' && refusal.from}
+      <div class="note warn" role="alert">
+        <h2><Filled text={say('state.soon')} when="{day(refusal.from, zone)}, {time(refusal.from, zone)}" /></h2>
+      </div>
+    {:else if season && refusal.showtime}
+      <season.Refusal problem={refusal} offer={season.offer} />
+    {:else}
+      <ProblemBox problem={refusal} />
+      {#if refusal.code === 'not-enough-places' && !soldOut}<WaitlistLink {showtime} />{/if}
+    {/if}
+  </div>
+{/if}
+{#if hold && (lost.length || (refusal && !selection.unanswered))}<p>{tell('pick.unchanged')}</p>{/if}
+
+<style>
+  .own {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--s3);
+    font-size: var(--t-xs);
+  }
+  a {
+    margin-block: -0.5rem;
+    padding-block: 0.5rem;
+    font-weight: 650;
+  }
+  p {
+    margin-block-end: var(--s1);
+  }
+</style>

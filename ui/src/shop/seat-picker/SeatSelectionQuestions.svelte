@@ -1,0 +1,102 @@
+<!-- What is asked on the way to the basket. Each answer leads on to the next question, or to the basket. -->
+<script lang="ts">
+  import { isOffer } from '$lib/api/kept';
+  import { type BasketItem, ticketCount } from '$shop/basket/store.svelte';
+  import { go } from '$lib/navigation/router.svelte';
+  import { places } from '$domain/seat-map/cart';
+  import { zone } from '$domain/showtimes/sale';
+  import { timesBeside } from '$domain/showtimes/times';
+  import Ask from '$shop/waitlist/Ask.svelte';
+  import WheelchairSpaceDialog from './WheelchairSpaceDialog.svelte';
+  import { dropNeed, showSpaces } from './find-places';
+  import { otherTimes } from './other-times';
+  import { addToBasket } from './requests';
+  import type { Selection } from './selection.svelte';
+  import { placesLine } from './selection-text';
+  import { tell } from 'texts:seats';
+
+  let { selection, title }: { selection: Selection; title: string } = $props();
+  const { showtime, hold, lines } = $derived(selection);
+  let asking: 'leave' | 'space' | 'offer' | 'replace' | undefined = $state();
+  let others: BasketItem[] = $state.raw([]);
+  const close = () => (asking = undefined);
+
+  export function add(): void {
+    if (selection.lacksSpace && !selection.goesWithout) asking = 'space';
+    else checkOffer();
+  }
+  export function leave(): void {
+    asking = 'leave';
+  }
+  function goWithout(): void {
+    selection.goesWithout = true;
+    checkOffer();
+  }
+  function needNone(): void {
+    dropNeed(selection);
+    checkOffer();
+  }
+  function checkOffer(): void {
+    if (hold && isOffer(hold.id) && places(lines) < ticketCount(hold)) asking = 'offer';
+    else void checkTimes();
+  }
+  async function checkTimes(): Promise<void> {
+    close();
+    if (selection.busy) return;
+    selection.busy = true;
+    others = showtime.timed_entry && !hold ? await otherTimes(showtime) : [];
+    selection.busy = false;
+    if (others.length) asking = 'replace';
+    else send();
+  }
+  function send(replaced: BasketItem[] = []): void {
+    close();
+    if (!selection.busy) void addToBasket(selection, title, replaced);
+  }
+  function keepOffer(): void {
+    close();
+    if (hold) selection.adopt(hold);
+  }
+  function backToSpaces(): void {
+    close();
+    selection.atPlan = true;
+    showSpaces(selection);
+  }
+</script>
+
+{#if asking === 'leave'}
+  <Ask
+    title={tell('pick.leave.ask', { n: places(lines) })}
+    more={tell('pick.leave.more', { places: placesLine(selection) })}
+    not={tell(hold ? 'pick.update' : 'pick.add')}
+    does={tell('pick.leave.anyway')}
+    onno={add}
+    onyes={() => go('/basket')}
+    oncancel={close}
+  />
+{:else if asking === 'space'}
+  <WheelchairSpaceDialog {selection} onspaces={backToSpaces} onwithout={goWithout} onneedless={needNone} oncancel={close} />
+{:else if asking === 'offer'}
+  <Ask
+    title={tell('pick.offer.ask')}
+    more={tell('pick.offer.more')}
+    does={tell('pick.update')}
+    not={tell('pick.offer.keep')}
+    onyes={() => send()}
+    onno={keepOffer}
+  />
+{:else if asking === 'replace'}
+  {@const old = timesBeside(showtime.starts_at, others)}
+  {@const time = timesBeside(others[0]?.startsAt ?? showtime.starts_at, [
+    { startsAt: showtime.starts_at, zone: zone(showtime) },
+  ])}
+  <Ask
+    title={tell('pick.replace.ask', { old })}
+    more={tell('pick.replace.more', { old })}
+    not={tell('pick.replace.do', { time })}
+    does={tell('pick.replace.keep', { n: others.length })}
+    onno={() => send(others)}
+    onyes={() => send()}
+    oncancel={close}
+  />
+{/if}

@@ -1,0 +1,49 @@
+<!-- Under a continuing subscription: the way to cancel it, or that it has ended. -->
+<script lang="ts">
+  import { now } from '$lib/api/now.svelte';
+  import type { OpenOrder } from '$shop/orders/open-order.svelte';
+  import { renewalLink } from '$lib/navigation/router.svelte';
+  import { hasEnded, nextEvening, type SeasonTicket } from './season-showtimes';
+  import { tell } from 'texts:subscriptions';
+
+  let { open, order, tickets }: { open: OpenOrder; order: string; tickets: SeasonTicket[] } = $props();
+  const ticket = $derived(tickets.find(({ continuing, state }) => continuing && state === 'active'));
+  /** The next season, if that has been ordered already. Cancelling this one leaves it as it is. */
+  const renewed = $derived(
+    tickets.find(({ renewal }) => renewal?.state === 'kept' || renewal?.state === 'ordered')?.renewal,
+  );
+  const hasDatesLeft = $derived(tickets.some((one) => nextEvening(one, now())));
+  const cancelLink = $derived(`/withdraw?cancel&order=${order}${open.token ? `#${open.token}` : ''}`);
+</script>
+
+{#snippet nextSeason({ package_name: name, code }: NonNullable<typeof renewed>)}
+  {tell('season.cancel.renewed', { name })} <a href={renewalLink(code)}>{tell('season.renew.go')}</a>
+{/snippet}
+
+{#if hasEnded(tickets)}
+  <p class="note" data-ended>
+    <strong>{tell('season.ended')}</strong>
+    {#if hasDatesLeft}{tell('season.ended.valid')}{/if}
+    {#if renewed}{@render nextSeason(renewed)}{/if}
+    {#if hasDatesLeft && tickets.some(({ continuing }) => continuing) && !open.keptAt}
+      <a class="no-print" href={cancelLink}>{tell('season.ended.early')}</a>
+    {/if}
+  </p>
+{:else if ticket && !open.keptAt}
+  <div class="row no-print" data-continuing>
+    {#if renewed}<p class="small">{@render nextSeason(renewed)}</p>
+    {:else if !ticket.renewal || ticket.renewal.state === 'open'}<p class="small dim">
+        {tell('season.continues')}
+      </p>{/if}
+    <a class="button small" href={cancelLink}>
+      {tell('season.cancel')}
+    </a>
+  </div>
+{/if}
+
+<style>
+  .row p {
+    flex: 1 1 14rem;
+    margin: 0;
+  }
+</style>

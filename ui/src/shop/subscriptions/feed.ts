@@ -1,0 +1,70 @@
+// Follows the seats of a subscription. Only the node can tell what is free on all dates, so a change on any of them is
+// a reason to ask again.
+import { Feed, type Socket, type Watched } from '$domain/live-seats/feed';
+import { readFrame } from '$domain/live-seats/wire';
+
+/** The seats are read at most so often. */
+export const READ_EVERY_MS = 1_000;
+
+export class SeasonFeed extends Feed {
+  /** The latest log index that the socket has told of. */
+  private wanted = 0;
+  private isOutdated = false;
+  private isResting = false;
+  private isSubscribed = false;
+
+  constructor(
+    private readonly showtimes: string[],
+    watched: Watched,
+  ) {
+    super('', watched);
+  }
+
+  protected override subscribe(socket: Socket): void {
+    for (const showtime of this.showtimes) socket.send(JSON.stringify({ subscribe: { showtime } }));
+  }
+
+  protected override lost(socket: Socket): void {
+    this.isSubscribed = false;
+    super.lost(socket);
+  }
+
+  protected override hear(data: string | ArrayBuffer): void {
+    if (typeof data !== 'string') return this.changedAt(indexOf(data));
+    const { subscribed } = JSON.parse(data) as { subscribed?: { index: number } };
+    if (!subscribed) return;
+    this.isSubscribed = true;
+    this.later('good', 10_000, () => (this.failures = 0));
+    this.changedAt(subscribed.index);
+  }
+
+  private changedAt(index: number): void {
+    [this.wanted, this.isOutdated] = [Math.max(this.wanted, index), true];
+    void this.read();
+  }
+
+  private async read(): Promise<void> {
+    if (this.isResting || !this.isOutdated) return;
+    [this.isResting, this.isOutdated] = [true, false];
+    try {
+      this.begin(await this.watched.snapshot(this.wanted));
+      if (this.isSubscribed) this.listens();
+    } catch {
+      this.isOutdated = true;
+      this.tell('stale');
+    }
+    this.later('load', READ_EVERY_MS, () => {
+      this.isResting = false;
+      void this.read();
+    });
+  }
+}
+
+/** A frame that cannot be read is still a change. */
+function indexOf(frame: ArrayBuffer): number {
+  try {
+    return readFrame(frame).to;
+  } catch {
+    return 0;
+  }
+}

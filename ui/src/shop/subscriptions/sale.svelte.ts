@@ -1,0 +1,81 @@
+// A subscription as the seat page sells it: like a performance on its home plan, with the season's prices and seats.
+import { client, given, type Schemas } from '$lib/api/client';
+import type { Watched } from '$domain/live-seats/feed';
+import type { Snapshot } from '$domain/live-seats/wire';
+import type { House } from '$domain/seat-map/house';
+import type { Tier } from '$domain/seat-map/tiers';
+import { datesLine } from './subscription-text';
+import { SeasonFeed } from './feed';
+import { includedDates, type Offer, postersOf, readOffer, tiersOfOffer } from '$domain/subscriptions/offer';
+import SubscriptionRefusalNotice from './SubscriptionRefusalNotice.svelte';
+import SubstituteSeatNotice from './SubstituteSeatNotice.svelte';
+import { tell } from 'texts:subscriptions';
+
+export class SeasonSale {
+  /** The seats that are out of use on some date, and get a substitute then. */
+  substituted: number[] = $state.raw([]);
+  readonly showtime: Schemas['Showtime'];
+  readonly event: Pick<Schemas['Event'], 'title' | 'organization' | 'images'>;
+  readonly tiers: Tier[];
+  readonly Refusal = Refusal;
+  readonly Substitutes = Substitutes;
+  private house: House | undefined;
+
+  constructor(
+    readonly offer: Offer,
+    home: Schemas['Showtime'],
+  ) {
+    const { id, name: title, organization, sale } = offer;
+    this.tiers = tiersOfOffer(offer);
+    this.event = { title, organization, images: postersOf(offer) };
+    this.showtime = {
+      ...home,
+      id,
+      state: sale === 'open' || sale === 'not_yet' ? 'on_sale' : 'draft',
+      on_sale_from: offer.on_sale_from ?? null,
+      presales: offer.presales ?? [],
+      on_sale_until: offer.on_sale_until ?? null,
+      max_places_per_order: offer.max_places_per_order,
+      queue: false,
+      timed_entry: false,
+      waitlist: { ...home.waitlist, open: false },
+    };
+  }
+
+  get dates(): string {
+    return datesLine(includedDates(this.offer));
+  }
+  get priceNote(): string {
+    return tell('season.prices.all', { n: includedDates(this.offer).length });
+  }
+
+  attach(house: House): void {
+    this.house = house;
+  }
+
+  readonly makeFeed = (watched: Watched): SeasonFeed =>
+    new SeasonFeed(
+      includedDates(this.offer).map(({ showtime }) => showtime),
+      { ...watched, snapshot: (index) => this.readSeats(index) },
+    );
+
+  private async readSeats(least: number): Promise<Snapshot> {
+    const { index, epoch, states, areas, substituted } = await given(
+      client.GET('/api/v1/packages/{package}/seats', {
+        params: { path: { package: this.offer.id } },
+        headers: least ? { 'x-min-log-index': String(least) } : {},
+      }),
+    );
+    this.house?.areaFree.set(areas.slice(0, this.house.areaFree.length));
+    this.substituted = substituted;
+    return { index, epoch, states: Uint8Array.from(states, Number) };
+  }
+}
+
+/** Nothing if no date is left. */
+export async function loadSale(id: string): Promise<SeasonSale | undefined> {
+  const offer = await readOffer(id);
+  if (!offer.home) return undefined;
+  const params = { path: { showtime: offer.home.showtime } };
+  return new SeasonSale(offer, await given(client.GET('/api/v1/showtimes/{showtime}', { params })));
+}
